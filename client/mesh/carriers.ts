@@ -68,6 +68,11 @@ export class Carriers {
     for (const [tab, by] of this.#carriers) if (by === carrier) this.#lose(tab)
   }
 
+  /** Tells all linked tabs that this one no longer reaches that tab. */
+  withdraw(tab: TabId): void {
+    for (const one of this.#owner.linked()) this.#say(one, 'cannot', tab)
+  }
+
   /** This tab sent or received this many bytes for itself. */
   moved(bytes: number): void {
     this.#allowance = Math.min(ALLOWANCE_MAX, this.#allowance + bytes)

@@ -4,9 +4,21 @@
  */
 import type { Millis, TabId } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
-import type { CrowdRules } from './owner.ts'
-import type { Pair } from './pair.ts'
 import { isSparing } from './proof.ts'
+
+export interface CrowdRules {
+  /** A room with more other tabs than this is large. */
+  readonly others: number
+  /** True for a tab whose build follows these rules. Every tab links to the others, and they to everybody. */
+  readonly isSparing: (tab: TabId) => boolean
+}
+
+/** A pair, as far as it matters here. */
+interface Counted {
+  readonly tab: TabId
+  readonly isConnecting: boolean
+  readonly direct: object | null
+}
 
 export const CROWD_RULES: CrowdRules = { others: LIMITS.linkedTabs, isSparing }
 
@@ -17,11 +29,13 @@ const ATTEMPTS_MAX_LARGE = 4
 /** Nobody came for this long, so a newcomer links to the first tab of the room itself, and then to one more after each pause. */
 const ALONE_AFTER: Millis = 4_000
 const PAUSE: Millis = 2_000
+/** For each tab by which a room is larger than a small one. With this, a tab sends about as many pings in a room of any size. */
+const SLACK_FOR_EACH: Millis = 750
 
 export class Crowd {
   readonly #rules: CrowdRules
   /** With all other tabs, in the order in which they came into the room. */
-  readonly #pairs: ReadonlyMap<TabId, Pair>
+  readonly #pairs: ReadonlyMap<TabId, Counted>
   #votes = false
   #wasLinked = false
   /** To how many tabs this one links by itself, the first ones of the room. */
@@ -29,7 +43,7 @@ export class Crowd {
   /** When it links to one more. Infinity while it has a direct link. */
   #nextAt: Millis = Infinity
 
-  constructor(rules: CrowdRules, pairs: ReadonlyMap<TabId, Pair>) {
+  constructor(rules: CrowdRules, pairs: ReadonlyMap<TabId, Counted>) {
     this.#rules = rules
     this.#pairs = pairs
   }
@@ -39,6 +53,16 @@ export class Crowd {
     let left = this.#isLarge ? ATTEMPTS_MAX_LARGE : ATTEMPTS_MAX
     for (const { isConnecting } of this.#pairs.values()) if (isConnecting && --left === 0) return false
     return true
+  }
+
+  /** The number of other tabs in the room. */
+  get others(): number {
+    return this.#pairs.size
+  }
+
+  /** How much longer than in a small room this tab waits for that one, before it tries again or gives up (N16). */
+  slackFor(tab: TabId): Millis {
+    return this.isLoose(tab) ? this.#slack : 0
   }
 
   /** True if this tab has no direct link. */
@@ -70,7 +94,7 @@ export class Crowd {
 
   /** In a small room nothing is due, so that a lone tab can rest. */
   get dueAt(): Millis {
-    return this.#isLarge ? this.#nextAt : Infinity
+    return this.#isLarge ? this.#callAt : Infinity
   }
 
   /** Called often. */
@@ -83,9 +107,18 @@ export class Crowd {
     }
     // Whoever has lost all its links waits for nobody.
     if (this.#nextAt === Infinity) this.#nextAt = this.#wasLinked ? now : now + ALONE_AFTER
-    if (now < this.#nextAt) return
+    if (now < this.#callAt) return
     this.#called += 1
     this.#nextAt = now + PAUSE
+  }
+
+  /** A newcomer waits for its turn, because those who vote link to a few at a time. */
+  get #callAt(): Millis {
+    return this.#nextAt + (this.#wasLinked ? 0 : this.#slack)
+  }
+
+  get #slack(): Millis {
+    return Math.max(0, this.others - LIMITS.linkedTabs) * SLACK_FOR_EACH
   }
 
   get #isLarge(): boolean {

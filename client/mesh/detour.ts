@@ -11,6 +11,8 @@ export interface DetourOwner extends LineOwner, LongWayOwner {
   isCarried(): boolean
   /** Looks for a carrier. */
   seek(): void
+  /** How much longer the pauses between searches are, while there is no line. */
+  slack(): Millis
   /** Nobody answers over this carrier. */
   inVain(): void
 }
@@ -38,14 +40,14 @@ export class Detour {
   get dueAt(): Millis {
     if (this.#open === null) return this.#retryAt
     const { line, way } = this.#open
-    return Math.min(line.dueAt, way.dueAt, this.#owner.isCarried() && !this.#owner.isSlow() ? Infinity : this.#retryAt, endOf(line))
+    return Math.min(line.dueAt, way.dueAt, this.#owner.isCarried() && !this.#owner.isSlow() ? Infinity : this.#retryAt, this.#endOf(line))
   }
 
   /** Called repeatedly while there is no direct link. */
   pass(now: Millis, isLate: boolean): void {
     this.#open?.line.pass(now, isLate)
     this.#open?.way.pass()
-    if (this.#open !== null && now >= endOf(this.#open.line)) {
+    if (this.#open !== null && now >= this.#endOf(this.#open.line)) {
       this.destroy()
       this.#owner.inVain()
       this.#later(now)
@@ -84,9 +86,11 @@ export class Detour {
   }
 
   #later(now: Millis): void {
-    this.#retryAt = now + Math.min(SEEK_EVERY.max, SEEK_EVERY.first * 2 ** this.#tries)
+    this.#retryAt = now + Math.min(SEEK_EVERY.max, SEEK_EVERY.first * 2 ** this.#tries) + (this.#open === null ? this.#owner.slack() : 0)
     this.#tries += 1
   }
-}
 
-const endOf = (line: Line): Millis => (line.isUp ? Infinity : line.since! + PATIENCE * line.channel.takes.silence)
+  #endOf(line: Line): Millis {
+    return line.isUp ? Infinity : line.since! + PATIENCE * this.#owner.silence()
+  }
+}

@@ -10,6 +10,7 @@ import { Line, type LastFrame, type LineEvent } from './line.ts'
 import type { PairEvent, PairOwner, PairState } from './owner.ts'
 import { CONNECT_WITHIN, failuresKept, retryDelay } from './retry.ts'
 import { decodeSignal, encodeSignal, type Candidate, type Signal } from './signals.ts'
+import { directSilence } from './silence.ts'
 import type { ChannelSignal } from './types.ts'
 
 /**
@@ -98,7 +99,7 @@ export class Direct {
     if (this.#attempt !== null || this.#live?.isUp === true || !this.#isPresent) return
     this.#retryAt = now
     this.#failures = 0
-    if (!this.#isInitiator && this.#owner.wants(this.tab) && this.#owner.canStart()) this.#ask(now)
+    if (!this.#isInitiator && this.#owner.crowd.wants(this.tab) && this.#owner.canStart()) this.#ask(now)
   }
 
   receive(bytes: Uint8Array): void {
@@ -132,12 +133,13 @@ export class Direct {
   }
 
   #wouldTry(): boolean {
-    return this.#isInitiator && this.#isMissing() && (this.#asking.isAsked || this.#owner.wants(this.tab)) && this.#owner.canStart()
+    return this.#isInitiator && this.#isMissing() && (this.#asking.isAsked || this.#owner.crowd.wants(this.tab)) && this.#owner.canStart()
   }
 
   /** In a large room, the other side may not begin by itself (N15). */
   #wouldAsk(): boolean {
-    return !this.#isInitiator && this.#isMissing() && this.#owner.isLoose(this.tab) && this.#owner.wants(this.tab) && this.#owner.canStart()
+    const { crowd } = this.#owner
+    return !this.#isInitiator && this.#isMissing() && crowd.isLoose(this.tab) && crowd.wants(this.tab) && this.#owner.canStart()
   }
 
   #isMissing(): boolean {
@@ -166,6 +168,7 @@ export class Direct {
         isCut: () => this.#owner.isCut(this.tab),
         isProven: this.#owner.isProven(this.tab),
         admits: (hello) => this.#owner.admits(hello),
+        silence: () => directSilence(this.tab, this.#owner),
         replan: () => this.#owner.replan(),
         count: (what) => this.#owner.count(what),
         moved: (bytes) => this.#owner.moved(bytes),
@@ -177,7 +180,7 @@ export class Direct {
           { ...events, signal: (signal) => attempt !== null && this.#signal(attempt, signal) },
         ),
     )
-    const deadline = this.#owner.now() + CONNECT_WITHIN
+    const deadline = this.#owner.now() + CONNECT_WITHIN + this.#owner.crowd.slackFor(this.tab)
     const candidates = new Candidates((some) => this.#say({ type: 'candidates', epoch, candidates: some }))
     attempt = { epoch, line, deadline, candidates, isAnswered: !initiator }
     this.#attempt = attempt

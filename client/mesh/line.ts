@@ -6,7 +6,7 @@
 import type { Millis } from '../../shared/host/ports.ts'
 import { LIMITS, TIMES } from '../../shared/limits.ts'
 import { assemble, decodeFrame, encodeFrame, fitsFrame, partCount, partOf, type Assembly, type Frame, type FramePart } from './frames.ts'
-import { dueAt, greet, hear, pass, said, wake, type Link, type LinkStep } from './link.ts'
+import { dueAt, greet, hear, pass, said, shorten, wake, type Link, type LinkStep } from './link.ts'
 import type { Carry } from './carry.ts'
 import type { Channel, ChannelEvents } from './types.ts'
 
@@ -29,6 +29,8 @@ export interface LineOwner {
   readonly isProven: boolean
   /** True if it may be answered without that proof. */
   admits(hello: Uint8Array): boolean
+  /** The other side counts as lost after this much silence. It may change at any time. */
+  silence(): Millis
   /** Something is due earlier than before. */
   replan(): void
   count(what: string): void
@@ -63,6 +65,8 @@ export class Line {
   #toldAt: Millis = -Infinity
   /** Both tabs rest, so silence means nothing for long. */
   #rests = false
+  /** The silence that was allowed at the last `pass`. */
+  #allowed: Millis = 0
   /** Before this, nothing is sent, and only a HELLO is accepted. */
   #isAdmitted: boolean
   /** The HELLO of a tab without proof. It sends it only once. */
@@ -102,9 +106,8 @@ export class Line {
     return this.channel.takes.helloPause
   }
 
-  /** After so much of it the other side is lost. */
   get #silence(): Millis {
-    return Math.max(this.channel.takes.silence, this.#rests ? REST_SILENCE : 0)
+    return Math.max(this.#owner.silence(), this.#rests ? REST_SILENCE : 0)
   }
 
   /** What the other side did not say during a rest is not held against it. */
@@ -118,7 +121,9 @@ export class Line {
 
   pass(now: Millis, isLate: boolean): void {
     if (!this.#isAdmitted) return this.#judge(now)
-    if (this.#link !== null) this.#step(pass(this.#link, now, isLate, this.#silence))
+    const change = { from: this.#allowed, to: this.#owner.silence() }
+    this.#allowed = change.to
+    if (this.#link !== null) this.#step(pass(shorten(this.#link, now, change), now, isLate, this.#silence))
     if (this.#isHelloOwed) this.announce()
   }
 

@@ -1,6 +1,6 @@
 /**
  * Decides when an open channel counts as a link (N2, N3), as a pure state machine. A link is up once HELLOs were exchanged in both
- * directions. It goes down after a second of silence (longer on slow ways), or if the other side only asks, because it does not hear us.
+ * directions. It goes down after a second of silence (or longer: `silence.ts`), or if the other side only asks, because it does not hear us.
  * It then greets again on the same channel, so a healed cut needs no new handshake. An `ask` is sent before any answer, so that the first
  * side to be up sends nothing that the other would drop.
  */
@@ -66,6 +66,12 @@ export function said(link: Link, now: Millis, silence: Millis): Link {
 /** Silence counts from now on, and the other side is told at once that we are there. */
 export function wake(link: Link, now: Millis): Link {
   return link.name === 'up' ? { ...link, heard: now, due: now } : link
+}
+
+/** Less silence is allowed than before. The other side could not know that, so the shorter time counts from now. */
+export function shorten(link: Link, now: Millis, { from, to }: { readonly from: Millis; readonly to: Millis }): Link {
+  if (to >= from) return link
+  return { ...link, heard: Math.min(now, link.heard + from - to), due: Math.min(link.due, now + to / PINGS) }
 }
 
 /**

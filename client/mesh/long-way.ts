@@ -3,7 +3,6 @@
  * there.
  */
 import type { Millis } from '../../shared/host/ports.ts'
-import { TIMES } from '../../shared/limits.ts'
 import type { Channel, ChannelEvents, Takes } from './types.ts'
 
 export interface LongWayOwner {
@@ -15,8 +14,6 @@ export interface LongWayOwner {
   /** See PairOwner. */
   readonly isServed: boolean
   readonly isInServer: boolean
-  /** The number of other tabs in the room. */
-  others(): number
   /** Returns false if the piece was not sent. */
   carry(piece: Uint8Array): boolean
 }
@@ -29,13 +26,7 @@ const PACES = {
   toKeeper: { perSecond: 256 * 1024, bulk: 32 * 1024 },
   fromKeeper: { perSecond: 4 * 1024 * 1024, bulk: 128 * 1024 },
 } as const
-/**
- * Over the server, a tab sends to one other tab at a time, ten times a second. Allow this much silence for each tab that waits for its
- * turn.
- */
-const SILENCE_FOR_EACH: Millis = 250
 /** Between two tabs of a large room that need nothing of each other. */
-const LOOSE_SILENCE: Millis = 30_000
 const LOOSE_HELLO_PAUSE: Millis = 2_000
 const QUEUE_BYTES = 256 * 1024
 
@@ -53,10 +44,7 @@ export class LongWay implements Channel {
   }
 
   get takes(): Takes {
-    const { bulk } = this.#pace
-    if (this.#owner.isLoose()) return { frame: PIECE_BYTES, bulk, silence: LOOSE_SILENCE, helloPause: LOOSE_HELLO_PAUSE }
-    const silence = this.#owner.isSlow() ? Math.max(TIMES.linkLost, this.#owner.others() * SILENCE_FOR_EACH) : TIMES.linkLost
-    return { frame: PIECE_BYTES, bulk, silence, helloPause: 0 }
+    return { frame: PIECE_BYTES, bulk: this.#pace.bulk, helloPause: this.#owner.isLoose() ? LOOSE_HELLO_PAUSE : 0 }
   }
 
   /** When the channel takes bulk again. */

@@ -56,9 +56,7 @@ export class Mesh implements Transport {
       isProven: options.isProven,
       admits: options.admits,
       ice: () => this.joined.ice,
-      isLoose: (tab) => this.#crowd.isLoose(tab),
-      wants: (tab) => this.#crowd.wants(tab),
-      others: () => this.#pairs.size,
+      crowd: this.#crowd,
       isIntroduced: () => this.#isIntroduced,
       canStart: () => this.#isIntroduced && this.#crowd.canStart(),
       nextEpoch: () => (this.#epoch += 1),
@@ -74,7 +72,6 @@ export class Mesh implements Transport {
     this.#ways = new Ways({
       ...this.#owner,
       linked: () => this.#crowd.linked(),
-      isAlone: () => this.#crowd.isAlone,
       line: (tab) => this.#pairs.get(tab)?.direct ?? null,
       seal: options.seal,
       openNear: options.openNear,
@@ -254,7 +251,6 @@ export class Mesh implements Transport {
       case 'hello':
         return listener?.hello(tab, event.hello)
       case 'down':
-        this.#ways.down(tab)
         return listener?.down(tab)
       case 'carry':
         return this.#ways.hear(tab, event)

@@ -1,18 +1,11 @@
 /** The parts that a mesh is made of, what its pairs share, and the events that they report. */
 import type { Clock, Millis, TabId } from '../../shared/host/ports.ts'
 import type { IceServer } from '../../shared/signaling.ts'
+import type { Crowd, CrowdRules } from './crowd.ts'
 import type { LineEvent } from './line.ts'
 import type { Ways } from './ways.ts'
 import type { Introduce, Near, NearEvents, OpenChannel } from './types.ts'
 import type { Seal } from './seal.ts'
-
-/** See Crowd. */
-export interface CrowdRules {
-  /** A room with more other tabs than this is large. */
-  readonly others: number
-  /** True for a tab whose build follows these rules. Every tab links to the others, and they to everybody. */
-  readonly isSparing: (tab: TabId) => boolean
-}
 
 export interface MeshOptions {
   readonly tab: TabId
@@ -64,13 +57,9 @@ export interface PairOwner {
   /** Whether a tab without that proof may be answered. */
   admits(hello: Uint8Array): boolean
   ice(): readonly IceServer[]
-  /** The number of other tabs in the room. */
-  others(): number
   /** The signaling server is connected. */
   isIntroduced(): boolean
-  /** See Crowd. */
-  isLoose(tab: TabId): boolean
-  wants(tab: TabId): boolean
+  readonly crowd: Crowd
   /** It is connected, and there are not too many attempts. */
   canStart(): boolean
   nextEpoch(): number

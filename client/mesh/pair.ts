@@ -7,6 +7,7 @@ import { Detour } from './detour.ts'
 import { Direct } from './direct.ts'
 import type { LastFrame, Line, LineEvent } from './line.ts'
 import type { PairEvent, PairOwner, PairState, Reach } from './owner.ts'
+import { detourSilence } from './silence.ts'
 import type { Way } from './types.ts'
 
 /** A page that is there is linked sooner, even where each way takes a second. */
@@ -17,6 +18,7 @@ const APART_AGAIN_AFTER: Millis = 15_000
 const DETOUR_AFTER: Millis = 3_000
 /** In a large room, links are made one after the other, and names come after the list. */
 const DETOUR_AFTER_LARGE = { wanted: 15_000, unwanted: 5_000 } as const
+const SPREAD = 3
 /** Without a signaling server there will be no direct link. It may still be connecting. */
 const ALONE_AFTER: Millis = 1_000
 /** Where a browser has many tabs, each of them is slower to connect to it. */
@@ -36,6 +38,8 @@ export class Pair {
   readonly #detour: Detour
   readonly #isServed: boolean
   #isClosed = false
+  /** From 0 to 1: how early among the pairs of a large room this one looks for a detour. */
+  #turn: number | null = null
 
   constructor(tab: TabId, owner: PairOwner) {
     this.tab = tab
@@ -61,10 +65,11 @@ export class Pair {
       tell: (event) => this.#heardDetour(event),
       isCarried: () => owner.ways().to(tab) !== null,
       isSlow: () => !isServed && owner.ways().to(tab) === 'server',
-      isLoose: () => owner.isLoose(tab),
+      isLoose: () => owner.crowd.isLoose(tab),
       isServed,
       isInServer: owner.isInServer,
-      others: () => owner.others(),
+      silence: () => detourSilence(tab, owner, this.#detour.line?.isUp === true),
+      slack: () => (isServed || owner.crowd.wants(tab) ? 0 : owner.crowd.slackFor(tab)),
       seek: () => owner.ways().seek(tab),
       carry: (piece) => owner.ways().send(tab, piece),
       inVain: () => owner.ways().inVain(tab),
@@ -95,7 +100,7 @@ export class Pair {
   }
 
   get way(): Way {
-    const isDetour = this.direct === null && !this.#isServed && this.#owner.wants(this.tab)
+    const isDetour = this.direct === null && !this.#isServed && this.#owner.crowd.wants(this.tab)
     return (isDetour ? this.#owner.ways().to(this.tab) : null) ?? 'straight'
   }
 
@@ -105,10 +110,11 @@ export class Pair {
 
   /** Whether the other tab is in the room without a working link. `apart` if that has lasted longer than connecting or closing takes. */
   reach(now: Millis): Reach {
-    const isMissed = this.line === null && !this.#owner.isCut(this.tab) && this.#owner.wants(this.tab)
+    const isMissed = this.line === null && !this.#owner.isCut(this.tab) && this.#owner.crowd.wants(this.tab)
     const missing = isMissed ? this.#direct.missing : null
     if (missing === null) return 'linked'
-    return now - missing.since >= (missing.isAgain ? APART_AGAIN_AFTER : APART_AFTER) ? 'apart' : 'trying'
+    const patience = (missing.isAgain ? APART_AGAIN_AFTER : APART_AFTER) + this.#owner.crowd.slackFor(this.tab)
+    return now - missing.since >= patience ? 'apart' : 'trying'
   }
 
   present(isPresent: boolean): void {
@@ -184,9 +190,12 @@ export class Pair {
   }
 
   get #detourAfter(): Millis {
-    if (!this.#owner.isIntroduced()) return ALONE_AFTER + Math.max(0, this.#owner.others() - FEW) * ALONE_AFTER_EACH
-    if (!this.#owner.isLoose(this.tab)) return DETOUR_AFTER
-    return DETOUR_AFTER_LARGE[this.#owner.wants(this.tab) ? 'wanted' : 'unwanted']
+    if (!this.#owner.isIntroduced()) return ALONE_AFTER + Math.max(0, this.#owner.crowd.others - FEW) * ALONE_AFTER_EACH
+    if (!this.#owner.crowd.isLoose(this.tab)) return DETOUR_AFTER
+    const slack = this.#owner.crowd.slackFor(this.tab)
+    if (this.#owner.crowd.wants(this.tab)) return DETOUR_AFTER_LARGE.wanted + slack
+    // There are hundreds of such pairs, and a few voters carry for all of them. So they begin at different times.
+    return DETOUR_AFTER_LARGE.unwanted + (slack === 0 ? 0 : SPREAD * slack * (this.#turn ??= this.#owner.random()))
   }
 
   #heardDirect(event: PairEvent): void {
@@ -197,6 +206,7 @@ export class Pair {
       if (wasUp) this.#tell({ type: 'down' })
     }
     if (event.type === 'down') this.#detour.hurry()
+    if (event.type === 'down') this.#owner.ways().down(this.tab)
     if (event.type === 'gone' || event.type === 'refused') this.#end()
     this.#tell(event)
   }

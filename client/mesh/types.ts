@@ -1,6 +1,6 @@
 /** The two interfaces below the mesh, so that the mesh can be tested without a browser. */
 import type { Millis, TabId } from '../../shared/host/ports.ts'
-import { LIMITS, TIMES } from '../../shared/limits.ts'
+import { LIMITS } from '../../shared/limits.ts'
 import type { IceServer, Joined, KeepRequest, SignalingRefusal } from '../../shared/signaling.ts'
 import type { Candidate } from './signals.ts'
 
@@ -30,8 +30,6 @@ export interface Takes {
   readonly frame: number
   /** How much bulk may be buffered before a small message, or before the last one of a closing page. */
   readonly bulk: number
-  /** The other side counts as lost after this much silence. */
-  readonly silence: Millis
   /** A HELLO that has changed is told again after this pause at the earliest. */
   readonly helloPause: Millis
 }
@@ -49,7 +47,7 @@ export interface ChannelEvents {
 }
 
 /** The limits of a data channel. */
-export const DIRECT_TAKES: Takes = { frame: LIMITS.frameBytes, bulk: 96 * 1024, silence: TIMES.linkLost, helloPause: 0 }
+export const DIRECT_TAKES: Takes = { frame: LIMITS.frameBytes, bulk: 96 * 1024, helloPause: 0 }
 /** At this level the channel asks for more. */
 export const DRAINED_BYTES = 32 * 1024
 

@@ -2,6 +2,7 @@
 import type { Millis, TabId } from '../../shared/host/ports.ts'
 import type { Carry } from './carry.ts'
 import { Carriers, type CarriersOwner } from './carriers.ts'
+import type { Crowd } from './crowd.ts'
 import { framesIn, ServerWay } from './server-way.ts'
 import type { Near, NearEvents, Way } from './types.ts'
 
@@ -14,9 +15,7 @@ export interface WaysOwner extends CarriersOwner {
   isIntroduced(): boolean
   /** See PairOwner. */
   isServed(tab: TabId): boolean
-  /** See Crowd. */
-  isLoose(tab: TabId): boolean
-  isAlone(): boolean
+  readonly crowd: Crowd
   readonly isInServer: boolean
   signal(to: TabId, bytes: Uint8Array): void
   /** Something may be due earlier than before. */
@@ -56,7 +55,7 @@ export class Ways {
     if (this.#neighbours.has(tab) && this.#isNearUsed(tab)) return 'near'
     const over = this.#carriers.to(tab)
     if (over !== null) return { over }
-    const patience = this.#owner.isLoose(tab) ? ASKED_BEFORE_LOOSE : ASKED_BEFORE
+    const patience = this.#owner.crowd.isLoose(tab) ? ASKED_BEFORE_LOOSE : ASKED_BEFORE
     return this.#owner.isIntroduced() && (this.#asked.get(tab) ?? 0) >= patience ? 'server' : null
   }
 
@@ -71,7 +70,7 @@ export class Ways {
   seek(tab: TabId): void {
     if (this.#owner.isServed(tab)) return this.#owner.found(tab)
     if (this.#isNearUsed(tab)) this.#near?.call(tab)
-    this.#carriers.seek(tab, this.#owner.isLoose(tab) ? 1 : ASKED)
+    this.#carriers.seek(tab, this.#owner.crowd.isLoose(tab) ? 1 : ASKED)
     this.#asked.set(tab, (this.#asked.get(tab) ?? 0) + 1)
     if (this.to(tab) === 'server') this.#owner.found(tab)
   }
@@ -108,9 +107,10 @@ export class Ways {
     return true
   }
 
-  /** The link to that tab is down, so it cannot carry any more. */
+  /** The direct link to that tab is down. It carries nothing for this tab, and this tab nothing to it. */
   down(tab: TabId): void {
     this.#carriers.down(tab)
+    if (this.#owner.crowd.isLoose(tab)) this.#carriers.withdraw(tab)
   }
 
   hear(from: TabId, carry: Carry): void {
@@ -135,7 +135,7 @@ export class Ways {
 
   /** What is said within a browser reaches all its tabs. Where there are many, others carry, who reach only the one that is meant. */
   #isNearUsed(tab: TabId): boolean {
-    return !this.#owner.isLoose(tab) || this.#owner.isAlone()
+    return !this.#owner.crowd.isLoose(tab) || this.#owner.crowd.isAlone
   }
 
   #byServer(tab: TabId, frame: Uint8Array): boolean {

@@ -123,9 +123,9 @@ export class ListState {
     return this.#arrival.isRestless || this.#majority.missingSince !== null
   }
 
-  /** True if this browser stored the list and no leader is known now. */
-  get isElecting(): boolean {
-    return isElecting(this.open.life)
+  /** What competes with drawing. */
+  get work(): { readonly isElecting: boolean; readonly tabs: number } {
+    return { isElecting: isElecting(this.open.life), tabs: membersIn(this.open.life).length }
   }
 
   /** True if the cluster rests because nobody uses the list. */

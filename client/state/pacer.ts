@@ -16,26 +16,36 @@ export interface Frames {
 /** After a drawing, nothing is drawn for this many times as long, but never longer than `REST_MAX_MS`. */
 const REST_TIMES = 9
 const REST_MAX_MS = 250
+/** In a larger room the limit is this much for each tab, because each of them causes drawings. */
+const REST_MAX_A_TAB_MS = 50
 /** A hidden page has no animation frames. It is drawn when it becomes visible again, but its title is updated. */
 const HIDDEN_MS = 250
 /** The others may be waiting for this tab's vote. Drawing waits for as long as an undisputed election takes. */
 const ELECTION_MS = 150
 const LOOK_MS = 15
 
+/** What competes with drawing. */
+interface Work {
+  /** A node of this page knows no leader. */
+  readonly isElecting: boolean
+  /** How many tabs are members of the list. */
+  readonly tabs: number
+}
+
 export class Pacer {
   readonly #frames: Frames
   readonly #publish: () => void
-  readonly #isElecting: () => boolean
+  readonly #work: () => Work | null
   #isDue = false
   #cancelRest: (() => void) | null = null
   #restUntil: Millis = -Infinity
   #electingSince: Millis | null = null
 
-  /** `isElecting`: a node of this page knows no leader. */
-  constructor(frames: Frames, publish: () => void, isElecting: () => boolean) {
+  /** `work` gives null while no list is open. */
+  constructor(frames: Frames, publish: () => void, work: () => Work | null) {
     this.#frames = frames
     this.#publish = publish
-    this.#isElecting = isElecting
+    this.#work = work
   }
 
   /** May be called often. */
@@ -59,7 +69,8 @@ export class Pacer {
     // The drawing happens after this turn. The time that it takes decides when the next one may follow.
     this.#frames.later(0, () => {
       const now = this.#frames.now()
-      this.#restUntil = now + Math.min(REST_TIMES * (now - before), REST_MAX_MS)
+      const most = Math.max(REST_MAX_MS, (this.#work()?.tabs ?? 0) * REST_MAX_A_TAB_MS)
+      this.#restUntil = now + Math.min(REST_TIMES * (now - before), most)
     })
   }
 
@@ -69,7 +80,7 @@ export class Pacer {
 
   #isVoteFirst(): boolean {
     const now = this.#frames.now()
-    this.#electingSince = this.#isElecting() ? (this.#electingSince ?? now) : null
+    this.#electingSince = this.#work()?.isElecting === true ? (this.#electingSince ?? now) : null
     return this.#electingSince !== null && now - this.#electingSince < ELECTION_MS
   }
 

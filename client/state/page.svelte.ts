@@ -36,7 +36,7 @@ export class Page {
   readonly #pacer = new Pacer(
     documentFrames,
     () => this.#publish(),
-    () => this.#list?.isElecting === true,
+    () => this.#list?.work ?? null,
   )
   #memory: ListMemory | null = null
   #openedPanel = false

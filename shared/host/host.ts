@@ -34,7 +34,7 @@ export class Host {
   readonly routes = new Routes()
   readonly options: HostOptions
   /** The state of other tabs' nodes as they reported it, for display. */
-  readonly reports = new Reports(this, () => this.#events.changed())
+  readonly reports: Reports = new Reports(this, () => this.#events.changed())
   readonly reads: Reads
   readonly traffic: Traffic
   readonly borrowing = new Borrowing(this, (snapshot) => this.#deliverToAll({ type: 'lent', snapshot }))
@@ -42,7 +42,7 @@ export class Host {
   readonly carets = new Carets(this, () => this.#events.changed())
   readonly #hearers = { borrow: new Lending(this), lend: this.borrowing, editing: this.carets, report: this.reports }
   /** Feeds cluster panels in this tab and in others. */
-  readonly watching = new Watching(this)
+  readonly watching: Watching = new Watching(this)
   readonly resting: Resting
   /** Whether the signaling server is connected. */
   signaling: 'up' | 'down' = 'down'
@@ -271,13 +271,13 @@ export class Host {
     for (const node of unneeded(after, this.#main, this.#runners.keys())) this.#events.removed(node)
     this.options.transport.vote?.(this.hosted.some((node) => isVoter(configurationOf(node), node.id)))
     if (isAtRest(before, after)) return
-    if (isMain && isLed(before) !== isLed(after) && this.#say().led !== undefined) this.sayAgain()
+    if (isMain && isLed(before) !== isLed(after) && this.#say().led !== undefined) this.reports.ledChanged()
     this.reports.soon()
     this.#events.changed()
   }
 
   #say(): Hello {
-    const seen = { cluster: this.#cluster, late: this.#pilot.isLate, isLed: isLed(this.main), activity: this.resting.activity }
+    const seen = { cluster: this.#cluster, late: this.#pilot.isLate, isLed: this.reports.saysLed, activity: this.resting.activity }
     return ownHello({ ...this.options, ...seen, person: this.#person }, this.options.applier, this.#runners)
   }
 

@@ -5,6 +5,7 @@ import { isRemoved } from '../raft/membership.ts'
 import type { Farewell } from '../raft/messages.ts'
 import { configurationOf, leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
+import { leastPace } from '../raft/pace.ts'
 import type { Index } from '../raft/types.ts'
 import type { Hello } from '../wire/hello.ts'
 import type { Replayed } from '../wire/replay.ts'
@@ -49,6 +50,7 @@ export class Pilot {
     applied: Pick<Surroundings, 'level' | 'editedBy' | 'cannotStore'> & { readonly completing?: unknown },
     now: Millis,
   ): Advice | null {
+    this.#punctuality.tolerance = (TIMES.heartbeat * leastPace(node)) / node.settings.electionMin
     // At rest answers come within moments of each other, and then none for seconds.
     if (node.role.name !== 'leader' || (!node.rests && now - this.#askedAt < TIMES.heartbeat / 2)) return null
     this.#askedAt = now

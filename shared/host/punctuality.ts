@@ -13,6 +13,8 @@ const SAMPLES = 12
 export const STAYS_LATE: Millis = 30_000
 
 export class Punctuality {
+  /** A timer is late after this time: one heartbeat interval, which is longer in a large cluster (E31). */
+  tolerance: Millis = TIMES.heartbeat
   readonly #changed: () => void
   /** How late the last timers were. */
   #samples: readonly Millis[] = []
@@ -32,7 +34,7 @@ export class Punctuality {
   /** Late means that half of the samples exceed a heartbeat, so a single long stall does not count. */
   #note(now: Millis, lateness: Millis): void {
     this.#samples = [...this.#samples.slice(1 - SAMPLES), lateness]
-    const late = this.#samples.filter((sample) => sample > TIMES.heartbeat).length
+    const late = this.#samples.filter((sample) => sample > this.tolerance).length
     if (late > SAMPLES / 2) this.#lateUntil = now + STAYS_LATE
     const isLate = now < this.#lateUntil
     if (isLate === this.#isLate) return

@@ -1,33 +1,38 @@
-/** Tabs report the state of their nodes to each other, for display. No decision depends on it. */
+/** Tabs report the state of their nodes to each other, for display, and to find the newest copy while nobody leads. */
 import { LIMITS } from '../limits.ts'
-import { configurationOf, leaderOf } from '../raft/node.ts'
+import { leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
-import { isVoter } from '../raft/quorum.ts'
 import { decodeReport, encodeReport } from '../wire/report.ts'
 import type { NodeReport } from '../wire/report.ts'
 import type { InnerHost } from './inner-host.ts'
-import type { Millis, NodeId, TabId } from './ports.ts'
+import { isLed } from './pilot.ts'
+import type { Millis, TabId } from './ports.ts'
+import type { Watching } from './watching.ts'
 
 /** A tab reports at most this often. */
 const REPORT_MS: Millis = 250
-/** The same between two tabs of a large room that do not vote. Others carry these reports. */
-const RARELY_MS: Millis = 15_000
+/** In a large room, a tab says that it has lost its leader only after this time. Otherwise all would tell all of each election. */
+const UNLED_MS: Millis = 8_000
+
+type ReportingHost = InnerHost & { readonly watching: Pick<Watching, 'isWatchedBy'>; sayAgain(): void }
 
 interface Told {
-  readonly text: string
-  readonly at: Millis
+  readonly whole: string
+  readonly gist: string
 }
 
 export class Reports {
-  readonly #host: InnerHost
+  readonly #host: ReportingHost
   readonly #heard: () => void
   readonly #reports = new Map<TabId, readonly NodeReport[]>()
   /** What each connected tab was told last. */
   readonly #told = new Map<TabId, Told>()
   #isDue = false
+  /** Ends the wait for the next leader. Null if there is none. */
+  #endWait: (() => void) | null = null
 
   /** `heard` is called after every report. */
-  constructor(host: InnerHost, heard: () => void) {
+  constructor(host: ReportingHost, heard: () => void) {
     this.#host = host
     this.#heard = heard
   }
@@ -55,40 +60,62 @@ export class Reports {
     this.soon()
   }
 
+  /** Whether the others are told that this tab has a leader. */
+  get saysLed(): boolean {
+    return isLed(this.#host.main) || this.#endWait !== null
+  }
+
+  /** The main node has lost its leader, or found one. */
+  ledChanged(): void {
+    const { main, options } = this.#host
+    if (this.#endWait !== null) {
+      this.#endWait()
+      this.#endWait = null
+    } else if (isLed(main) || !this.#isLarge) this.#host.sayAgain()
+    else this.#endWait = options.clock.wake(options.clock.now() + UNLED_MS, () => this.#staysUnled())
+  }
+
+  #staysUnled(): void {
+    this.#endWait = null
+    // The tab may have gone on in another cluster, with the same links.
+    if (this.#host.hosted.length === 0) return
+    this.#host.sayAgain()
+    this.soon()
+  }
+
   soon(): void {
     if (this.#isDue) return
     this.#isDue = true
     const { clock } = this.#host.options
     clock.wake(clock.now() + REPORT_MS, () => {
       this.#isDue = false
-      this.#tell(clock.now())
+      this.#tell()
     })
   }
 
-  /** Tells each tab what it does not know yet. */
-  #tell(now: Millis): void {
-    const { cluster, hosted, routes, traffic } = this.#host
+  /** Tells each tab what it does not know yet, and needs (V6). */
+  #tell(): void {
+    const { cluster, hosted, routes, traffic, watching } = this.#host
     if (cluster === null || hosted.length === 0) return
+    const isSparing = this.#isLarge && this.saysLed
     const nodes = hosted.map(reportOf)
-    const text = JSON.stringify(nodes)
+    const news = { whole: JSON.stringify(nodes), gist: nodes.map(gistOf).join() }
     const report = encodeReport({ cluster, nodes })
     for (const { tab } of routes.peers) {
-      const told = this.#told.get(tab)
-      if (told?.text === text) continue
-      if (told !== undefined && now - told.at < RARELY_MS && this.#isRare(tab)) this.soon()
-      else {
-        this.#told.set(tab, { text, at: now })
-        traffic.send(tab, report)
-      }
+      const needed = isSparing && !watching.isWatchedBy(tab) ? 'gist' : 'whole'
+      if (this.#told.get(tab)?.[needed] === news[needed]) continue
+      this.#told.set(tab, news)
+      traffic.send(tab, report)
     }
   }
 
-  #isRare(tab: TabId): boolean {
-    const { routes, hosted } = this.#host
-    const votes = (node: NodeId): boolean => hosted.some((own) => isVoter(configurationOf(own), node))
-    return routes.peers.length > LIMITS.linkedTabs && !hosted.some(({ id }) => votes(id)) && !routes.hostedBy(tab).some(votes)
+  get #isLarge(): boolean {
+    return this.#host.routes.peers.length > LIMITS.linkedTabs
   }
 }
+
+/** Whether a node leads, and whether it has the list. */
+const gistOf = ({ node, role, commitIndex }: NodeReport): string => `${node} ${role === 'leader'} ${commitIndex > 0}`
 
 function reportOf(node: RaftNode): NodeReport {
   return {

@@ -17,7 +17,7 @@ const WATCHERS_MAX = 16
 /** More events than a panel could be sent in one pause. */
 const NEWS_MAX = 1_000
 
-type WatchedHost = InnerHost & { readonly resting: Pick<Resting, 'ticks'> }
+type WatchedHost = InnerHost & { readonly resting: Pick<Resting, 'ticks'>; readonly reports: { soon(): void } }
 
 type Panel = (tab: TabId, seen: SeenEvents) => void
 type EventsToTell = Omit<SeenEvents, 'cluster'>
@@ -85,6 +85,11 @@ export class Watching {
     else this.#ownPanel?.(tab, read.value)
   }
 
+  /** True if that tab has its cluster panel open. */
+  isWatchedBy(tab: TabId): boolean {
+    return this.#watchers.has(tab)
+  }
+
   #watchedBy(tab: TabId, looking: number): void {
     const known = this.#watchers.get(tab)
     if (known?.looking === looking) {
@@ -94,6 +99,7 @@ export class Watching {
     if (known === undefined && this.#watchers.size >= WATCHERS_MAX) return
     this.#tell()
     this.#watchers.set(tab, { looking, told: 0, past: this.#past().flatMap((seen) => this.#frames(seen)) })
+    this.#host.reports.soon()
     this.#begin()
   }
 

@@ -7,6 +7,7 @@ import type { RaftNode } from './node.ts'
 import { isQuorum, membersOf, without } from './quorum.ts'
 import { REST_HEARTBEAT } from './leader-state.ts'
 import { thereUntil } from './patience.ts'
+import { leastPace } from './pace.ts'
 import { rouse } from './rest.ts'
 import type { Leader, Turn } from './turn.ts'
 import type { Entry, Millis, Moment, NodeId } from './types.ts'
@@ -68,7 +69,7 @@ export function successorWaits(node: RaftNode, place: number): Millis {
 
 /** Voters that stay and answered recently, the longest logs first. */
 function successorsOf(node: RaftNode, role: Leader, isLeaving: (id: NodeId) => boolean, { now }: Moment): NodeId[] {
-  const heardSince = now - HEARD_MS - (node.rests ? REST_HEARTBEAT : 0)
+  const heardSince = now - Math.max(HEARD_MS, leastPace(node)) - (node.rests ? REST_HEARTBEAT : 0)
   return configurationOf(node)
     .voters.map((voter) => ({ id: voter.node, known: role.progress.get(voter.node) }))
     .filter(({ id, known }) => !isLeaving(id) && known !== undefined && thereUntil(role, known) > heardSince)

@@ -14,11 +14,10 @@ import { configurationOf, paced } from './node.ts'
 import type { Beat } from './leader-state.ts'
 import type { Measured, Progress, RaftNode } from './node.ts'
 import { REST_HEARTBEAT } from './leader-state.ts'
-import { isVoter } from './quorum.ts'
-import { patient, thereUntil } from './patience.ts'
+import { otherMembers, patient, thereUntil } from './patience.ts'
 import { nextRoundAt } from './reads.ts'
 import type { Leader, Turn } from './turn.ts'
-import type { Millis, NodeId, Timing } from './types.ts'
+import type { Millis, Timing } from './types.ts'
 
 /** If a wake comes later than this, this node itself was stalled, and answers may be waiting in its inbox. */
 export const LATE_MS = 50
@@ -34,10 +33,8 @@ const NARROWING = 1 / 16
 const BEATS_MAX = 100
 /** A longer gap between heartbeats means that the page was suspended. At the slowest pace they are 600 ms apart. */
 const GAP_MS: Millis = 2_500
-/** With as many other members, those that do not vote get fewer heartbeats. */
-const FEW_MEMBERS = 8
-/** The least pace of such a member, and the time between two heartbeats to it. */
-const SPARED: { readonly pace: Millis; readonly heartbeat: Millis } = { pace: 1_000, heartbeat: 250 }
+/** From this many other members on, the pace is at least a heartbeat interval for each of them. */
+const MANY_MEMBERS = 8
 /** Without pre-vote, this many campaigns may end before the first answer arrives. */
 const CAMPAIGNS_MAX = 20
 
@@ -85,24 +82,14 @@ export function hearVoter(turn: Turn, { preVote, asked }: RequestVoteReply): voi
   node.pace = within(node.settings, Math.max(node.pace, moment.now - campaign.since))
 }
 
-/** The pace that a member is told. Among many, one that does not vote waits longer for its leader (E31). */
-export function paceFor(node: RaftNode, member: NodeId): Millis {
-  return isSpared(node, member) ? Math.max(node.pace, SPARED.pace) : node.pace
-}
-
-/** True if a member is sent the heartbeat that is due. Those that get fewer do not all get theirs at the same time. */
-export function hasBeat({ node, moment }: Turn, { beats }: Leader, member: NodeId, { pace }: Progress, place: number): boolean {
-  if (!isSpared(node, member) || pace < SPARED.pace) return true
-  const period = (at: Millis): number => Math.floor((at + place * node.settings.heartbeat) / SPARED.heartbeat)
-  return period(moment.now) !== period(beats.at(-1)?.sentAt ?? -Infinity)
-}
-
-function isSpared(node: RaftNode, member: NodeId): boolean {
-  return node.role.name === 'leader' && node.role.progress.size >= FEW_MEMBERS && !isVoter(configurationOf(node), member)
+/** The quickest pace for a cluster of this size. Up to forty members, its leader sends sixty heartbeats a second in all (E31). */
+export function leastPace(node: RaftNode): Millis {
+  const others = otherMembers(node)
+  return within(node.settings, others < MANY_MEMBERS ? 0 : others * node.settings.heartbeat)
 }
 
 /** Updates the measurement of a member's connection with its answer to a message sent at `sentAt`. */
-export function measure(turn: Turn, member: NodeId, known: Progress, sentAt: Millis): Measured | null {
+export function measure(turn: Turn, known: Progress, sentAt: Millis): Measured | null {
   const { node, moment } = turn
   const { measured } = known
   // The answer may have waited in this node's inbox, or an answer to a newer message was measured already.
@@ -112,7 +99,7 @@ export function measure(turn: Turn, member: NodeId, known: Progress, sentAt: Mil
   if (node.rests) return measured === null || took >= measured.roundTrip ? measured : { ...measured, roundTrip: took }
   if (measured === null) return { roundTrip: took, variation: took / 2, loss: 0 }
   const { roundTrip, variation, loss } = measured
-  const lost = isSpared(node, member) ? 0 : lostBetween(node, known, sentAt)
+  const lost = lostBetween(node, known, sentAt)
   return {
     roundTrip: roundTrip + (took - roundTrip) / 8,
     variation: variation + (Math.abs(took - roundTrip) - variation) / 4,
@@ -127,7 +114,7 @@ export function hearing(turn: Turn): Hearing {
 
 /** Sets the pace that the slowest answering voter needs, or this leader itself if it stalls again and again. */
 export function setPace({ node, moment }: Turn): void {
-  const needed = Math.max(...ways(node, moment.now).map((way) => needs(node.settings, way)), stallToBear(node))
+  const needed = Math.max(...ways(node, moment.now).map((way) => needs(node.settings, way)), stallToBear(node), leastPace(node))
   const narrower = node.pace - Math.ceil(Math.max(node.pace - needed, 0) * NARROWING)
   node.pace = within(node.settings, Math.max(needed, narrower))
 }
@@ -136,7 +123,7 @@ export function setPace({ node, moment }: Turn): void {
 export function heartbeatInterval({ node, moment }: Turn, { progress }: Leader): Millis {
   const least = Math.min(node.pace, ...[...progress.values()].map(({ pace }) => pace))
   const count = Math.max(...ways(node, moment.now).map((way) => beatsNeeded(node.settings, way)), beatsAtLeast(node.settings))
-  return Math.max(node.settings.heartbeat, least / count)
+  return Math.max(node.settings.heartbeat, Math.max(least, leastPace(node)) / count)
 }
 
 export function noteBeat({ beats, heartbeatDue }: Leader, now: Millis): readonly Beat[] {

@@ -4,7 +4,7 @@ import { acked, forget, isFull, mayStillArrive, messageBytes, newFlow, sent } fr
 import { acknowledge, hasRival, hearLeader, respond } from './follow.ts'
 import { configurationOf, contradicts } from './node.ts'
 import type { Matches, Progress, RaftNode } from './node.ts'
-import { asksSince, hasBeat, hearing, heartbeatInterval, isHeard, keepPace, measure, noteBeat, paceFor, setPace } from './pace.ts'
+import { asksSince, hearing, heartbeatInterval, isHeard, keepPace, measure, noteBeat, setPace } from './pace.ts'
 import { REST_HEARTBEAT } from './leader-state.ts'
 import { isVoter, quorumIndex } from './quorum.ts'
 import { confirmRound } from './reads.ts'
@@ -62,7 +62,7 @@ export function hearAppendReply(turn: Turn, answer: AppendEntriesReply): void {
     ackedSentAt: Math.max(known.ackedSentAt, answer.sentAt),
     // Acks wait for the follower's disk, refusals do not. While streaming, a refusal would therefore make the heartbeats before it look
     // lost.
-    measured: answer.result.success || known.state === 'probe' ? measure(turn, answer.from, known, answer.sentAt) : known.measured,
+    measured: answer.result.success || known.state === 'probe' ? measure(turn, known, answer.sentAt) : known.measured,
     pace: answer.pace,
     rests: answer.rests === true,
     departing: hasLeft && known.departing ? { ...known.departing, until: -Infinity } : known.departing,
@@ -91,10 +91,8 @@ export function heartbeatIfDue(turn: Turn): void {
     return
   }
   setPace(turn)
-  let place = 0
   for (const [member, known] of node.role.progress) {
     if (known.rests && !isRestDue) continue
-    if (!hasBeat(turn, node.role, member, known, place++)) continue
     // Messages to a silent member may be lost. Probe again from its match index, without entries.
     const isSilent = known.state === 'stream' && !isHeard(node, node.role, known, now)
     if (isSilent) setProgress(turn, member, { ...known, state: 'probe', nextIndex: known.matchIndex + 1, flow: newFlow(node.settings) })
@@ -267,7 +265,7 @@ function sendAppend(turn: Turn, to: NodeId, entries: readonly Entry[], quiet = f
     leaderCommit: node.commitIndex,
     sentAt: moment.now,
     matches: matchesOf(node),
-    pace: paceFor(node, to),
+    pace: node.pace,
     quiet,
     ...(node.rests ? { rests: true } : {}),
     from: node.id,

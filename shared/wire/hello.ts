@@ -86,6 +86,8 @@ function readHello(value: unknown): Hello {
 }
 
 function known(of: Format<unknown>, all: readonly unknown[], at: number): unknown {
+  // Most HELLOs lack some fields, and an exception takes longer than all the rest.
+  if ((all[at] ?? null) === null) return undefined
   try {
     return of.take(all, at, '')
   } catch (error) {

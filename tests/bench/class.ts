@@ -7,18 +7,17 @@ import { foundList, pause } from './tabs.ts'
 
 declare global {
   interface Window {
-    /** When this tab first showed the item, after its navigation began. */
-    thereMs: number | undefined
+    /** When this tab first had the item, after its navigation began. */
+    thereMs: Promise<number>
     /** When this tab applied each command, by the clock that all browsers share. */
     applied: Map<string, number>
   }
 }
 
-const SIZES = [10, 20]
+const SIZES = [20, 40]
 const MACHINES = 4
 /** A tab that has not got the list by then counts as much. */
-const LATEST_MS = 60_000
-const LOOK_MS = 100
+const LATEST_MS = 120_000
 const EDITS = 8
 const EDIT_EVERY_MS = 1_500
 const SEEN_WITHIN_MS = 20_000
@@ -44,6 +43,7 @@ async function classOf(size: number, coming: Coming, base: string): Promise<Figu
     }
     const founder = await foundList(machines[0]!.context, base)
     await founder.evaluate(() => window.flotilla.add('Welcome'))
+    const firstTerm = await founder.evaluate(() => window.flotilla.status()!.term)
     const blank = Array.from({ length: size - 1 }, (_, k) => machines[(k + 1) % MACHINES]!.context.newPage())
     const newcomers = await Promise.all(blank)
     const waited = await (coming === 'in_turn' ? inTurn(newcomers, founder.url()) : atOnce(newcomers, founder.url()))
@@ -60,7 +60,7 @@ async function classOf(size: number, coming: Coming, base: string): Promise<Figu
       [`${name}_agreed_ms_max`]: Math.round(Math.max(...edits.agreed)),
       [`${name}_seen_ms_p50`]: Math.round(p50(edits.seen)),
       [`${name}_seen_ms_max`]: Math.round(Math.max(...edits.seen)),
-      [`${name}_elections`]: terms - 1,
+      [`${name}_elections`]: terms - firstTerm,
       [`${name}_elections_later`]: termsAfter - terms,
     }
   } finally {
@@ -70,6 +70,9 @@ async function classOf(size: number, coming: Coming, base: string): Promise<Figu
 
 function takeNotes(): void {
   window.applied = new Map()
+  let arrived: (ms: number) => void
+  window.thereMs = new Promise((resolve) => (arrived = resolve))
+  if (location.protocol === 'about:') return
   const timer = setInterval(() => {
     if (typeof window.flotilla === 'undefined') return
     if (window.applied.size === 0) {
@@ -79,9 +82,9 @@ function takeNotes(): void {
       })
     }
     if (window.flotilla.items().length === 0) return
-    window.thereMs = performance.now()
+    arrived(performance.now())
     clearInterval(timer)
-  }, 50)
+  }, 100)
 }
 
 /** Each opens the link when the one before has the list. */
@@ -100,12 +103,9 @@ async function untilThere(page: Page, url: string): Promise<number> {
   const startedAt = performance.now()
   await page.goto(url, { waitUntil: 'commit', timeout: LATEST_MS })
   const committed = performance.now() - startedAt
-  for (;;) {
-    const there = await page.evaluate(() => window.thereMs)
-    if (there !== undefined) return Math.max(there, committed)
-    if (performance.now() - startedAt > LATEST_MS) return LATEST_MS
-    await pause(LOOK_MS)
-  }
+  // Asked once, because asking forty pages again and again takes much of the processor.
+  const there = await Promise.race([page.evaluate(() => window.thereMs), pause(LATEST_MS).then(() => LATEST_MS)])
+  return Math.min(Math.max(there, committed), LATEST_MS)
 }
 
 interface Edits {

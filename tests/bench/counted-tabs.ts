@@ -56,6 +56,7 @@ export class CountedWorld {
   constructor() {
     // Nothing is left to chance, so that an additional random number changes no other count.
     this.clock.random = () => 0.5
+    this.#air.crowd = { ...this.#air.crowd, isSparing: () => true }
     stubBrowser(this.clock)
   }
 
@@ -75,7 +76,7 @@ export class CountedWorld {
   }
 
   #place(): CountedTab {
-    return new CountedTab(this.clock, this.#air.place('abcdefgh'[this.#air.tabs.size]!))
+    return new CountedTab(this.clock, this.#air.place('abcdefghijklmnop'[this.#air.tabs.size]!))
   }
 
   async #load(tab: CountedTab): Promise<CountedTab> {

@@ -1,5 +1,6 @@
-/** N15: which links there are in a large room. In virtual time. */
+/** N15, N16: which links there are in a large room, and what they cost. In virtual time. */
 import { beforeEach, expect, test } from 'vitest'
+import { LIMITS, TIMES } from '../../shared/limits.ts'
 import { MemoryAir, type AirTab } from '../support/memory-air.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
@@ -70,4 +71,41 @@ test('N15: an older build has a link to everybody', async () => {
   await clock.pass(10_000)
   expect(links(old)).toBe(5)
   expect(tabs.map(links)).toEqual([4, 5, 4, 4, 2])
+})
+
+/** A room with the product's limit, in which the first two vote and all reach each other. */
+async function roomOf(size: number): Promise<readonly AirTab[]> {
+  air.crowd = { ...air.crowd, others: LIMITS.linkedTabs }
+  const tabs = room('ABcdefghijklmnopqrst'.slice(0, size))
+  await clock.pass(60_000)
+  expect(tabs.map(reached)).toEqual(tabs.map(() => size - 1))
+  return tabs
+}
+
+const downs = (tabs: readonly AirTab[]): readonly string[] => tabs.flatMap(({ told }) => told.filter((one) => one.startsWith('down')))
+
+test('N16: twenty idle tabs send fewer frames than six would in a small room, and lose no link', async () => {
+  const tabs = await roomOf(20)
+  const sent = (): number => air.ends.reduce((sum, end) => sum + end.sent, 0)
+  const [before, lost] = [sent(), downs(tabs)]
+  await clock.pass(60_000)
+  expect(sent() - before).toBeLessThan((6 * 5 * 60_000) / TIMES.ping)
+  expect(downs(tabs)).toEqual(lost)
+})
+
+test('N16: when most tabs leave at once, those who stay lose no link to each other', async () => {
+  const tabs = await roomOf(20)
+  await clock.pass(1_500)
+  for (const { mesh } of tabs.slice(4)) mesh.close()
+  await clock.pass(20_000)
+  expect(downs(tabs.slice(0, 4)).filter((one) => /[ABcd]$/.test(one))).toEqual([])
+})
+
+test('N16: all learn within a minute that a tab without a vote has crashed', async () => {
+  const tabs = await roomOf(14)
+  const [stay, last] = [tabs.slice(0, -1), tabs.at(-1)!]
+  for (const end of last.ends) end.isDead = true
+  last.leave()
+  await clock.pass(40_000)
+  expect(stay.map(reached)).toEqual(stay.map(() => 12))
 })

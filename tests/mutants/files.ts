@@ -8,6 +8,7 @@ export const FILES = {
   pair: 'client/mesh/pair.ts',
   proof: 'client/mesh/proof.ts',
   seal: 'client/mesh/seal.ts',
+  silence: 'client/mesh/silence.ts',
   ways: 'client/mesh/ways.ts',
   serverWay: 'client/mesh/server-way.ts',
   applying: 'shared/host/applying.ts',

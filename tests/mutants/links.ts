@@ -11,6 +11,8 @@ const pair = inFile('pair')
 const proof = inFile('proof')
 const seal = inFile('seal')
 const serverWay = inFile('serverWay')
+const silence = inFile('silence')
+const ways = inFile('ways')
 
 export const LINKS: readonly Mutant[] = [
   mutant('both tabs of a pair begin an attempt', 'ours', direct('this.#isInitiator = owner.tab < tab', 'this.#isInitiator = true')),
@@ -36,8 +38,11 @@ export const LINKS: readonly Mutant[] = [
   mutant(
     'a link is lost while its tab waits for its turn at the server',
     'ours',
-    longWay('SILENCE_FOR_EACH: Millis = 250', 'SILENCE_FOR_EACH: Millis = 50'),
+    silence('SERVER_FOR_EACH: Millis = 250', 'SERVER_FOR_EACH: Millis = 50'),
   ),
+  mutant('a large room pings as often as a small one', 'ours', silence(' + crowd.slackFor(tab)', '')),
+  mutant('a large room that empties loses its idle links', 'ours', link('to >= from', 'true', 'shorten')),
+  mutant('a carrier in a large room keeps a loss to itself', 'ours', ways('this.#carriers.withdraw(tab)', 'void tab')),
   mutant('a signal is opened twice', 'ours', seal('number <= (this.#heard.get(from) ?? 0)', 'number < 0', 'open')),
   mutant('a signal is opened by whoever gets it', 'ours', seal('`${from} ${to}`', "''", '#cipher')),
   mutant(

@@ -105,6 +105,7 @@ export const PACE: readonly Mutant[] = [
     'ours',
     pace('stalls.toSorted((a, b) => b - a)[1] ?? 0', '0 * stalls.length', 'stallToBear'),
   ),
+  mutant('a large room has the pace of a small one', 'ours', pace(', leastPace(node))', ')', 'setPace')),
   mutant('a leader that was late once lets all wait longer', 'ours', pace('b - a)[1] ?? 0', 'b - a)[0] ?? 0', 'stallToBear')),
   mutant(
     'a leader still measures the campaign that it won',

@@ -1,10 +1,13 @@
 /** A leader with many members, of whom few vote. */
 import { expect, test } from 'vitest'
-import type { Leader } from '../../shared/raft/turn.ts'
-import { Cluster, SETTINGS } from '../support/cluster.ts'
+import { Cluster } from '../support/cluster.ts'
 import { Roads } from '../support/cluster-roads.ts'
 
-const LEARNERS = ['D', 'E', 'F', 'G', 'H', 'I']
+/** A leads, and B and C vote, too. */
+function clusterOf(members: number): Cluster {
+  const learners = Array.from({ length: members - 3 }, (_, k) => `L${k}`)
+  return Cluster.with(['A', 'B', 'C'], { learners }).timeout('A').settle()
+}
 
 /** The times between the messages to a member in the last two seconds. */
 function intervals(cluster: Cluster, to: string): ReadonlySet<number> {
@@ -14,18 +17,28 @@ function intervals(cluster: Cluster, to: string): ReadonlySet<number> {
   return new Set(times.slice(1).map((time, k) => time - times[k]!))
 }
 
-test('E31: those that do not vote get four heartbeats a second, and never miss their leader', () => {
-  const cluster = Cluster.with(['A', 'B', 'C'], { learners: LEARNERS }).timeout('A').settle()
-  const roads = new Roads(cluster, () => 5).pass(10_000)
-  expect(intervals(cluster, 'B')).toEqual(new Set([SETTINGS.heartbeat]))
-  for (const learner of LEARNERS) expect(intervals(cluster, learner)).toEqual(new Set([250]))
-  expect((cluster.node('A').role as Leader).progress.get('D')).toMatchObject({ state: 'stream', measured: { loss: 0 } })
-  expect(cluster.ids.map((id) => cluster.node(id).pace)).toEqual([150, 150, 150, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000])
+test.each([
+  [8, 150, 50],
+  [10, 450, 150],
+  [40, 1_950, 650],
+])('E31: %i members have a pace of %i ms and a heartbeat every %i, and entries wait for none', (members, pace, heartbeat) => {
+  const cluster = clusterOf(members)
+  const roads = new Roads(cluster, () => 5).pass(4_000)
+  for (const member of ['B', 'L0']) expect(intervals(cluster, member)).toEqual(new Set([heartbeat]))
+  expect(new Set(cluster.ids.map((id) => cluster.node(id).pace))).toEqual(new Set([pace]))
   cluster.propose('A', 'x')
   roads.pass(50)
   expect(cluster.ids.map((id) => cluster.applied(id))).toEqual(cluster.ids.map(() => ['x']))
-  expect(cluster.ids.map((id) => cluster.node(id).role)).toMatchObject([
-    { name: 'leader' },
-    ...Array.from({ length: 8 }, () => ({ leader: 'A' })),
-  ])
+})
+
+test('E31: forty members keep their leader when every message suddenly takes three seconds', () => {
+  const cluster = clusterOf(40)
+  let delay = 5
+  const roads = new Roads(cluster, () => delay).pass(2_000)
+  const { currentTerm } = cluster.node('A')
+  delay = 3_000
+  cluster.propose('A', 'x')
+  roads.pass(15_000)
+  expect(cluster.node('A')).toMatchObject({ currentTerm, role: { name: 'leader' } })
+  expect(cluster.ids.map((id) => cluster.applied(id))).toEqual(cluster.ids.map(() => ['x']))
 })

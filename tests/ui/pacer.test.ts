@@ -10,7 +10,7 @@ const FRAME = 16
 function played({ cost = 0, isHidden = false } = {}) {
   const clock = new MemoryClock()
   const drawn: number[] = []
-  const state = { isElecting: false }
+  const state = { isElecting: false, tabs: 3 }
   let spent = 0
   const now = (): number => clock.now() + spent
   const frames: Frames = {
@@ -25,7 +25,7 @@ function played({ cost = 0, isHidden = false } = {}) {
       drawn.push(now())
       spent += cost
     },
-    () => state.isElecting,
+    () => state,
   )
   /** Something changes every millisecond. */
   const pour = async (ms: number): Promise<void> => {
@@ -57,6 +57,13 @@ describe('a page draws', () => {
     const { drawn, pour } = played({ cost: 100 })
     await pour(2_000)
     for (const [k, at] of drawn.slice(1).entries()) expect(at - (drawn[k]! + 100)).toBeLessThanOrEqual(250 + 2 * FRAME)
+  })
+
+  test('a tenth of the time among forty tabs, also if a drawing takes long', async () => {
+    const { drawn, state, pour } = played({ cost: 100 })
+    state.tabs = 40
+    await pour(2_000)
+    expect(drawn).toHaveLength(3)
   })
 
   test.each([

@@ -1,6 +1,7 @@
 /** A network for simulated worlds in which every page has the real mesh: connections, a signaling server and tabs of one browser. */
 import { Mesh } from '../../../client/mesh/mesh.ts'
-import type { CrowdRules, MeshOptions } from '../../../client/mesh/owner.ts'
+import type { CrowdRules } from '../../../client/mesh/crowd.ts'
+import type { MeshOptions } from '../../../client/mesh/owner.ts'
 import { framesIn } from '../../../client/mesh/server-way.ts'
 import { Seal } from '../../../client/mesh/seal.ts'
 import type { Introducer, IntroducerEvents, Near, NearEvents } from '../../../client/mesh/types.ts'

@@ -1,0 +1,39 @@
+/** V6: what the tabs of a large room tell each other about their nodes. Real pages, nodes and links, in virtual time. */
+import { expect, test } from 'vitest'
+import { encodeWatch } from '../../shared/wire/lab.ts'
+import { CountedWorld } from './counted-tabs.ts'
+import type { CountedTab } from './counted-tabs.ts'
+
+const TABS = 13
+const hostOf = ({ page }: CountedTab) => page!.open!.life.host
+
+test('V6: a tab reports an edit only to an open panel, and a lost leader only if no other one follows', async () => {
+  const world = new CountedWorld()
+  const tabs = [await world.found(['Tent'])]
+  while (tabs.length < TABS) tabs.push(await world.open())
+  await world.clock.pass(20_000)
+  const [one, watching, other] = tabs.slice(-3) as [CountedTab, CountedTab, CountedTab]
+  const reportedTo = (tab: CountedTab) => hostOf(tab).reports.of(one.air.tab)[0]!.commitIndex
+  const greeting = () => hostOf(other).routes.peer(one.air.tab)!
+
+  one.page!.wish({ do: 'add', after: null, items: [{ text: 'Map', done: false }] })
+  await world.clock.pass(1_000)
+  hostOf(watching).traffic.send(one.air.tab, encodeWatch({ cluster: hostOf(one).cluster!, looking: 1 }))
+  await world.clock.pass(1_000)
+  expect(reportedTo(watching)).toBe(one.applied)
+  expect(reportedTo(other)).toBeLessThan(one.applied)
+
+  const [before, term] = [greeting(), hostOf(one).main!.currentTerm]
+  hostOf(tabs[0]!).leave()
+  await world.clock.pass(10_000)
+  expect(hostOf(one).main!.currentTerm).toBeGreaterThan(term)
+  expect(greeting()).toBe(before)
+
+  // All that vote lose each other, and go on carrying.
+  const voters = tabs.slice(1).filter((tab) => one.page!.open!.life.status.voters.includes(hostOf(tab).main!.id))
+  for (const voter of voters) voter.air.mesh.cut(voters.map(({ air }) => air.tab))
+  hostOf(one).resting.use()
+  await world.clock.pass(20_000)
+  expect(greeting().hello.led).toBe(false)
+  expect(reportedTo(other)).toBe(one.applied)
+})
