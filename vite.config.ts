@@ -97,6 +97,7 @@ export default defineConfig({
         },
       },
       { extends: true, test: { name: 'machines', root: '.', include: ['tests/machines/**/*.test.ts'], hookTimeout: 120_000 } },
+      { extends: true, test: { name: 'soak', root: '.', include: ['tests/soak/*.test.ts'], hookTimeout: 120_000 } },
     ],
   },
 })
