@@ -114,9 +114,9 @@ export function hearing(turn: Turn): Hearing {
 
 /** Sets the pace that the slowest answering voter needs, or this leader itself if it stalls again and again. */
 export function setPace({ node, moment }: Turn): void {
-  const needed = Math.max(...ways(node, moment.now).map((way) => needs(node.settings, way)), stallToBear(node), leastPace(node))
+  const needed = Math.max(...ways(node, moment.now).map((way) => needs(node.settings, way)), stallToBear(node))
   const narrower = node.pace - Math.ceil(Math.max(node.pace - needed, 0) * NARROWING)
-  node.pace = within(node.settings, Math.max(needed, narrower))
+  node.pace = within(node.settings, Math.max(needed, narrower, leastPace(node)))
 }
 
 /** The time until the next heartbeat. Enough heartbeats fit into the shortest election timeout in use that they are rarely all lost. */

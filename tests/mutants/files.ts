@@ -4,7 +4,6 @@ export const FILES = {
   direct: 'client/mesh/direct.ts',
   line: 'client/mesh/line.ts',
   link: 'client/mesh/link.ts',
-  longWay: 'client/mesh/long-way.ts',
   pair: 'client/mesh/pair.ts',
   proof: 'client/mesh/proof.ts',
   seal: 'client/mesh/seal.ts',

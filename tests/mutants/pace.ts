@@ -7,7 +7,7 @@ const election = inFile('election')
 const transfer = inFile('transfer')
 const routes = inFile('routes')
 
-const SET = 'node.pace = within(node.settings, Math.max(needed, narrower))'
+const SET = 'node.pace = within(node.settings, Math.max(needed, narrower, leastPace(node)))'
 
 export const PACE: readonly Mutant[] = [
   mutant(
