@@ -15,7 +15,12 @@ const CHECKS = [
     'svelte-check',
     ['--tsconfig', 'client/tsconfig.json', '--tsgo-experimental-api', '--fail-on-warnings', '--output', 'human'],
   ],
-  ['types of tests', 'tsc', ['-p', 'tests'], '@typescript/native'],
+  [
+    'types of tests',
+    'tsc',
+    ['-p', 'tests', '--incremental', '--tsBuildInfoFile', 'node_modules/.cache/tests.tsbuildinfo'],
+    '@typescript/native',
+  ],
   ['unused code', 'knip', []],
   ['types of server', 'tsc', ['-p', 'server'], '@typescript/native'],
   ['types of shared', 'tsc', ['-p', 'shared'], '@typescript/native'],
