@@ -2,13 +2,13 @@
 import { createHash, randomBytes } from 'node:crypto'
 
 export type LogFields = Readonly<Record<string, string | number | boolean | null>>
-export type Log = (event: string, fields?: LogFields) => void
+export type Logger = (event: string, fields?: LogFields) => void
 
-export const logToStdout: Log = (event, fields = {}) => {
+export const logToStdout: Logger = (event, fields = {}) => {
   process.stdout.write(`${JSON.stringify({ at: new Date().toISOString(), event, ...fields })}\n`)
 }
 
-export const logNothing: Log = () => {}
+export const logNothing: Logger = () => {}
 
 /** The messages of an error and of its causes. */
 export function reasonOf(error: unknown): string {

@@ -4,7 +4,7 @@ import { addressesOutside, localName } from './addresses.ts'
 import { ownCertificate, type Certificate } from './certificate.ts'
 import { logToStdout, reasonOf } from './log.ts'
 import { startServer } from './server.ts'
-import { readSettings, type Settings } from './settings.ts'
+import { readSettings, type ServerSettings } from './settings.ts'
 import { whyNoPort } from './ways-in.ts'
 
 const END_WITHIN_MS = 4_500
@@ -40,7 +40,7 @@ async function end(): Promise<void> {
 }
 
 /** Kept in a folder if possible, because browsers warn again for each new certificate. */
-async function madeCertificate({ certificates, ...outside }: Settings): Promise<Certificate> {
+async function madeCertificate({ certificates, ...outside }: ServerSettings): Promise<Certificate> {
   const name = localName()
   const names = ['localhost', ...(name === null ? [] : [name])]
   if (certificates === 'off') return ownCertificate(null, names)

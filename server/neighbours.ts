@@ -5,8 +5,8 @@
 import { createAdapter } from '@socket.io/redis-adapter'
 import { Redis } from 'ioredis'
 import { isKeeper } from '../client/mesh/proof.ts'
-import type { JoinRequest, KeepRequest, ServerToClient, Signal } from '../shared/signaling.ts'
-import type { Log } from './log.ts'
+import type { JoinRequest, KeepRequest, ServerToClient, RelayedSignal } from '../shared/signaling.ts'
+import type { Logger } from './log.ts'
 import type { ListKeeper, Seated } from './residents.ts'
 import type { Rooms, Seat } from './rooms.ts'
 import { TwoKeepers } from './two-keepers.ts'
@@ -42,7 +42,7 @@ interface Bus {
 interface Board {
   readonly rooms: Rooms
   seat(request: JoinRequest, hears: ServerToClient, neighbours: null): Seated
-  deliver(socket: string, signal: Signal): void
+  deliver(socket: string, signal: RelayedSignal): void
 }
 
 interface Neighbour {
@@ -83,7 +83,7 @@ export class Neighbours {
   /** The connection on which other parts may count what all servers share. */
   readonly redis: Redis
   readonly #listener: Redis
-  readonly #log: Log
+  readonly #log: Logger
   readonly #others = new Map<string, Neighbour>()
   readonly #here = new Map<string, Placed>()
   #io: Bus | null = null
@@ -95,14 +95,14 @@ export class Neighbours {
   #isEnding = false
   #timer: NodeJS.Timeout | undefined
 
-  private constructor(redis: Redis, listener: Redis, log: Log) {
+  private constructor(redis: Redis, listener: Redis, log: Logger) {
     this.redis = redis
     this.#listener = listener
     this.#log = log
   }
 
   /** Rejects if Redis does not answer. If it is lost later, each server goes on with its own tabs until it is back. */
-  static async connect(url: string, log: Log): Promise<Neighbours> {
+  static async connect(url: string, log: Logger): Promise<Neighbours> {
     const [speaker, listener] = [new Connection(url, SPEAKER), new Connection(url, CONNECTION)]
     for (const connection of [speaker, listener]) connection.on('error', (error) => log('redis', { why: String(error) }))
     try {

@@ -9,7 +9,7 @@ import type { Keeper, KeeperLimits } from './keeper/keeper.ts'
 import type { Neighbours } from './neighbours.ts'
 import type { TakeSeat } from './residents.ts'
 import { SERVER_LIMITS, type ServerLimits } from './limits.ts'
-import { logNothing, type Log } from './log.ts'
+import { logNothing, type Logger } from './log.ts'
 import { contentSecurityPolicy, originsOf, pathOf, readSite, withItsHash } from './site.ts'
 import { startStun, type StunServer } from './stun.ts'
 import { Switchboard } from './switchboard.ts'
@@ -39,7 +39,7 @@ export interface ServerOptions {
   readonly keeperLimits?: Partial<KeeperLimits>
   /** Redis, over which servers behind one address find each other. */
   readonly redis?: string | undefined
-  readonly log?: Log
+  readonly log?: Logger
 }
 
 export interface RunningServer {
@@ -118,7 +118,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
 }
 
 /** Another server on this computer may use the port. This one then goes on without https. */
-async function openHttpsToo(http: HttpServer, { https, host }: ServerOptions, log: Log): Promise<SecureWay | null> {
+async function openHttpsToo(http: HttpServer, { https, host }: ServerOptions, log: Logger): Promise<SecureWay | null> {
   if (https === undefined) return null
   return openHttps(http, https, host).catch((error: unknown) => {
     log('no-https', { port: https.port, why: String(error) })
@@ -133,7 +133,7 @@ function isOwnPort({ publicUrl, https }: ServerOptions): boolean {
   return protocol === 'https:' && Number(port || 443) === https?.port
 }
 
-async function findNeighbours({ redis }: ServerOptions, log: Log): Promise<Neighbours | null> {
+async function findNeighbours({ redis }: ServerOptions, log: Logger): Promise<Neighbours | null> {
   if (redis === undefined) return null
   const { Neighbours } = await import('./neighbours.ts')
   return Neighbours.connect(redis, log)
@@ -142,7 +142,7 @@ async function findNeighbours({ redis }: ServerOptions, log: Log): Promise<Neigh
 /** Its code is loaded only where a folder is named. */
 async function openKeeper(
   { keep, publicUrl, keeperLimits }: ServerOptions,
-  log: Log,
+  log: Logger,
   takeSeat: TakeSeat,
   neighbours: Neighbours | null,
 ): Promise<Keeper | null> {
@@ -154,7 +154,7 @@ async function openKeeper(
 }
 
 /** In most networks tabs connect without STUN, so a port that is in use is no reason to stop. */
-async function openStun({ stun, host }: ServerOptions, log: Log): Promise<StunServer | null> {
+async function openStun({ stun, host }: ServerOptions, log: Logger): Promise<StunServer | null> {
   if (stun === undefined) return null
   return startStun(stun, host).catch((error: unknown) => {
     log('no-stun', { port: stun, why: String(error) })

@@ -8,7 +8,7 @@ import type { IceServer } from '../shared/signaling.ts'
 import type { Certificate } from './certificate.ts'
 import { originsOf } from './site.ts'
 
-export interface Settings {
+export interface ServerSettings {
   readonly port: number
   /** Undefined: all addresses. */
   readonly host: string | undefined
@@ -46,7 +46,7 @@ const TURN_URL = new RegExp(String.raw`^turns?:${HOST_AND_PORT}(?:\?transport=(?
 const URLS_MAX = 8
 
 /** `dist`: the folder of the page unless DIST names one. If settings are wrong, a sentence for each says what is expected. */
-export function readSettings(given: Environment, dist: string): Settings | { readonly wrong: readonly string[] } {
+export function readSettings(given: Environment, dist: string): ServerSettings | { readonly wrong: readonly string[] } {
   const wrong: string[] = []
   const env = Object.fromEntries(Object.entries(given).map(([name, text = '']) => [name, bare(text)]))
   /** An empty variable counts as missing. */
@@ -64,7 +64,7 @@ export function readSettings(given: Environment, dist: string): Settings | { rea
   const [username, credential] = [env['TURN_USERNAME'] ?? '', env['TURN_CREDENTIAL'] ?? '']
   if (turn !== undefined && (username === '' || credential === ''))
     wrong.push('TURN_URLS: expected TURN_USERNAME and TURN_CREDENTIAL with it, because browsers use no TURN server without them.')
-  const settings: Settings = {
+  const settings: ServerSettings = {
     port,
     host: read('HOST', 'a name or an IP address of this computer, without a port', hostIn),
     dist: read('DIST', 'the folder of the built page, with its index.html', folderOfPage) ?? dist,

@@ -16,12 +16,12 @@ import {
   type JoinRequest,
   type SignalingRefusal,
   type ServerToClient,
-  type Signal,
+  type RelayedSignal,
 } from '../shared/signaling.ts'
 import { addressKey, forwardedAddress } from './address.ts'
 import { take, type Bucket } from '../shared/rate.ts'
 import { AddressRate, type ServerLimits } from './limits.ts'
-import { marker, type Log } from './log.ts'
+import { marker, type Logger } from './log.ts'
 import type { Neighbours } from './neighbours.ts'
 import type { ListKeeper, Seated } from './residents.ts'
 import { join, leave, route, type Rooms, type Seat } from './rooms.ts'
@@ -40,7 +40,7 @@ interface Options {
   readonly keeper: ListKeeper | null
   /** Other servers behind the same address. Null if there are none. */
   readonly neighbours?: Neighbours | null
-  readonly log: Log
+  readonly log: Logger
 }
 
 /** What is known about one open socket. */
@@ -112,7 +112,7 @@ export class Switchboard {
   }
 
   /** A signal for a socket of this server, or for a resident, that another server passes on. */
-  deliver(socket: string, signal: Signal): void {
+  deliver(socket: string, signal: RelayedSignal): void {
     this.#tell({ socket }, 'signal', signal)
   }
 

@@ -62,7 +62,7 @@ export interface SignalRequest {
   readonly bytes: Uint8Array
 }
 
-export interface Signal {
+export interface RelayedSignal {
   readonly from: string
   readonly bytes: Uint8Array
 }
@@ -83,7 +83,7 @@ export interface ClientToServer {
 export interface ServerToClient {
   joined(event: { readonly tab: string }): void
   left(event: { readonly tab: string }): void
-  signal(signal: Signal): void
+  signal(signal: RelayedSignal): void
   /** A newer socket of the same tab replaced this one. The server closes it. */
   replaced(): void
 }
@@ -119,7 +119,7 @@ export function readKeepRequest(value: unknown): KeepRequest | null {
   return isSecret(secret) && typeof on === 'boolean' ? { secret, on } : null
 }
 
-export function readSignal(value: unknown): Signal | null {
+export function readSignal(value: unknown): RelayedSignal | null {
   if (!isRecord(value)) return null
   const bytes = readBytes(value['bytes'])
   if (bytes === null || bytes.byteLength > LIMITS.signalBytes || !isTab(value['from'])) return null

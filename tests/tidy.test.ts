@@ -41,6 +41,12 @@ test('a tree that keeps the rules is found fine', () => {
   expect(inspect(FINE)).toEqual([])
 })
 
+test('two exported types with one name are found', () => {
+  expect(inspect({ ...FINE, 'server/term.ts': 'export class Term {}' })).toEqual([
+    'server/term.ts: shared/raft/types.ts exports a Term, too',
+  ])
+})
+
 describe('imports', () => {
   test.each([
     ['shared/raft/log.ts', "import { LIMITS } from '../limits.ts'", 'shared/raft may not import shared/limits.ts'],

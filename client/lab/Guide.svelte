@@ -2,7 +2,7 @@
   /** The current text of the scenario, the button that it offers, and the other scenarios. */
   import type { PracticeDeed } from '../../shared/recording/types.ts'
   import { SCENARIOS } from '../../shared/recording/scenarios.ts'
-  import type { Offer, Scenario } from '../../shared/recording/steps.ts'
+  import type { LessonButton, Scenario } from '../../shared/recording/steps.ts'
   import Menu, { type MenuEntry } from '../ui/parts/Menu.svelte'
   import { ITEM } from '../ui/words/items.ts'
   import Sign from './Sign.svelte'
@@ -13,7 +13,7 @@
     /** Counted from 0. */
     nth: number
     text: string
-    offers: readonly (Offer & { readonly done: boolean })[]
+    offers: readonly (LessonButton & { readonly done: boolean })[]
     /** Nothing new will follow. */
     over: boolean
     time: string

@@ -6,7 +6,7 @@
   import Said from '../ui/parts/Said.svelte'
   import type { Hue } from '../ui/view.ts'
   import { GAP_PX, type Side } from './labels.ts'
-  import { isNarrow, type Place, type Room } from './layout.ts'
+  import { isNarrow, type Place, type Space } from './layout.ts'
   import { shapeOf } from './shape.ts'
   import { briefStanding, standing, standingInMotion } from './words.ts'
 
@@ -23,7 +23,7 @@
     isKeeper: boolean
     place: Place
     radius: number
-    room: Room
+    room: Space
     /** Where its text is. */
     side: Side
     /** The picture changes with every frame. */

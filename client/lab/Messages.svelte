@@ -7,13 +7,13 @@
   import { prefersReducedMotion } from 'svelte/motion'
   import type { NodeId } from '../../shared/raft/types.ts'
   import type { Flight, Picture } from '../../shared/recording/types.ts'
-  import type { Place, Room } from './layout.ts'
+  import type { Place, Space } from './layout.ts'
   import { kindOf, type MessageKind } from './messages.ts'
 
   interface Props {
     picture: Picture
     placeOf: (id: NodeId) => Place
-    room: Room
+    room: Space
     radius: number
   }
   let { picture, placeOf, room, radius }: Props = $props()

@@ -1,6 +1,6 @@
 /** On which side of its boat each name stands, so that no line between boats crosses it. Messages move along these lines. */
 import type { NodeId } from '../../shared/raft/types.ts'
-import { boatRadius, isNarrow, reefOf, type Place, type Room } from './layout.ts'
+import { boatRadius, isNarrow, reefOf, type Place, type Space } from './layout.ts'
 
 /** `lean`: the text is centred at 0. At 1 it would begin at the middle of its boat, at -1 it would end there. */
 export interface Side {
@@ -28,7 +28,7 @@ export interface Box {
 }
 
 /** The room for a text of usual length. */
-export function boxAt({ x, y }: Place, { at, lean }: Side, room: Room): Box {
+export function boxAt({ x, y }: Place, { at, lean }: Side, room: Space): Box {
   const [width, height] = [isNarrow(room) ? 94 : 112, HEIGHT_PX]
   const away = boatRadius(room) + GAP_PX
   const isUpright = at === 'below' || at === 'above'
@@ -38,7 +38,7 @@ export function boxAt({ x, y }: Place, { at, lean }: Side, room: Room): Box {
 }
 
 /** The best side for each boat, one after the other. `isParted`: the picture also says what each part of the network can do. */
-export function sidesOf(places: ReadonlyMap<NodeId, Place>, isParted: boolean, room: Room): ReadonlyMap<NodeId, Side> {
+export function sidesOf(places: ReadonlyMap<NodeId, Place>, isParted: boolean, room: Space): ReadonlyMap<NodeId, Side> {
   const all = [...places.values()]
   const lines = all.flatMap((from, nth) => all.slice(nth + 1).map((to) => [from, to] as const))
   const taken: Box[] = isParted ? [...textsIn(room)] : []
@@ -58,7 +58,7 @@ export function sidesOf(places: ReadonlyMap<NodeId, Place>, isParted: boolean, r
 }
 
 /** The texts of Sides.svelte. */
-function textsIn({ width, height }: Room): readonly Box[] {
+function textsIn({ width, height }: Space): readonly Box[] {
   if (reefOf({ width, height }) === 'upright') return [{ left: 0, top: 0, right: width, bottom: 102 }]
   return [
     { left: 0, top: 0, right: width / 2, bottom: 36 },

@@ -8,7 +8,7 @@ export interface Place {
   readonly y: number
 }
 
-export interface Room {
+export interface Space {
   readonly width: number
   readonly height: number
 }
@@ -26,16 +26,16 @@ const BELOW_PX = 48
 const ASIDE_PX = 88
 
 /** The distance from the centre of a boat to its buoy, in px. */
-export function boatRadius(room: Room): number {
+export function boatRadius(room: Space): number {
   return isNarrow(room) ? (room.height < 300 ? 19 : 22) : 28
 }
 
 /** True for the panel of a list, and for phones. */
-export function isNarrow({ width }: Room): boolean {
+export function isNarrow({ width }: Space): boolean {
   return width < LEVEL_BELOW_PX
 }
 
-export function reefOf(room: Room): Reef {
+export function reefOf(room: Space): Reef {
   return isNarrow(room) ? 'level' : 'upright'
 }
 
@@ -62,7 +62,7 @@ export function partsOf({ nodes, faults }: Picture): readonly (readonly NodeId[]
 export function placesOf(
   nodes: readonly Pick<DrawnNode, 'id'>[],
   parts: readonly (readonly NodeId[])[],
-  room: Room,
+  room: Space,
 ): ReadonlyMap<NodeId, Place> {
   if (parts.length < 2)
     return ringOf(
@@ -79,7 +79,7 @@ export function placesOf(
 }
 
 /** On a ring, beginning at the top. */
-function ringOf(ids: readonly NodeId[], room: Room): ReadonlyMap<NodeId, Place> {
+function ringOf(ids: readonly NodeId[], room: Space): ReadonlyMap<NodeId, Place> {
   const radius = boatRadius(room)
   const top = radius * ABOVE + 6
   const bottom = room.height - radius - BELOW_PX
@@ -96,7 +96,7 @@ function ringOf(ids: readonly NodeId[], room: Room): ReadonlyMap<NodeId, Place> 
 }
 
 /** Beside an upright reef, between two shares of the width: in a zigzag from the top. */
-function column(ids: readonly NodeId[], room: Room, from: number, to: number): ReadonlyMap<NodeId, Place> {
+function column(ids: readonly NodeId[], room: Space, from: number, to: number): ReadonlyMap<NodeId, Place> {
   const bottom = room.height - boatRadius(room) - BELOW_PX
   const isLow = room.height < LOW_PX
   const top = room.height * (isLow ? 0.28 : 0.36)
@@ -112,7 +112,7 @@ function column(ids: readonly NodeId[], room: Room, from: number, to: number): R
 }
 
 /** Above or below a level reef: side by side in a slight zigzag, so that all connections are visible. */
-function row(ids: readonly NodeId[], room: Room, side: 0 | 1): ReadonlyMap<NodeId, Place> {
+function row(ids: readonly NodeId[], room: Space, side: 0 | 1): ReadonlyMap<NodeId, Place> {
   const lowest = room.height - boatRadius(room) - BELOW_PX
   // With room for a name above.
   const highest = boatRadius(room) + BELOW_PX - 4

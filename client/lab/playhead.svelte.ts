@@ -6,7 +6,7 @@
 import type { Millis } from '../../shared/raft/types.ts'
 import type { Sentence } from '../../shared/recording/tell.ts'
 import type { Picture } from '../../shared/recording/types.ts'
-import type { Source, Stop } from './source.ts'
+import type { Source, FilmStop } from './source.ts'
 
 const SEEN_MS = 600
 const WAITED_MS = 2_000
@@ -232,7 +232,7 @@ export class Playhead {
 
   /** Moves to a time, past all stops on the way. Returns true if playback ends at one of them. */
   #advance(to: Millis): boolean {
-    let next: Stop | undefined
+    let next: FilmStop | undefined
     while ((next = this.#source.stops[this.#stop + 1]) !== undefined && next.at <= to) {
       this.#reach(this.#stop + 1, next.at)
       if (next.halts || (this.#runs === 'to-next' && this.#stop >= this.#goal)) return true

@@ -7,7 +7,7 @@ import type { Scenario } from '../../shared/recording/steps.ts'
 import type { Sentence } from '../../shared/recording/tell.ts'
 import type { PracticeDeed } from '../../shared/recording/types.ts'
 import type { Answered, WorkerRequest } from './practice-worker.ts'
-import type { Source, Stop } from './source.ts'
+import type { Source, FilmStop } from './source.ts'
 import { Story } from './story.ts'
 
 /** The film is at least this much ahead of the moment shown, and grows by this much at a time. */
@@ -55,7 +55,7 @@ export class PracticeSource implements Source {
     return this.#read.told
   }
 
-  get stops(): readonly Stop[] {
+  get stops(): readonly FilmStop[] {
     return this.#read.stops
   }
 

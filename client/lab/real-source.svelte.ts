@@ -6,7 +6,7 @@ import type { Film } from '../../shared/recording/film.ts'
 import type { Sentence } from '../../shared/recording/tell.ts'
 import type { PracticeDeed, Sailor } from '../../shared/recording/types.ts'
 import { RealTabs } from './real-tabs.ts'
-import type { Source, Stop } from './source.ts'
+import type { Source, FilmStop } from './source.ts'
 import { Story } from './story.ts'
 
 export class RealSource implements Source {
@@ -46,7 +46,7 @@ export class RealSource implements Source {
   }
 
   /** A time without events is one stop, however many heartbeats it has, so that Back leads to the event before it. */
-  readonly stops = $derived.by((): readonly Stop[] =>
+  readonly stops = $derived.by((): readonly FilmStop[] =>
     this.#read.stops.filter(({ sentence }, nth, all) => nth === 0 || sentence !== all[nth - 1]!.sentence),
   )
 

@@ -2,7 +2,7 @@
 import type { Millis } from '../../shared/raft/types.ts'
 import type { Film } from '../../shared/recording/film.ts'
 import type { Stage } from '../../shared/recording/stages.ts'
-import type { Offer, Scenario } from '../../shared/recording/steps.ts'
+import type { LessonButton, Scenario } from '../../shared/recording/steps.ts'
 import type { PracticeDeed } from '../../shared/recording/types.ts'
 import { Playhead } from './playhead.svelte.ts'
 import { PracticeSource } from './practice.svelte.ts'
@@ -30,7 +30,7 @@ export class Run {
   /** The current text of the scenario. */
   readonly chapter = $derived.by((): Stage => this.source.chapterAt(this.playhead.stop))
 
-  readonly offers = $derived.by((): readonly (Offer & { readonly done: boolean })[] =>
+  readonly offers = $derived.by((): readonly (LessonButton & { readonly done: boolean })[] =>
     this.chapter.offers.map((offer) => ({
       ...offer,
       done: this.#isUnderWay(offer) || wasDone(this.source.film, offer.deeds, this.chapter.since, this.playhead.at),
@@ -59,7 +59,7 @@ export class Run {
     this.source.do(this.playhead.at, deeds)
   }
 
-  #isUnderWay({ deeds }: Offer): boolean {
+  #isUnderWay({ deeds }: LessonButton): boolean {
     const last = this.#last
     if (last === null || last.at < this.chapter.since || last.at >= this.playhead.at) return false
     return JSON.stringify(last.deeds) === JSON.stringify(deeds)

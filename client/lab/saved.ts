@@ -3,14 +3,14 @@ import type { Millis } from '../../shared/raft/types.ts'
 import { Film } from '../../shared/recording/film.ts'
 import type { Sentence } from '../../shared/recording/tell.ts'
 import type { Recording } from '../../shared/recording/types.ts'
-import type { Source, Stop } from './source.ts'
+import type { Source, FilmStop } from './source.ts'
 import { Story } from './story.ts'
 
 export class SavedSource implements Source {
   readonly film: Film
   readonly until: Millis
   readonly told: readonly Sentence[]
-  readonly stops: readonly Stop[]
+  readonly stops: readonly FilmStop[]
   readonly isWhole = true
 
   constructor(recording: Recording) {

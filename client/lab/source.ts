@@ -9,7 +9,7 @@ export interface Source {
   /** The film is complete up to here. A rune, so that drawings follow it. */
   readonly until: Millis
   /** All moments with something new to read, in order. The first is the beginning of the film. */
-  readonly stops: readonly Stop[]
+  readonly stops: readonly FilmStop[]
   readonly told: readonly Sentence[]
   /** Nothing will be added. */
   readonly isWhole?: true
@@ -17,7 +17,7 @@ export interface Source {
   want(at: Millis): void
 }
 
-export interface Stop {
+export interface FilmStop {
   readonly at: Millis
   /** The index in `told` of the sentence at this moment. */
   readonly sentence: number

@@ -1,12 +1,12 @@
 /** A recording as text: a sentence for each important event, and the texts of a scenario when their conditions hold. */
 import type { Millis } from '../../shared/raft/types.ts'
 import type { Film } from '../../shared/recording/film.ts'
-import { namesOf, type Names } from '../../shared/recording/names.ts'
+import { namesOf, type NodeNames } from '../../shared/recording/names.ts'
 import { Lesson, type Stage } from '../../shared/recording/stages.ts'
 import type { Scenario } from '../../shared/recording/steps.ts'
 import { Teller, type Sentence } from '../../shared/recording/tell.ts'
 import type { Picture } from '../../shared/recording/types.ts'
-import type { Stop } from './source.ts'
+import type { FilmStop } from './source.ts'
 import { openingWords, SAYS } from './words.ts'
 
 /** A text of the scenario that would appear this shortly before a sentence appears together with it. */
@@ -16,7 +16,7 @@ const TOGETHER_MS: Millis = 40
 export class Story {
   readonly #film: Film
   readonly #began: Picture
-  readonly #name: Names
+  readonly #name: NodeNames
   readonly #teller: Teller
   readonly #lesson: Lesson
   /** How many of the film's events were read. */
@@ -46,9 +46,9 @@ export class Story {
   }
 
   /** The sentences up to that time, and all moments with something new to read. */
-  until(until: Millis): { readonly told: readonly Sentence[]; readonly stops: readonly Stop[] } {
+  until(until: Millis): { readonly told: readonly Sentence[]; readonly stops: readonly FilmStop[] } {
     const told: Sentence[] = []
-    const stops: Stop[] = []
+    const stops: FilmStop[] = []
     const sentences = [openingOf(this.#began, this.#name), ...this.#teller.sentences]
     const chapters = this.chapters.slice(1).map(({ since }, nth) => ({ at: meeting(since, sentences), chapter: nth + 1 }))
     let chapter = 0
@@ -79,6 +79,6 @@ function meeting(at: Millis, told: readonly Sentence[]): Millis {
 }
 
 /** The state at the beginning of the film. */
-function openingOf(picture: Picture, name: Names): Sentence {
+function openingOf(picture: Picture, name: NodeNames): Sentence {
   return { at: picture.at, text: openingWords(picture, name), nodes: [], kind: 'leader' }
 }

@@ -3,19 +3,19 @@ import type { NodeId } from '../../shared/raft/types.ts'
 import { isCut } from '../../shared/recording/glances.ts'
 import type { DrawnNode, Picture } from '../../shared/recording/types.ts'
 
-export interface Way {
+export interface DrawnWay {
   readonly from: NodeId
   readonly to: NodeId
   readonly is: 'calm' | 'live' | 'asks' | 'cut' | 'none'
 }
 
-export function waysOf({ nodes, faults }: Picture): readonly Way[] {
+export function waysOf({ nodes, faults }: Picture): readonly DrawnWay[] {
   return nodes.flatMap((a, nth) =>
-    nodes.slice(nth + 1).map((b): Way => ({ from: a.id, to: b.id, is: isCut(faults, a.id, b.id) ? 'cut' : kindOf(a, b) })),
+    nodes.slice(nth + 1).map((b): DrawnWay => ({ from: a.id, to: b.id, is: isCut(faults, a.id, b.id) ? 'cut' : kindOf(a, b) })),
   )
 }
 
-function kindOf(a: DrawnNode, b: DrawnNode): Way['is'] {
+function kindOf(a: DrawnNode, b: DrawnNode): DrawnWay['is'] {
   if (a.state === 'gone' || b.state === 'gone') return 'none'
   if (leads(a, b) || leads(b, a)) return 'live'
   return asks(a, b) || asks(b, a) ? 'asks' : 'calm'

@@ -10,7 +10,7 @@ import type { IceServer } from '../../shared/signaling.ts'
 import { encodeFrame } from './frames.ts'
 import { neverOpens } from './never-opens.ts'
 import { readCandidate } from './signals.ts'
-import { DIRECT_TAKES, DRAINED_BYTES, type Channel, type ChannelEvents, type ChannelSignal } from './types.ts'
+import { DIRECT_CAPACITY, DRAINED_BYTES, type Channel, type ChannelEvents, type ChannelSignal } from './types.ts'
 
 interface Options {
   readonly initiator: boolean
@@ -44,7 +44,7 @@ export function openChannel({ initiator, ice }: Options, events: ChannelEvents):
   if (channel !== null) takeFrames(channel, () => !isOver, events)
 
   return {
-    takes: DIRECT_TAKES,
+    capacity: DIRECT_CAPACITY,
     send: (frame, mayBeLost = false) => (mayBeLost && loose(frame)) || (attempt(() => peer.send(frame)) && channel?.readyState === 'open'),
     buffered: () => channel?.bufferedAmount ?? 0,
     signal: (signal) => void attempt(() => peer.signal(signal)),

@@ -9,7 +9,7 @@ import type { Result } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { decodeCarry, encodeCarry, type Carry } from './carry.ts'
 
-export type Frame =
+export type ChannelFrame =
   /** Our HELLO, with a request for theirs. The answer proves that frames arrive. */
   | { readonly type: 'ask'; readonly hello: Uint8Array }
   | { readonly type: 'answer'; readonly hello: Uint8Array }
@@ -44,7 +44,7 @@ export type FrameRefusal =
   | 'bad-carry'
 
 const CODES = { ask: 1, answer: 2, tell: 3, ping: 4, whole: 5, part: 6, refuse: 7, bye: 8, carry: 9 } as const
-const TYPES = new Map<number, Frame['type']>(Object.entries(CODES).map(([type, code]) => [code, type as Frame['type']]))
+const TYPES = new Map<number, ChannelFrame['type']>(Object.entries(CODES).map(([type, code]) => [code, type as ChannelFrame['type']]))
 
 const PART_HEADER = 9
 /** The most parts of a message. Some channels take only frames of half the length. */
@@ -52,7 +52,7 @@ const PARTS_MAX = Math.ceil(LIMITS.messageBytes / (LIMITS.frameBytes / 2))
 const REASON_BYTES = 1024
 const NOTHING = new Uint8Array(0)
 
-export function encodeFrame(frame: Frame): Uint8Array {
+export function encodeFrame(frame: ChannelFrame): Uint8Array {
   if (frame.type === 'part') return encodePart(frame)
   const body = bodyOf(frame)
   const bytes = new Uint8Array(1 + body.byteLength)
@@ -61,7 +61,7 @@ export function encodeFrame(frame: Frame): Uint8Array {
   return bytes
 }
 
-function bodyOf(frame: Exclude<Frame, FramePart>): Uint8Array {
+function bodyOf(frame: Exclude<ChannelFrame, FramePart>): Uint8Array {
   switch (frame.type) {
     case 'ask':
     case 'answer':
@@ -91,7 +91,7 @@ function encodePart({ number, index, count, piece }: FramePart): Uint8Array {
 }
 
 /** Pieces of the result are views of `bytes`. */
-export function decodeFrame(bytes: unknown): Result<Frame, FrameRefusal> {
+export function decodeFrame(bytes: unknown): Result<ChannelFrame, FrameRefusal> {
   if (!(bytes instanceof Uint8Array)) return refused('not-binary')
   if (bytes.byteLength === 0) return refused('empty')
   if (bytes.byteLength > LIMITS.frameBytes) return refused('too-long')
@@ -121,7 +121,7 @@ export function decodeFrame(bytes: unknown): Result<Frame, FrameRefusal> {
   }
 }
 
-function decodePart(bytes: Uint8Array): Result<Frame, FrameRefusal> {
+function decodePart(bytes: Uint8Array): Result<ChannelFrame, FrameRefusal> {
   if (bytes.byteLength <= PART_HEADER) return refused('bad-part')
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const [number, index, count] = [view.getUint32(1), view.getUint16(5), view.getUint16(7)]
@@ -129,7 +129,7 @@ function decodePart(bytes: Uint8Array): Result<Frame, FrameRefusal> {
   return { ok: true, value: { type: 'part', number, index, count, piece: bytes.subarray(PART_HEADER) } }
 }
 
-const refused = (error: FrameRefusal): Result<Frame, FrameRefusal> => ({ ok: false, error })
+const refused = (error: FrameRefusal): Result<ChannelFrame, FrameRefusal> => ({ ok: false, error })
 
 /** True if a message fits in one frame. It then never waits behind larger ones. */
 export const fitsFrame = (message: Uint8Array, frameBytes: number): boolean => message.byteLength < frameBytes

@@ -1,12 +1,22 @@
 /**
  * One channel to one peer: greeting, pings, messages and cuts. Small messages (one frame) are sent at once. Large ones wait in a queue
- * and are sent in pieces, so that a small message never waits behind more bulk than `takes` allows. Small messages keep their order, and
+ * and are sent in pieces, so that a small message never waits behind more bulk than `capacity` allows. Small messages keep their order, and
  * so do large ones, but small ones may overtake large ones.
  */
 import type { Millis } from '../../shared/host/ports.ts'
 import { LIMITS, TIMES } from '../../shared/limits.ts'
-import { assemble, decodeFrame, encodeFrame, fitsFrame, partCount, partOf, type Assembly, type Frame, type FramePart } from './frames.ts'
-import { dueAt, greet, hear, pass, said, shorten, wake, type Link, type LinkStep } from './link.ts'
+import {
+  assemble,
+  decodeFrame,
+  encodeFrame,
+  fitsFrame,
+  partCount,
+  partOf,
+  type Assembly,
+  type ChannelFrame,
+  type FramePart,
+} from './frames.ts'
+import { dueAt, greet, hear, pass, said, shorten, wake, type Liveness, type LinkStep } from './link.ts'
 import type { Carry } from './carry.ts'
 import type { Channel, ChannelEvents } from './types.ts'
 
@@ -40,7 +50,7 @@ export interface LineOwner {
   tell(event: LineEvent): void
 }
 
-export type LastFrame = Extract<Frame, { readonly type: 'bye' | 'refuse' }>
+export type LastFrame = Extract<ChannelFrame, { readonly type: 'bye' | 'refuse' }>
 
 /** A tab that is not admitted within this time is asked to reload. Older builds give up an attempt after ten seconds. */
 const ADMIT_WITHIN: Millis = 5_000
@@ -54,7 +64,7 @@ const REST_SILENCE: Millis = 30_000
 export class Line {
   readonly channel: Channel
   readonly #owner: LineOwner
-  #link: Link | null = null
+  #link: Liveness | null = null
   #assembly: Assembly | null = null
   readonly #bulk: Uint8Array[] = []
   #bulkBytes = 0
@@ -70,7 +80,7 @@ export class Line {
   /** Before this, nothing is sent, and only a HELLO is accepted. */
   #isAdmitted: boolean
   /** The HELLO of a tab without proof. It sends it only once. */
-  #plea: Extract<Frame, { readonly hello: Uint8Array }> | null = null
+  #plea: Extract<ChannelFrame, { readonly hello: Uint8Array }> | null = null
 
   constructor(owner: LineOwner, open: (events: Omit<ChannelEvents, 'signal'>) => Channel) {
     this.#owner = owner
@@ -103,7 +113,7 @@ export class Line {
   }
 
   get #helloPause(): Millis {
-    return this.channel.takes.helloPause
+    return this.channel.capacity.helloPause
   }
 
   get #silence(): Millis {
@@ -144,7 +154,7 @@ export class Line {
   /** `mayBeLost`: see `Transport.send`. */
   send(message: Uint8Array, mayBeLost = false): void {
     if (!this.isUp) return this.#owner.count('dropped:down')
-    if (fitsFrame(message, this.channel.takes.frame)) return void this.#put({ type: 'whole', message }, mayBeLost)
+    if (fitsFrame(message, this.channel.capacity.frame)) return void this.#put({ type: 'whole', message }, mayBeLost)
     const isTooMuch = message.byteLength > LIMITS.messageBytes || this.#bulkBytes + message.byteLength > QUEUE_BYTES
     if (isTooMuch) return this.#owner.count(message.byteLength > LIMITS.messageBytes ? 'dropped:too-long' : 'dropped:full')
     this.#bulk.push(message)
@@ -154,7 +164,7 @@ export class Line {
 
   /** Returns false if this would delay the tab's own messages, or if the frame was not sent. */
   carry(frame: Carry): boolean {
-    return this.isUp && this.channel.buffered() <= this.channel.takes.bulk && this.#put(frame)
+    return this.isUp && this.channel.buffered() <= this.channel.capacity.bulk && this.#put(frame)
   }
 
   /** Sends the last frame at once and closes the channel. No more events follow. */
@@ -181,7 +191,7 @@ export class Line {
     this.#owner.replan()
   }
 
-  #plead(frame: Frame): void {
+  #plead(frame: ChannelFrame): void {
     if (!('hello' in frame)) return this.#owner.count('refused:unproven')
     this.#plea = frame
     return this.#judge(this.#owner.now())
@@ -223,7 +233,7 @@ export class Line {
     if (!this.#isDead) this.#obey(frame)
   }
 
-  #obey(frame: Frame): void {
+  #obey(frame: ChannelFrame): void {
     if (frame.type === 'bye') return this.#owner.tell({ type: 'bye', message: frame.message })
     if (frame.type === 'refuse') return this.#owner.tell({ type: 'refused', reason: frame.reason })
     if (frame.type !== 'whole' && frame.type !== 'part' && frame.type !== 'carry') return undefined
@@ -252,7 +262,7 @@ export class Line {
   }
 
   /** Returns whether the frame was sent. */
-  #put(frame: Frame, mayBeLost = false): boolean {
+  #put(frame: ChannelFrame, mayBeLost = false): boolean {
     if (this.#isDead) return false
     const why = this.#owner.isCut() ? 'cut' : this.channel.buffered() > LIMITS.bufferedBytes ? 'full' : 'unsent'
     const bytes = encodeFrame(frame)
@@ -266,7 +276,7 @@ export class Line {
   }
 
   #pump(): void {
-    const { frame, bulk } = this.channel.takes
+    const { frame, bulk } = this.channel.capacity
     while (this.#bulk.length > 0 && !this.#isDead && this.channel.buffered() + frame <= bulk) {
       const message = this.#bulk[0]!
       this.#put(partOf(message, this.#part.number, this.#part.index, frame))

@@ -6,9 +6,9 @@
  */
 import type { Millis } from '../../shared/host/ports.ts'
 import { TIMES } from '../../shared/limits.ts'
-import type { Frame } from './frames.ts'
+import type { ChannelFrame } from './frames.ts'
 
-export interface Link {
+export interface Liveness {
   readonly name: 'greeting' | 'up'
   readonly since: Millis
   /** When the last frame arrived. */
@@ -25,7 +25,7 @@ export interface Link {
 }
 
 export interface LinkStep {
-  readonly link: Link
+  readonly link: Liveness
   readonly send: readonly ('ask' | 'answer' | 'ping')[]
   readonly event: 'up' | 'hello' | 'down' | null
 }
@@ -37,14 +37,14 @@ const ROUND_TRIP_MAX: Millis = 2_000
 const PINGS = TIMES.linkLost / TIMES.ping
 
 /** The state of a channel that has just opened. */
-export function greet(now: Millis): Link {
+export function greet(now: Millis): Liveness {
   return { name: 'greeting', since: now, heard: now, due: now, granted: false, asked: null, answeredAt: now, hello: null }
 }
 
-export function hear(before: Link, frame: Frame, now: Millis, silence: Millis = TIMES.linkLost): LinkStep {
+export function hear(before: Liveness, frame: ChannelFrame, now: Millis, silence: Millis = TIMES.linkLost): LinkStep {
   const hello = 'hello' in frame ? frame.hello : before.hello
   const asked = frame.type === 'ask' ? (before.asked ?? Math.max(now, before.answeredAt)) : frame.type === 'answer' ? before.asked : null
-  const link: Link = { ...before, heard: now, granted: false, asked, hello }
+  const link: Liveness = { ...before, heard: now, granted: false, asked, hello }
   const isNew = hello !== null && (before.hello === null || !isSame(hello, before.hello))
   const due = now + silence / PINGS
   if (link.name === 'up') return { link, send: frame.type === 'ask' ? ['answer'] : [], event: isNew ? 'hello' : null }
@@ -59,17 +59,17 @@ export function hear(before: Link, frame: Frame, now: Millis, silence: Millis = 
 }
 
 /** A frame was sent. It shows that we are there, so the next ping can wait. */
-export function said(link: Link, now: Millis, silence: Millis): Link {
+export function said(link: Liveness, now: Millis, silence: Millis): Liveness {
   return link.name === 'up' ? { ...link, due: now + silence / PINGS } : link
 }
 
 /** Silence counts from now on, and the other side is told at once that we are there. */
-export function wake(link: Link, now: Millis): Link {
+export function wake(link: Liveness, now: Millis): Liveness {
   return link.name === 'up' ? { ...link, heard: now, due: now } : link
 }
 
 /** Less silence is allowed than before. The other side could not know that, so the shorter time counts from now. */
-export function shorten(link: Link, now: Millis, { from, to }: { readonly from: Millis; readonly to: Millis }): Link {
+export function shorten(link: Liveness, now: Millis, { from, to }: { readonly from: Millis; readonly to: Millis }): Liveness {
   if (to >= from) return link
   return { ...link, heard: Math.min(now, link.heard + from - to), due: Math.min(link.due, now + to / PINGS) }
 }
@@ -78,7 +78,7 @@ export function shorten(link: Link, now: Millis, { from, to }: { readonly from: 
  * Time has passed. If our own timer was late (`isLate`), frames may be waiting behind it, so a silence is forgiven. But only once: a page
  * whose timers are always late must still notice lost links.
  */
-export function pass(before: Link, now: Millis, isLate: boolean, silence: Millis = TIMES.linkLost): LinkStep {
+export function pass(before: Liveness, now: Millis, isLate: boolean, silence: Millis = TIMES.linkLost): LinkStep {
   const due = now + silence / PINGS
   if (before.name === 'greeting') return now < before.due ? stay(before) : { link: { ...before, due }, send: ['ask'], event: null }
   if (now >= lostAt(before, silence)) {
@@ -89,13 +89,13 @@ export function pass(before: Link, now: Millis, isLate: boolean, silence: Millis
 }
 
 /** The latest time at which `pass` has to be called. */
-export function dueAt(link: Link, silence: Millis): Millis {
+export function dueAt(link: Liveness, silence: Millis): Millis {
   return link.name === 'up' ? Math.min(link.due, lostAt(link, silence)) : link.due
 }
 
-const lostAt = ({ heard, asked }: Link, silence: Millis): Millis => Math.min(heard, asked ?? Infinity) + silence
+const lostAt = ({ heard, asked }: Liveness, silence: Millis): Millis => Math.min(heard, asked ?? Infinity) + silence
 
-const stay = (link: Link): LinkStep => ({ link, send: [], event: null })
+const stay = (link: Liveness): LinkStep => ({ link, send: [], event: null })
 
 function isSame(one: Uint8Array, other: Uint8Array): boolean {
   return one.byteLength === other.byteLength && one.every((byte, at) => byte === other[at])

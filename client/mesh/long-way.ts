@@ -3,7 +3,7 @@
  * there.
  */
 import type { Millis } from '../../shared/host/ports.ts'
-import type { Channel, ChannelEvents, Takes } from './types.ts'
+import type { Channel, ChannelEvents, Capacity } from './types.ts'
 
 export interface LongWayOwner {
   now(): Millis
@@ -43,7 +43,7 @@ export class LongWay implements Channel {
     this.#events = events
   }
 
-  get takes(): Takes {
+  get capacity(): Capacity {
     return { frame: PIECE_BYTES, bulk: this.#pace.bulk, helloPause: this.#owner.isLoose() ? LOOSE_HELLO_PAUSE : 0 }
   }
 

@@ -10,7 +10,7 @@ export type ChannelSignal =
 
 /** One peer connection with its data channel, ordered and reliable while it lasts. Its methods do not throw. */
 export interface Channel {
-  readonly takes: Takes
+  readonly capacity: Capacity
   /** Returns false if the frame was not accepted. With `mayBeLost` it may be lost or overtaken, and never delays a later one. */
   send(frame: Uint8Array, mayBeLost?: boolean): boolean
   /** How many accepted bytes have not been sent yet. */
@@ -25,7 +25,7 @@ export interface Channel {
   finish(): void
 }
 
-export interface Takes {
+export interface Capacity {
   /** `frame` and `bulk` are in bytes. */
   readonly frame: number
   /** How much bulk may be buffered before a small message, or before the last one of a closing page. */
@@ -47,7 +47,7 @@ export interface ChannelEvents {
 }
 
 /** The limits of a data channel. */
-export const DIRECT_TAKES: Takes = { frame: LIMITS.frameBytes, bulk: 96 * 1024, helloPause: 0 }
+export const DIRECT_CAPACITY: Capacity = { frame: LIMITS.frameBytes, bulk: 96 * 1024, helloPause: 0 }
 /** At this level the channel asks for more. */
 export const DRAINED_BYTES = 32 * 1024
 

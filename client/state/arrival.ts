@@ -1,6 +1,6 @@
 /** How far this tab has come with a list: looks for somebody who has it, waits for them, copies it, has it. */
 import { companyOf, ownCopy } from '../../shared/open-list/for-page.ts'
-import type { OpenLife, OwnCopy } from '../../shared/open-list/for-page.ts'
+import type { OpenLife, CopyProgress } from '../../shared/open-list/for-page.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Person } from '../../shared/life/ports.ts'
 import type { Alone, Notice } from '../ui/view.ts'
@@ -12,7 +12,7 @@ const WAITING_AFTER_MS = 4_000
 /** On a slow network it takes five round trips and the code of the links before the signaling server has introduced this tab. */
 const NO_SERVER_AFTER_MS = 8_000
 
-export type Stage =
+export type ArrivalStage =
   | { readonly at: 'looking' }
   | { readonly at: 'waiting'; readonly why: Alone }
   | { readonly at: 'here' }
@@ -49,7 +49,7 @@ export class Arrival {
     return this.#isHere
   }
 
-  look(now: number): Stage {
+  look(now: number): ArrivalStage {
     const copy = ownCopy(this.#life)
     this.#reached = this.#reach()
     this.#isHere ||= copy !== null && this.#hasWhatOthersAgreed(copy)
@@ -69,7 +69,7 @@ export class Arrival {
   }
 
   /** "Nobody is here" is shown only if the signaling server knows nobody else either, or if the connected tabs have nothing. */
-  #alone(now: number): Stage {
+  #alone(now: number): ArrivalStage {
     if (this.#reached === 'impossible') return { at: 'waiting', why: 'browser' }
     if (this.#reached === 'apart') return { at: 'waiting', why: 'networks' }
     if (this.#reached === 'full') return { at: 'waiting', why: 'full' }
@@ -81,7 +81,7 @@ export class Arrival {
   }
 
   /** The notices that follow from this stage. */
-  notices(stage: Stage, people: People): readonly Notice[] {
+  notices(stage: ArrivalStage, people: People): readonly Notice[] {
     if (stage.at === 'here' && this.#reached === 'apart') return [{ is: 'apart' }]
     if (stage.at === 'here' && this.#reached === 'impossible') return [{ is: 'no-links' }]
     if (stage.at !== 'reading' || stage.missing === null || stage.missing.nodes.length === 0) return []
@@ -90,7 +90,7 @@ export class Arrival {
   }
 
   /** A stored list is shown at once, a new copy when it is complete. If there is a leader, this tab must be a member by then. */
-  #hasWhatOthersAgreed({ isLed, isMember, committedElsewhere }: OwnCopy): boolean {
+  #hasWhatOthersAgreed({ isLed, isMember, committedElsewhere }: CopyProgress): boolean {
     const { list, hadStored } = this.#life
     if (list.lastApplied === 0) return false
     return hadStored || ((!isLed || (isMember && committedElsewhere > 0)) && list.lastApplied >= committedElsewhere)

@@ -12,13 +12,13 @@ const TIMER_MAX_MS = 2 ** 31 - 1
 export interface TimeSources {
   readonly monotonic: () => Millis
   readonly wall: () => Millis
-  readonly alarm: (ring: () => void) => Alarm
+  readonly alarm: (ring: () => void) => OneTimer
   /** Returns a way to run `run` in a separate task, in hidden pages too. */
   readonly tasks: (run: () => void) => Tasks
 }
 
 /** Rings once, `delay` milliseconds after the last set(). */
-export interface Alarm {
+export interface OneTimer {
   set(delay: Millis): void
   close(): void
 }
@@ -35,7 +35,7 @@ interface Wake {
 
 export class TabClock implements Clock {
   readonly #sources: TimeSources
-  readonly #alarm: Alarm
+  readonly #alarm: OneTimer
   readonly #tasks: Tasks
   readonly #wakes = new Set<Wake>()
   /** Wakes that were due when they were requested. They need no alarm. */
@@ -164,7 +164,7 @@ export function pageSources(start: () => Worker): TimeSources {
 }
 
 /** If Workers fail, timers of the page are used. Hidden tabs then wake only once a second. */
-function workerAlarm(ring: () => void, start: () => Worker): Alarm {
+function workerAlarm(ring: () => void, start: () => Worker): OneTimer {
   const fallback = timerAlarm(ring)
   let worker: Worker
   try {
@@ -209,7 +209,7 @@ export function messageTasks(run: () => void): Tasks {
   }
 }
 
-export function timerAlarm(ring: () => void): Alarm {
+export function timerAlarm(ring: () => void): OneTimer {
   let timer: ReturnType<typeof setTimeout> | undefined
   return {
     set(delay) {

@@ -6,7 +6,7 @@ import type { Opening, OpenLink } from '../../shared/life/open-link.ts'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { replicaOf, RoomMachine, type Rules } from '../../shared/room/machine.ts'
-import type { Answer } from '../../shared/room/payload.ts'
+import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { roomKind } from '../../shared/room/room-kind.ts'
 import { foundRoom } from './founding.ts'
 import { Names, type Notes } from './names.ts'
@@ -16,7 +16,7 @@ import { Shown } from './shown.ts'
 import type { Command, RoomOptions } from './types.ts'
 
 export type SomeOptions = RoomOptions<object, Record<string, Command<object>>, object>
-export type RoomLives = Lives<Answer, RoomMachine>
+export type RoomLives = Lives<RoomAnswer, RoomMachine>
 export type AboutRoom = Pick<Opening<never>, 'secret' | 'replica' | 'settings' | 'shows'>
 
 /** The page or process that opens a room. */

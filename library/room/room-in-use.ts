@@ -4,7 +4,7 @@ import type { Clock } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { edit, plain, Unfit } from '../../shared/room/draft.ts'
 import { call, type Rules } from '../../shared/room/machine.ts'
-import { packGiven, type Answer } from '../../shared/room/payload.ts'
+import { packGiven, type RoomAnswer } from '../../shared/room/payload.ts'
 import type { Names } from './names.ts'
 import type { Shown } from './shown.ts'
 import { Sight, type RoomLife, type RoomView } from './sight.ts'
@@ -15,7 +15,7 @@ type Listener = (room: SomeRoom) => void
 type Acts = Omit<SomeRoom, keyof RoomView>
 
 export interface InUse {
-  readonly life: RoomLife & { submit(bytes: Uint8Array): Promise<Answer>; goOn(): Promise<boolean> }
+  readonly life: RoomLife & { submit(bytes: Uint8Array): Promise<RoomAnswer>; goOn(): Promise<boolean> }
   readonly rules: Rules
   readonly start: unknown
   readonly clock: Clock

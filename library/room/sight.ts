@@ -10,7 +10,7 @@ import { configurationOf } from '../../shared/raft/node.ts'
 import { membersOf } from '../../shared/raft/quorum.ts'
 import type { RoomMachine } from '../../shared/room/machine.ts'
 import { compare, patched } from '../../shared/room/patch.ts'
-import type { Answer } from '../../shared/room/payload.ts'
+import type { RoomAnswer } from '../../shared/room/payload.ts'
 import type { Device } from '../../shared/wire/hello.ts'
 import type { Names } from './names.ts'
 import type { Waiting } from './types.ts'
@@ -18,7 +18,7 @@ import type { Waiting } from './types.ts'
 /** The room's nodes in this page. */
 export interface RoomLife {
   readonly list: RoomMachine
-  readonly proposals: Proposals<Answer>
+  readonly proposals: Proposals<RoomAnswer>
   readonly host: Host
   readonly phase: Phase
   readonly lack: Lack | null
@@ -77,7 +77,7 @@ export class Sight {
     return this.#seen
   }
 
-  #optimistic(state: unknown, list: RoomMachine, proposals: Proposals<Answer>): unknown {
+  #optimistic(state: unknown, list: RoomMachine, proposals: Proposals<RoomAnswer>): unknown {
     const pending = proposals.pending()
     if (pending.length === 0 || list.lastApplied === 0) {
       this.#expectedOf = []

@@ -11,13 +11,13 @@ import { keysOf } from '../../shared/wire/keys.ts'
 import { isSecret, type EditSecret } from '../../shared/wire/link.ts'
 import { AddressRate } from '../limits.ts'
 import type { TakeSeat } from '../residents.ts'
-import { reasonOf, type Log } from '../log.ts'
+import { reasonOf, type Logger } from '../log.ts'
 import { KeeperDisk } from './disk.ts'
 import { portsOn } from './ports.ts'
 import { KeeperRegistry } from './registry.ts'
 import { seatedBy } from './seat.ts'
 import { serveList, type ServedList } from './served-list.ts'
-import { HAND_OVER_WITHIN, type Trouble } from './server-member.ts'
+import { HAND_OVER_WITHIN, type ReasonToClose } from './server-member.ts'
 import { KeeperStorage } from './storage.ts'
 
 export interface KeeperLimits {
@@ -40,7 +40,7 @@ interface KeeperOptions {
   /** A connection to Redis, on which several servers count new lists together. Null: only this one. */
   readonly redis: object | null
   readonly takeSeat: TakeSeat
-  readonly log: Log
+  readonly log: Logger
 }
 
 const HOUR = 3_600
@@ -53,7 +53,7 @@ const AGAIN_AFTER: Millis = 60_000
 /** A list that nobody has brought by then is forgotten. */
 const BROUGHT_WITHIN: Millis = 24 * HOUR * 1_000
 
-export const TROUBLES: Readonly<Record<Trouble, string>> = {
+export const TROUBLES: Readonly<Record<ReasonToClose, string>> = {
   full: 'the disk is full',
   lost: 'the disk does not answer',
   copied: 'a tab has something newer from this server',
@@ -177,7 +177,7 @@ export class Keeper {
   }
 
   /** Without this node, the tabs can go on: a pair by itself, one tab when its user decides so. */
-  async #giveUp(room: string, trouble: Trouble): Promise<void> {
+  async #giveUp(room: string, trouble: ReasonToClose): Promise<void> {
     this.#options.log(trouble === 'copied' ? 'restored' : 'not-stored', { why: TROUBLES[trouble] })
     await this.#close(room, 0)
     if (trouble !== 'copied') return this.#serveLater(room)

@@ -11,7 +11,7 @@ import { portsOn } from './ports.ts'
 import { KeeperRegistry } from './registry.ts'
 import { TROUBLES } from './keeper.ts'
 import { serveList, type ServedList } from './served-list.ts'
-import { HAND_OVER_WITHIN, type Trouble } from './server-member.ts'
+import { HAND_OVER_WITHIN, type ReasonToClose } from './server-member.ts'
 import { KeeperStorage } from './storage.ts'
 
 const links = process.argv.slice(2)
@@ -38,7 +38,7 @@ async function keep(link: string): Promise<ServedList> {
   return list
 }
 
-async function giveUp(link: string, trouble: Trouble): Promise<void> {
+async function giveUp(link: string, trouble: ReasonToClose): Promise<void> {
   if (trouble !== 'copied') fail(`Nothing more is kept in ${folder}: ${TROUBLES[trouble]}.`)
   await lists.get(link)?.close(0)
   ;(await keep(link)).goOn()

@@ -6,7 +6,7 @@ import { REPLICA } from '../../shared/limits.ts'
 import type { JoinRequest } from '../../shared/signaling.ts'
 import type { EditSecret } from '../../shared/wire/link.ts'
 import type { OpenPorts } from './ports.ts'
-import { ServerMember, type Trouble } from './server-member.ts'
+import { ServerMember, type ReasonToClose } from './server-member.ts'
 
 export type ServedList = ServerMember<ListLives>
 
@@ -16,7 +16,7 @@ export function serveList(
   secret: EditSecret,
   introduceBy: (request: JoinRequest) => Introduce,
   isInServer: boolean,
-  inTrouble: (trouble: Trouble) => void = () => {},
+  inTrouble: (trouble: ReasonToClose) => void = () => {},
 ): Promise<ServedList> {
   const about = { replica: REPLICA, settings: SETTINGS, keeps: true, inTrouble }
   return ServerMember.open({ ...about, opening, secret, introduceBy, isInServer }, (options, changed) => ListLives.open(options, changed))

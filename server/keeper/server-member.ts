@@ -17,7 +17,7 @@ import type { JoinRequest } from '../../shared/signaling.ts'
 import type { OpenPorts } from './ports.ts'
 
 /** Why a member should be closed. `copied`: a tab knows a later start of this node, so its folder was restored from a backup. */
-export type Trouble = Lack | 'copied' | 'stopped'
+export type ReasonToClose = Lack | 'copied' | 'stopped'
 
 /** A database may fail once and answer again. */
 const STORES_WITHIN: Millis = 2_000
@@ -33,7 +33,7 @@ interface OpeningOnServer extends Pick<Opening<Mesh>, 'secret' | 'replica' | 'se
   /** True for a keeper: it stores everything, and is there for a long time. */
   readonly keeps: boolean
   /** Called once, when the member should be closed. It may be opened again, as a page is reloaded. */
-  inTrouble(this: void, trouble: Trouble): void
+  inTrouble(this: void, trouble: ReasonToClose): void
 }
 
 interface ServerLife extends Living {
@@ -49,13 +49,13 @@ export class ServerMember<L extends ServerLife> {
   readonly #opening: OpenPorts
   readonly #opened: OpenLink<Mesh, L>
   readonly #stop: () => void
-  readonly #inTrouble: (trouble: Trouble) => void
+  readonly #inTrouble: (trouble: ReasonToClose) => void
   #hasEnded = false
   #cancelLack: (() => void) | null = null
   /** Called once the tabs can go on without this node. */
   #handedOver: (() => void) | null = null
 
-  private constructor(opening: OpenPorts, opened: OpenLink<Mesh, L>, stop: () => void, inTrouble: (trouble: Trouble) => void) {
+  private constructor(opening: OpenPorts, opened: OpenLink<Mesh, L>, stop: () => void, inTrouble: (trouble: ReasonToClose) => void) {
     this.room = opened.room
     this.life = opened.life
     this.#opening = opening
@@ -139,7 +139,7 @@ export class ServerMember<L extends ServerLife> {
     if (this.#handedOver !== null && !this.#isNeeded) this.#handedOver()
   }
 
-  #fail(trouble: Trouble): void {
+  #fail(trouble: ReasonToClose): void {
     this.#end()
     this.#inTrouble(trouble)
   }

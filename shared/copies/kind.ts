@@ -26,7 +26,7 @@ export interface Bringing<R, M extends ReplicatedMachine<R>> extends Copy<M> {
 }
 
 /** Events of a log are reported once, though the tab meets them again in another cluster. */
-export interface News {
+export interface Unreported {
   /** False if the command was reported before. */
   isNew(command: { readonly session: string; readonly seq: number }): boolean
   /** What this cluster had agreed on before the tab came is still arriving. */
@@ -37,7 +37,7 @@ export interface Kind<R, M extends ReplicatedMachine<R>> {
   /** A state machine that has applied nothing. */
   empty(): M
   /** The same for a life, with its special commands. */
-  content(news: News): Content<R, M>
+  content(news: Unreported): Content<R, M>
   /** A command that raises the log time. */
   raising(time: Millis): Uint8Array
   /** True if `now` has everything that this copy has. */

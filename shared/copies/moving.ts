@@ -1,9 +1,9 @@
 /** What people see while their tab moves to another cluster: their old copy, until everything from it has arrived. */
 import type { ReplicatedMachine } from '../host/replicated-machine.ts'
 import type { Life } from '../life/life.ts'
-import type { News } from './kind.ts'
+import type { Unreported } from './kind.ts'
 
-export class Moving<R, M extends ReplicatedMachine<R>> implements News {
+export class Moving<R, M extends ReplicatedMachine<R>> implements Unreported {
   readonly #arrived: () => void
   #left: M | null = null
   #to: Life<R, M> | null = null

@@ -93,7 +93,7 @@ export function membersIn({ host }: Hosting): readonly ListMember[] {
 }
 
 /** This tab's own copy of the list. */
-export interface OwnCopy {
+export interface CopyProgress {
   readonly isLed: boolean
   /** False until the others have admitted this tab. */
   readonly isMember: boolean
@@ -102,7 +102,7 @@ export interface OwnCopy {
 }
 
 /** Null if this tab has no copy. */
-export function ownCopy({ host }: Hosting): OwnCopy | null {
+export function ownCopy({ host }: Hosting): CopyProgress | null {
   const { main, hosted, routes, reports } = host
   if (main === null) return null
   const others = [...routes.peers.flatMap(({ tab }) => reports.of(tab)), ...hosted.filter(({ id }) => id !== main.id)]

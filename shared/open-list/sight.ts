@@ -20,10 +20,10 @@ export interface State {
 }
 
 /** Whether a state has seen a command. */
-export type Sight = 'yes' | 'no' | 'unsure'
+export type HasSeen = 'yes' | 'no' | 'unsure'
 
 /** `of`: the state that names this command. `shared`: everything that was applied before this log time is in both states. */
-export function hasSeen(by: State, id: CommandId, of: State, shared: number): Sight {
+export function hasSeen(by: State, id: CommandId, of: State, shared: number): HasSeen {
   const [session, seq] = sessionOf(id) ?? [id, 0]
   // If it was refused, the two states have different values from the same command.
   if (by.lastSeq(session) >= seq) return by.resultOf(session, seq)?.ok === false ? 'unsure' : 'yes'

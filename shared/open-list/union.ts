@@ -13,7 +13,7 @@ interface CopiedState extends State {
   readonly table: SessionTable
 }
 
-export interface Union {
+export interface UnionPlan {
   /** To be submitted in this order, in one session. Empty if the list has seen everything. */
   readonly commands: readonly Uint8Array[]
   readonly conflicts: readonly Conflict[]
@@ -30,7 +30,7 @@ const RESULTS_MAX = 50
  * `shared`: see `unseen`. `leavesConflicts`: the conflicting commands count as refused, so that whoever compares the same copy later
  * finds the same conflicts.
  */
-export function unionOf(old: CopiedState, now: CopiedState, shared: number, leavesConflicts = false): Union {
+export function unionOf(old: CopiedState, now: CopiedState, shared: number, leavesConflicts = false): UnionPlan {
   const { commands: untimed, conflicts, conflicting } = unseen(old, now, shared)
   const commands =
     now.level < PAST_LEVEL ? untimed : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))

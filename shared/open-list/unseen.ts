@@ -10,7 +10,7 @@ import type { Setters, Slot } from '../list/order.ts'
 import type { Named } from '../list/union.ts'
 import { LIMITS, TAKE_LEVEL } from '../limits.ts'
 import { hasSeen, hasUnseenWords } from './sight.ts'
-import type { Sight, State } from './sight.ts'
+import type { HasSeen, State } from './sight.ts'
 
 /** Both sides changed this, or nobody can tell. The new state keeps its value. These commands would restore the old one. */
 export interface Conflict {
@@ -260,7 +260,7 @@ class Comparison {
   }
 
   /** `of`: the state that names this command. */
-  #hasSeen(by: State, id: CommandId, of: State): Sight {
+  #hasSeen(by: State, id: CommandId, of: State): HasSeen {
     return hasSeen(by, id, of, this.#shared)
   }
 }

@@ -1,12 +1,12 @@
 /** Describes what a person did to a cluster. */
 import type { NodeId } from '../raft/types.ts'
 import type { Says } from './english.ts'
-import type { Names } from './names.ts'
+import type { NodeNames } from './names.ts'
 import type { PracticeDeed } from './types.ts'
 
 export function wordsForDeed(
   deed: Exclude<PracticeDeed, { do: 'add' }>,
-  names: Names,
+  names: NodeNames,
   says: Says,
 ): { readonly nodes: readonly NodeId[]; readonly text: string } {
   const all = (nodes: readonly NodeId[]): string => says.list(nodes.map(names))

@@ -1,7 +1,7 @@
 /** The scenario of a list that a server keeps (A17): the server leads, and nobody waits for a phone that sleeps. */
 import { editsSince, knowsCommitted, latestTerm, leaderIn } from './glances.ts'
 import { add, called, isSeen } from './steps.ts'
-import type { Offer, Scenario, Scene } from './steps.ts'
+import type { LessonButton, Scenario, Scene } from './steps.ts'
 import type { DrawnNode, Picture, Sailor } from './types.ts'
 
 /** The first lighthouse. */
@@ -50,12 +50,12 @@ function asleep(now: Picture): readonly DrawnNode[] {
   return now.nodes.filter(({ id, state }) => state !== 'up' && !leader.voters.includes(id))
 }
 
-function sleep({ now, says, name }: Scene): readonly Offer[] {
+function sleep({ now, says, name }: Scene): readonly LessonButton[] {
   const next = awake(now)
   return next === null ? [] : [{ label: says.offers.pause(name(next.id)), deeds: [{ do: 'pause', node: next.id }] }]
 }
 
-function wake({ now, says, name }: Scene): readonly Offer[] {
+function wake({ now, says, name }: Scene): readonly LessonButton[] {
   const away = now.nodes.filter(({ state }) => state !== 'up')
   const label = says.offers.resume(says.list(away.map(({ id }) => name(id))))
   return [{ label, deeds: away.map(({ id, state }) => ({ do: state === 'paused' ? 'resume' : 'open', node: id })) }]

@@ -3,10 +3,10 @@ import type { NodeId } from '../raft/types.ts'
 import { ENGLISH, type Says } from './english.ts'
 import type { Sailor } from './types.ts'
 
-export type Names = (node: NodeId) => string
+export type NodeNames = (node: NodeId) => string
 
 /** The person's name. Several tabs of one person are numbered, and so are nodes without a name. */
-export function namesOf(crew: readonly Sailor[], says: Says = ENGLISH): Names {
+export function namesOf(crew: readonly Sailor[], says: Says = ENGLISH): NodeNames {
   const named = new Map<NodeId, string>()
   for (const [k, { node, person, name }] of crew.entries()) {
     const own = crew.filter((other) => other.person === person && other.name === name)

@@ -29,7 +29,7 @@ import {
   isSeen,
   oldLeader,
 } from './steps.ts'
-import type { Offer, Scenario, Scene } from './steps.ts'
+import type { LessonButton, Scenario, Scene } from './steps.ts'
 import type { DrawnNode, Edit, Picture } from './types.ts'
 
 const ELECTION: Scenario = {
@@ -286,7 +286,7 @@ function kiteIn(scene: Scene): Edit | undefined {
   )
 }
 
-function cutAround({ now, began, says }: Scene): readonly Offer[] {
+function cutAround({ now, began, says }: Scene): readonly LessonButton[] {
   const old = leaderIn(began)
   const companion = now.nodes.find(({ id }) => id !== old?.id)
   if (old === null || companion === undefined) return []

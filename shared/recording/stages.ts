@@ -2,9 +2,9 @@
 import type { Millis } from '../raft/types.ts'
 import { Film } from './film.ts'
 import { ENGLISH, type Says } from './english.ts'
-import { namesOf, type Names } from './names.ts'
+import { namesOf, type NodeNames } from './names.ts'
 import { pictureAfter } from './scene.ts'
-import type { Offer, Scenario, Scene, ScenarioStep } from './steps.ts'
+import type { LessonButton, Scenario, Scene, ScenarioStep } from './steps.ts'
 import type { PracticeDeed, Event, Picture, Recording } from './types.ts'
 
 /** A text that has been reached, and its moment. */
@@ -13,7 +13,7 @@ export interface Stage {
   /** The index of this step in the scenario, from 0. */
   readonly nth: number
   readonly text: string
-  readonly offers: readonly Offer[]
+  readonly offers: readonly LessonButton[]
   /** No text follows. */
   readonly isLast: boolean
 }
@@ -21,14 +21,14 @@ export interface Stage {
 /** Follows the events. When the condition of a text holds, the next text begins. */
 export class Lesson {
   readonly #steps: readonly ScenarioStep[]
-  readonly #name: Names
+  readonly #name: NodeNames
   readonly #says: Says
   readonly #began: Picture
   readonly #stages: Stage[] = []
   #deeds: readonly PracticeDeed[] = []
   #picture: Picture
 
-  constructor(steps: readonly ScenarioStep[], name: Names, began: Picture, says: Says = ENGLISH) {
+  constructor(steps: readonly ScenarioStep[], name: NodeNames, began: Picture, says: Says = ENGLISH) {
     this.#steps = steps
     this.#says = says
     this.#name = name

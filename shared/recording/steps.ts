@@ -2,7 +2,7 @@
 import type { NodeId } from '../raft/types.ts'
 import { candidateIn, editsSince, leaderIn, nodeIn, sideOf } from './glances.ts'
 import type { Says } from './english.ts'
-import type { Names } from './names.ts'
+import type { NodeNames } from './names.ts'
 import type { PracticeDeed, DrawnNode, Edit, Picture, Sailor } from './types.ts'
 
 /** What conditions and texts can look at. */
@@ -12,19 +12,19 @@ export interface Scene {
   readonly began: Picture
   /** What people have done since. */
   readonly deeds: readonly PracticeDeed[]
-  readonly name: Names
+  readonly name: NodeNames
   readonly says: Says
 }
 
 /** A button that does what the text asks for. The condition also counts if it is met in another way. */
-export interface Offer {
+export interface LessonButton {
   readonly label: string
   readonly deeds: readonly PracticeDeed[]
 }
 
 export interface ScenarioStep {
   readonly text: (scene: Scene) => string
-  readonly offers?: (scene: Scene) => readonly Offer[]
+  readonly offers?: (scene: Scene) => readonly LessonButton[]
   /** When this holds, the next text begins. The last step has none. A text whose condition already holds is skipped. */
   readonly until?: (scene: Scene) => boolean
 }
@@ -94,12 +94,12 @@ export function called({ name, says }: Pick<Scene, 'name' | 'says'>, node: Drawn
   return node === null ? says.nobody : name(node.id)
 }
 
-export function add({ says }: Scene, text: string, node: DrawnNode | null | undefined): Offer {
+export function add({ says }: Scene, text: string, node: DrawnNode | null | undefined): LessonButton {
   return { label: says.offers.add(text), deeds: node ? [{ do: 'add', node: node.id, text }] : [] }
 }
 
 /** Buttons that end whatever keeps the node away. */
-export function bringBack({ says, name }: Scene, node: DrawnNode | null): readonly Offer[] {
+export function bringBack({ says, name }: Scene, node: DrawnNode | null): readonly LessonButton[] {
   if (node === null) return []
   if (node.state === 'up') return [{ label: says.offers.mend, deeds: [{ do: 'mend' }] }]
   const act = node.state === 'paused' ? 'resume' : 'open'

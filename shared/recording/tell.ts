@@ -2,7 +2,7 @@
 import type { Millis, NodeId } from '../raft/types.ts'
 import { ENGLISH, type Says } from './english.ts'
 import { namesOf } from './names.ts'
-import type { Names } from './names.ts'
+import type { NodeNames } from './names.ts'
 import { pictureAfter } from './scene.ts'
 import { Witness } from './witness.ts'
 import type { Fact } from './witness.ts'
@@ -23,7 +23,7 @@ const TOGETHER_MS: Millis = 40
 /** Describes a recording, which may still grow. */
 export class Teller {
   readonly #crew: readonly Sailor[]
-  readonly #names: Names
+  readonly #names: NodeNames
   readonly #says: Says
   readonly #witness: Witness
   readonly #sentences: Sentence[] = []

@@ -3,7 +3,7 @@ import type { Millis, NodeId } from '../raft/types.ts'
 import { wordsForDeed } from './deeds.ts'
 import { doesVoteCount, isCut, nodeIn } from './glances.ts'
 import type { Says, Why, WhyNot } from './english.ts'
-import type { Names } from './names.ts'
+import type { NodeNames } from './names.ts'
 import { isPreVote } from './note.ts'
 import { isPortrait } from './portrait.ts'
 import { droppedFrom, quoted, typed } from './typed.ts'
@@ -35,7 +35,7 @@ const LED: ReadonlySet<Note['type']> = new Set<Note['type']>(['AppendEntries', '
 const EARLY: Millis = 5
 
 export class Witness {
-  readonly #names: Names
+  readonly #names: NodeNames
   readonly #says: Says
   /** Why each candidate campaigns. */
   readonly #why = new Map<NodeId, Why>()
@@ -56,7 +56,7 @@ export class Witness {
   /** The node that the last deed stopped. That deed's sentence already said so. */
   #sentAway: NodeId | null = null
 
-  constructor(names: Names, says: Says) {
+  constructor(names: NodeNames, says: Says) {
     this.#names = names
     this.#says = says
   }

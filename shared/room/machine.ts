@@ -10,7 +10,7 @@ import type { Applied, Machine } from '../replica/machine.ts'
 import { packState } from '../wire/snapshot.ts'
 import { edit, isBranch, isFrozenWithin, TOO_DEEP, type Edited } from './draft.ts'
 import { compare, fits, patched, type Patch } from './patch.ts'
-import { isAnswer, packCompleted, readCompleted, readGiven, type Answer, type Given } from './payload.ts'
+import { isAnswer, packCompleted, readCompleted, readGiven, type RoomAnswer, type RoomCall } from './payload.ts'
 
 export interface Context {
   /** The id of the person who gave the command. */
@@ -37,7 +37,7 @@ export function call({ commands }: Rules, name: string, state: unknown, argument
 type Kept = readonly [state: unknown, told: Millis, version: number]
 
 const NOTHING: Kept = Object.freeze([Object.freeze({}), 0, 0])
-const LOST: Answer = [1, 'Nobody knows whether this command was run: this browser was away for too long.']
+const LOST: RoomAnswer = [1, 'Nobody knows whether this command was run: this browser was away for too long.']
 /** On the same levels as a list's, the host keeps links to tabs of other clusters. */
 const levelOf = (version: number): number => 2 + version
 
@@ -46,7 +46,7 @@ export function replicaOf(version: number, { sessions, ...others }: Omit<Replica
   return { ...others, levels: { min: 1, max: levelOf(version) }, sessions: { ...sessions, from: 1 } }
 }
 
-export class RoomMachine extends ReplicatedMachine<Answer> {
+export class RoomMachine extends ReplicatedMachine<RoomAnswer> {
   readonly completing: Completing<Kept>
   readonly #machine: KeptState
   readonly #rules: Rules
@@ -98,7 +98,7 @@ export class RoomMachine extends ReplicatedMachine<Answer> {
     return this.stop === null && this.level === this.levels.max && (given === null || given.version <= this.#rules.version)
   }
 
-  override decide(): Answer {
+  override decide(): RoomAnswer {
     return LOST
   }
 
@@ -113,7 +113,7 @@ export class RoomMachine extends ReplicatedMachine<Answer> {
     }
   }
 
-  #entered(kept: Kept, given: Given, patch: Patch, answer: Answer): { readonly state: Kept; readonly bytes: Uint8Array } {
+  #entered(kept: Kept, given: RoomCall, patch: Patch, answer: RoomAnswer): { readonly state: Kept; readonly bytes: Uint8Array } {
     if (!patch.every(fits) || !isFrozenWithin(answer, LIMITS.roomDepth + 1))
       return this.#entered(kept, given, [], [1, `The state ${TOO_DEEP}`])
     const bytes = packCompleted({ ...given, patch, answer })
@@ -123,7 +123,7 @@ export class RoomMachine extends ReplicatedMachine<Answer> {
   }
 
   /** A command that throws changes nothing. */
-  #run(state: unknown, { name, argument, by }: Given, told: Millis): { state: unknown; answer: Answer; told: Millis } {
+  #run(state: unknown, { name, argument, by }: RoomCall, told: Millis): { state: unknown; answer: RoomAnswer; told: Millis } {
     if (name === '') return { state, answer: [0], told }
     if (!Object.hasOwn(this.#rules.commands, name)) return { state, answer: [1, `This version of the app has no command ${name}.`], told }
     const now = this.#now(told)
@@ -163,7 +163,7 @@ const tooMuch = (bytes: number): string =>
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error)).toWellFormed().slice(0, 1_000)
 
 /** The part that is the same in all versions of all apps: it takes over what a leader has written. */
-class KeptState implements Machine<Answer> {
+class KeptState implements Machine<RoomAnswer> {
   kept = NOTHING
   /** What is known of commands that this tab has completed and not applied yet. */
   readonly #ahead = new WeakMap<Uint8Array, { readonly from: Kept; readonly to: Kept }>()
@@ -179,7 +179,7 @@ class KeptState implements Machine<Answer> {
     return known?.from === kept ? known.to : keptAfter(kept, readCompleted(bytes)?.patch ?? [])
   }
 
-  apply(_level: number, bytes: Uint8Array): Applied<Answer> {
+  apply(_level: number, bytes: Uint8Array): Applied<RoomAnswer> {
     const completed = readCompleted(bytes)
     if (completed === null) return { known: true, result: LOST }
     this.kept = this.after(this.kept, bytes)
@@ -200,7 +200,7 @@ class KeptState implements Machine<Answer> {
     return true
   }
 
-  readResult(value: unknown): Answer | null {
+  readResult(value: unknown): RoomAnswer | null {
     return isAnswer(value) ? value : null
   }
 }

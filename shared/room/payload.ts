@@ -6,9 +6,9 @@ import type { Patch } from './patch.ts'
 const VERSION = 1
 
 /** What a command returned, or why it was refused. */
-export type Answer = readonly [0] | readonly [0, unknown] | readonly [1, string]
+export type RoomAnswer = readonly [0] | readonly [0, unknown] | readonly [1, string]
 
-export interface Given {
+export interface RoomCall {
   /** Empty for a command of the room itself. */
   readonly name: string
   readonly argument: unknown
@@ -18,13 +18,13 @@ export interface Given {
   readonly version: number
 }
 
-export interface Completed extends Given {
+export interface Completed extends RoomCall {
   readonly patch: Patch
-  readonly answer: Answer
+  readonly answer: RoomAnswer
 }
 
 /** Throws if the argument is not plain. */
-export function packGiven({ name, argument, by, version }: Given): Uint8Array {
+export function packGiven({ name, argument, by, version }: RoomCall): Uint8Array {
   return pack([VERSION, name, argument, by, version])
 }
 
@@ -33,7 +33,7 @@ export function packCompleted({ name, argument, by, version, patch, answer }: Co
 }
 
 /** A command that a leader has completed can be read as the one that was given. Null if the bytes are none. */
-export function readGiven(bytes: Uint8Array): Given | null {
+export function readGiven(bytes: Uint8Array): RoomCall | null {
   const [given] = read(bytes)
   return given
 }
@@ -44,12 +44,12 @@ export function readCompleted(bytes: Uint8Array): Completed | null {
   return given === null || !Array.isArray(patch) || !isAnswer(answer) ? null : { ...given, patch: patch as Patch, answer }
 }
 
-export function isAnswer(value: unknown): value is Answer {
+export function isAnswer(value: unknown): value is RoomAnswer {
   if (!Array.isArray(value) || value.length === 0 || value.length > 2) return false
   return value[0] === 0 || (value[0] === 1 && typeof value[1] === 'string')
 }
 
-function read(bytes: Uint8Array): readonly [Given | null, unknown?, unknown?] {
+function read(bytes: Uint8Array): readonly [RoomCall | null, unknown?, unknown?] {
   const unpacked = unpack(bytes, LIMITS.entryBytes)
   if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value[0] !== VERSION) return [null]
   const [, name, argument, by, version, patch, answer] = unpacked.value as readonly unknown[]

@@ -7,10 +7,10 @@ import type { KeptSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/replicated-machine.ts'
 import { birthOf } from '../replica/session-name.ts'
 import { RoomMachine, type Rules } from './machine.ts'
-import { packGiven, readGiven, type Answer } from './payload.ts'
+import { packGiven, readGiven, type RoomAnswer } from './payload.ts'
 
 /** `by`: the person at this tab, for commands of the room itself. */
-export function roomKind(replica: ReplicaSettings, rules: Rules, by: string): Kind<Answer, RoomMachine> {
+export function roomKind(replica: ReplicaSettings, rules: Rules, by: string): Kind<RoomAnswer, RoomMachine> {
   const empty = (): RoomMachine => new RoomMachine(replica, rules)
   const own = (argument: number | null): Uint8Array => packGiven({ name: '', argument, by, version: rules.version })
   return {

@@ -3,8 +3,8 @@ import { unreachable } from '../assert.ts'
 import type { Cluster } from './cluster.ts'
 import { groupOf, isLeaderFault, isNetworkFault, isPageFault } from './faults.ts'
 import type { BrowserFault, Fault, LeaderFault, NetworkFault, PageFault } from './faults.ts'
-import type { Machine } from './machine.ts'
-import type { SimPage, SaveStage, Seat } from './page.ts'
+import type { SimMachine } from './machine.ts'
+import type { SimPage, SaveStage, BrowserTab } from './page.ts'
 import type { Barrier, Station } from './transport.ts'
 
 const STAGES: readonly SaveStage[] = ['asked', 'half', 'landed', 'told']
@@ -32,7 +32,7 @@ export class Adversary {
    * Begins the calm. These browsers are healed and reach each other, but no others; the rest stay as they are. Each healed browser has at
    * least one open tab.
    */
-  spare(spared: readonly Machine[]): void {
+  spare(spared: readonly SimMachine[]): void {
     const { network, world } = this.#cluster
     world.trace('calm', `for browsers ${spared.map(({ index }) => index + 1).join()} alone`)
     this.#isOver = true
@@ -56,7 +56,7 @@ export class Adversary {
     for (const page of pages) if (page.life?.phase.at === 'stopped' || page.isTooOld) this.#reload(page, 20)
   }
 
-  #heal(machine: Machine): void {
+  #heal(machine: SimMachine): void {
     for (const page of machine.pages) {
       page.trap = null
       page.clock.throttle(0)
@@ -201,11 +201,11 @@ export class Adversary {
     this.#cluster.world.after(after, () => this.#reopen(this.#cluster.machines[page.machine]!, page.seat))
   }
 
-  #reopen(machine: Machine, seat: Seat): void {
+  #reopen(machine: SimMachine, seat: BrowserTab): void {
     if (seat.page === null && machine.tabs.includes(seat)) this.#cluster.open(machine, seat)
   }
 
-  #kill(machine: Machine, fault: Fault, meanwhile: () => void = () => {}): void {
+  #kill(machine: SimMachine, fault: Fault, meanwhile: () => void = () => {}): void {
     for (const page of machine.pages) page.crash()
     this.#later(fault, () => {
       // Another fault may have started it already.
@@ -215,7 +215,7 @@ export class Adversary {
   }
 
   /** The copy opens one of the original's tabs, or an empty one. */
-  #copy(machine: Machine, { who }: Fault): void {
+  #copy(machine: SimMachine, { who }: Fault): void {
     const copy = this.#cluster.copies.copy(machine)
     this.#say('copied to one more browser', copy !== null)
     const remembered = machine.tabs[Math.floor(who * (machine.tabs.length + 1))]?.remembered ?? null
@@ -232,7 +232,7 @@ export class Adversary {
   }
 
   /** The browser starts again with this many of its tabs, or with an empty one. */
-  #restore(machine: Machine, count: number): void {
+  #restore(machine: SimMachine, count: number): void {
     const seats = machine.tabs.slice(0, count)
     if (seats.length === 0) return void this.#cluster.openTab(machine, null)
     for (const seat of machine.tabs.slice(count)) if (seat.page === null) machine.drop(seat)

@@ -6,7 +6,7 @@ import { isMember } from '../raft/quorum.ts'
 import type { Adversary } from './adversary.ts'
 import type { Cluster } from './cluster.ts'
 import type { Dice } from './dice.ts'
-import type { Machine } from './machine.ts'
+import type { SimMachine } from './machine.ts'
 
 const STEP: Millis = 50
 /** Enough for an election, a handshake, an adoption and slow disks, but not endless. */
@@ -70,7 +70,7 @@ async function demandToldCopies(cluster: Cluster, adversary: Adversary): Promise
 async function demandProgress(
   cluster: Cluster,
   adversary: Adversary,
-  machines: readonly Machine[],
+  machines: readonly SimMachine[],
   mustWait: () => boolean = () => false,
 ): Promise<void> {
   const who = machines.length < cluster.machines.length ? `of browsers ${machines.map(({ index }) => index + 1).join()}` : 'of all'
@@ -98,8 +98,8 @@ async function demandProgress(
  * A random set of browsers whose disks hold a majority of the voters in every configuration that may be in force among them. With the
  * others away for ever, they must still make progress. All browsers if fewer are not enough.
  */
-function drawEnough({ machines, losses, world }: Cluster): readonly Machine[] {
-  const enough: Machine[] = []
+function drawEnough({ machines, losses, world }: Cluster): readonly SimMachine[] {
+  const enough: SimMachine[] = []
   for (const machine of shuffled(machines, world.dice('spared'))) {
     enough.push(machine)
     if (losses.areEnough(enough)) break
@@ -124,7 +124,7 @@ async function waitFor(cluster: Cluster, what: string, isSo: () => boolean): Pro
 }
 
 /** Nothing is pending, and every outbox is empty or will be taken over. */
-function isSettled(machines: readonly Machine[]): boolean {
+function isSettled(machines: readonly SimMachine[]): boolean {
   const pages = machines.flatMap((machine) => machine.pages)
   return (
     pages.every(({ life }) => life?.phase.at === 'here' && life.host.main !== null && life.proposals.count === 0) &&

@@ -12,20 +12,20 @@ import type { ClockWish } from './clock.ts'
 import { Laws } from './laws.ts'
 import { Losses } from './losses.ts'
 import { FIRST_NAME } from './history.ts'
-import { Machine } from './machine.ts'
+import { SimMachine } from './machine.ts'
 import { Network } from './network.ts'
 import type { OnSent } from './network.ts'
 import { Oracle } from './oracle.ts'
 import { overhear } from './overhear.ts'
 import { SimPage, ROOM } from './page.ts'
-import type { PageOwner, Seat } from './page.ts'
+import type { PageOwner, BrowserTab } from './page.ts'
 import type { NetworkProfile, Profile } from './profile.ts'
 import { Readers } from './readers.ts'
-import type { Station, Surroundings } from './transport.ts'
+import type { Station, WorldNetwork } from './transport.ts'
 import type { World } from './world.ts'
 
 /** Makes the network of a world. */
-export type Surround = (world: World, profile: () => NetworkProfile, sent: OnSent) => Surroundings
+export type Surround = (world: World, profile: () => NetworkProfile, sent: OnSent) => WorldNetwork
 
 const simplified: Surround = (world, profile, sent) => new Network(world, profile, sent)
 
@@ -34,14 +34,14 @@ export class Cluster implements PageOwner {
   profile: Profile
   /** The settings of every node. In the calm phase, timeouts are not shortened. */
   readonly settings: { -readonly [K in keyof Settings]: Settings[K] }
-  readonly network: Surroundings
+  readonly network: WorldNetwork
   readonly laws: Laws
   readonly oracle: Oracle
   readonly clients: Clients
   readonly readers: Readers
   readonly losses: Losses
   readonly copies: Copies
-  readonly machines: Machine[] = []
+  readonly machines: SimMachine[] = []
   readonly dice
 
   readonly transition: PageOwner['transition']
@@ -69,8 +69,8 @@ export class Cluster implements PageOwner {
     return this.machines.flatMap(({ pages }) => pages)
   }
 
-  newMachine(): Machine {
-    const machine = new Machine(this.world, this.machines.length, this.drawClock())
+  newMachine(): SimMachine {
+    const machine = new SimMachine(this.world, this.machines.length, this.drawClock())
     this.machines.push(machine)
     return machine
   }
@@ -82,7 +82,7 @@ export class Cluster implements PageOwner {
   }
 
   /** "New list" on this machine, as the client does it. Then its page opens. */
-  async foundList(machine: Machine): Promise<void> {
+  async foundList(machine: SimMachine): Promise<void> {
     const { world } = this
     const seat = machine.newTab(null)
     const page = new SimPage(this, machine, seat)
@@ -100,7 +100,7 @@ export class Cluster implements PageOwner {
     this.open(machine, seat)
   }
 
-  open(machine: Machine, seat: Seat): SimPage {
+  open(machine: SimMachine, seat: BrowserTab): SimPage {
     const page = new SimPage(this, machine, seat)
     machine.keep(seat)
     seat.page = page
@@ -112,7 +112,7 @@ export class Cluster implements PageOwner {
   }
 
   /** Opens a new tab. A duplicate starts with what the original tab remembers. */
-  openTab(machine: Machine, remembered: NodeId | null): SimPage {
+  openTab(machine: SimMachine, remembered: NodeId | null): SimPage {
     return this.open(machine, machine.newTab(remembered))
   }
 

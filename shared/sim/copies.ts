@@ -11,7 +11,7 @@ import { replay } from '../wire/replay.ts'
 import type { ClockWish } from './clock.ts'
 import type { Laws } from './laws.ts'
 import type { Losses } from './losses.ts'
-import type { Machine } from './machine.ts'
+import type { SimMachine } from './machine.ts'
 import type { SimPage } from './page.ts'
 import type { World } from './world.ts'
 
@@ -43,9 +43,9 @@ interface Watched {
   readonly world: World
   readonly laws: Laws
   readonly losses: Losses
-  readonly machines: readonly Machine[]
+  readonly machines: readonly SimMachine[]
   readonly pages: readonly SimPage[]
-  newMachine(): Machine
+  newMachine(): SimMachine
   drawClock(): ClockWish
 }
 
@@ -53,7 +53,7 @@ export class Copies {
   readonly #cluster: Watched
   /** Nodes whose journals are in use on two disks. */
   readonly #nodes = new Set<NodeId>()
-  readonly #machines = new Set<Machine>()
+  readonly #machines = new Set<SimMachine>()
 
   constructor(cluster: Watched) {
     this.#cluster = cluster
@@ -69,14 +69,14 @@ export class Copies {
   }
 
   /** Moves the stored data of a browser that is not running to another one, with other locks and another clock. */
-  move(machine: Machine): boolean {
+  move(machine: SimMachine): boolean {
     if (machine.storage.journals.size === 0) return false
     machine.moveTo(this.#cluster.drawClock(), machine.storage.copy(machine.storage.mark))
     return true
   }
 
   /** Copies the stored data to a new browser, which opens a tab while the original goes on. Null if nothing is stored. */
-  copy(machine: Machine): Machine | null {
+  copy(machine: SimMachine): SimMachine | null {
     const { laws, world } = this.#cluster
     const nodes = [...machine.storage.journals.keys()]
     if (nodes.length === 0 || machine.storage.mark !== '') return null

@@ -7,7 +7,7 @@ import { LEVELS } from '../limits.ts'
 import type { Configuration } from '../raft/types.ts'
 import { decodeRecord } from '../wire/record.ts'
 import type { Laws } from './laws.ts'
-import type { Machine } from './machine.ts'
+import type { SimMachine } from './machine.ts'
 import type { Oracle } from './oracle.ts'
 import type { SimPage } from './page.ts'
 import type { World } from './world.ts'
@@ -16,7 +16,7 @@ interface Watched {
   readonly world: World
   readonly laws: Laws
   readonly oracle: Oracle
-  readonly machines: readonly Machine[]
+  readonly machines: readonly SimMachine[]
 }
 
 export class Losses {
@@ -49,7 +49,7 @@ export class Losses {
   }
 
   /** True if the disks of these browsers hold a majority of the voters in every configuration that may be in force among them. */
-  areEnough(machines: readonly Machine[], without: NodeId | null = null): boolean {
+  areEnough(machines: readonly SimMachine[], without: NodeId | null = null): boolean {
     const { laws } = this.#watched
     const all = machines.flatMap(({ storage }) => [...storage.journals.keys()])
     const stored = new Set(all.filter((node) => node !== without && !this.#rolledBack.has(node)))
@@ -59,7 +59,7 @@ export class Losses {
   }
 
   /** Deletes everything that this browser stored. Returns false, and does nothing, if that would end the list. */
-  wipe(machine: Machine): boolean {
+  wipe(machine: SimMachine): boolean {
     const others = this.#watched.machines.filter((other) => other !== machine)
     if (!this.areEnough(others) || !this.suit(this.#watched.machines, others)) return false
     this.#watched.oracle.wiped([...machine.storage.sessions.keys()])
@@ -68,7 +68,7 @@ export class Losses {
   }
 
   /** Restores a journal to before its last start, which the registry remembers. Returns false if there is none. */
-  rollBack(machine: Machine): boolean {
+  rollBack(machine: SimMachine): boolean {
     const { machines } = this.#watched
     for (const [node, records] of machine.storage.journals) {
       const last = lastStart(records)
@@ -86,7 +86,7 @@ export class Losses {
    * True if the nodes in the running browsers can go on with these disks. A change that is on few disks may still need a node that is
    * lost. In that case all wait until its disk is back.
    */
-  suit(running: readonly Machine[], disks: readonly Machine[], without: NodeId | null = null): boolean {
+  suit(running: readonly SimMachine[], disks: readonly SimMachine[], without: NodeId | null = null): boolean {
     const stored = new Set(disks.flatMap(({ storage }) => [...storage.journals.keys()]).filter((node) => node !== without))
     const living = running.flatMap(({ pages }) => pages.flatMap(({ nodes }): readonly RaftNode[] => nodes))
     return living.every((node) => isMajority(configurationOf(node), stored))

@@ -3,11 +3,11 @@ import type { MachineId, NodeId } from '../host/ports.ts'
 import type { ClockWish } from './clock.ts'
 import { LockTable } from './locks.ts'
 import type { Home } from './home.ts'
-import type { SimPage, Seat } from './page.ts'
+import type { SimPage, BrowserTab } from './page.ts'
 import { Storage } from './storage.ts'
 import type { World } from './world.ts'
 
-export class Machine implements Home {
+export class SimMachine implements Home {
   readonly index: number
   readonly isGuest: boolean
   isKeeper: boolean | undefined = undefined
@@ -15,7 +15,7 @@ export class Machine implements Home {
   clock: ClockWish
   storage = new Storage()
   locks: LockTable
-  readonly tabs: Seat[] = []
+  readonly tabs: BrowserTab[] = []
   readonly #world: World
   #opened = 0
 
@@ -51,19 +51,19 @@ export class Machine implements Home {
     return this.tabs.flatMap(({ page }) => (page === null ? [] : [page]))
   }
 
-  newTab(remembered: NodeId | null): Seat {
-    const tab: Seat = { name: `${this.index + 1}.${++this.#opened}`, remembered, page: null, loads: 0 }
+  newTab(remembered: NodeId | null): BrowserTab {
+    const tab: BrowserTab = { name: `${this.index + 1}.${++this.#opened}`, remembered, page: null, loads: 0 }
     this.tabs.push(tab)
     return tab
   }
 
   /** Keeps the tab open and loads a page in it. */
-  keep(tab: Seat): void {
+  keep(tab: BrowserTab): void {
     if (!this.tabs.includes(tab)) this.tabs.push(tab)
   }
 
   /** Closes the tab, not only its page. */
-  drop(tab: Seat): void {
+  drop(tab: BrowserTab): void {
     const at = this.tabs.indexOf(tab)
     if (at >= 0) this.tabs.splice(at, 1)
   }

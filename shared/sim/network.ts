@@ -8,7 +8,7 @@ import type { Dice } from './dice.ts'
 import type { NetworkProfile } from './profile.ts'
 import { Signaling } from './signaling.ts'
 import { fallSilent, laneBetween, lostAfter, off, SimTransport } from './transport.ts'
-import type { Barrier, Lane, Medium, Station, Surroundings } from './transport.ts'
+import type { Barrier, Lane, Medium, Station, WorldNetwork } from './transport.ts'
 import { decodeHello } from '../wire/hello.ts'
 import type { World } from './world.ts'
 
@@ -17,7 +17,7 @@ const PING: Millis = 250
 /** Called with every frame that leaves a page. */
 export type OnSent = (from: Station, to: Station, message: Uint8Array) => void
 
-export class Network implements Medium, Surroundings {
+export class Network implements Medium, WorldNetwork {
   readonly #world: World
   readonly #profile: () => NetworkProfile
   readonly #sent: OnSent

@@ -21,7 +21,7 @@ import type { Home } from './home.ts'
 import { openLife } from './one-cluster.ts'
 import type { Profile } from './profile.ts'
 import type { Storage } from './storage.ts'
-import type { Station, Surroundings } from './transport.ts'
+import type { Station, WorldNetwork } from './transport.ts'
 import type { World } from './world.ts'
 
 /** The stage of a save at which a crash happens. The rules about durability (S3 to S7) differ in these cases. */
@@ -40,7 +40,7 @@ interface PendingWrite {
 export const ROOM = 'room'
 
 /** The tab in which a page is loaded. What it remembers survives a reload, and a duplicated tab starts with the same. */
-export interface Seat {
+export interface BrowserTab {
   readonly name: string
   remembered: NodeId | null
   page: SimPage | null
@@ -57,7 +57,7 @@ export interface PageOwner {
   readonly world: World
   readonly profile: Profile
   readonly settings: Settings
-  readonly network: Pick<Surroundings, 'transport' | 'look'>
+  readonly network: Pick<WorldNetwork, 'transport' | 'look'>
   readonly dice: { readonly clock: Dice; readonly disk: Dice }
   /** `place`: which node's journal, and in which browser. */
   landed(place: string, number: number, record: Uint8Array, replaces: boolean): void
@@ -83,7 +83,7 @@ export class SimPage implements Station {
   readonly machine: number
   readonly home: Home
   readonly storage: Storage
-  readonly seat: Seat
+  readonly seat: BrowserTab
   readonly clock: SimClock
   readonly options: LifeOptions
   /** A separate random stream, so that removing one crash does not change the others. */
@@ -99,7 +99,7 @@ export class SimPage implements Station {
   #missed: (() => void)[] = []
   #isLeaving = false
 
-  constructor(owner: PageOwner, home: Home, seat: Seat) {
+  constructor(owner: PageOwner, home: Home, seat: BrowserTab) {
     const { world, network } = owner
     const { storage } = home
     this.storage = storage

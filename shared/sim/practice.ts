@@ -15,7 +15,7 @@ import { packCommand } from '../wire/commands.ts'
 import { encodeRecord } from '../wire/record.ts'
 import { Cluster } from './cluster.ts'
 import { givenEntries, withoutGiven } from './given-entries.ts'
-import type { Machine } from './machine.ts'
+import type { SimMachine } from './machine.ts'
 import { ROOM } from './page.ts'
 import type { SimPage } from './page.ts'
 import { profileOf } from './practice-profile.ts'
@@ -83,7 +83,7 @@ export class PracticeWorld {
   readonly film: Film
   readonly #world: World
   readonly #cluster: Cluster
-  readonly #machines = new Map<NodeId, Machine>()
+  readonly #machines = new Map<NodeId, SimMachine>()
   readonly #recorder = new Recorder(wordsOf)
   /** The faults that are in effect. */
   #faults: readonly Fault[] = []
@@ -151,7 +151,7 @@ export class PracticeWorld {
   }
 
   /** For the laws, a birth with entries means a new list. There is only one. */
-  #store({ id, storage }: Machine, node: NodeId, entries: readonly Entry[], isFounder: boolean): void {
+  #store({ id, storage }: SimMachine, node: NodeId, entries: readonly Entry[], isFounder: boolean): void {
     const state = { term: 0, votedFor: null, commitIndex: entries.length } as const
     const identity = { node, machine: id, cluster: '0'.repeat(32), nonce: this.#world.mintId(), createdAt: 0 }
     const records = isFounder

@@ -24,6 +24,6 @@ const EDITING = group('', {
   /** Null once nobody types there any more. */
   caret: orNull(row('caret', CARET)),
 })
-export type Editing = Of<typeof EDITING>
+export type EditingFrame = Of<typeof EDITING>
 
 export const { encode: encodeEditing, decode: decodeEditing } = framed('editing', EDITING_BYTES, EDITING)

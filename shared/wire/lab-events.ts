@@ -15,7 +15,7 @@ const NAME_MAX = 80
 const CELL_TEXT_MAX = 80
 
 /** The table of ids in a frame. */
-export class Words {
+export class IdTable {
   readonly all: string[]
   readonly #places = new Map<string, number>()
 
@@ -32,7 +32,7 @@ export class Words {
 }
 
 /** Events whose ids are in this table. Packing adds them to it. */
-export function eventFormat(words: Words): Format<SeenEvent> {
+export function eventFormat(words: IdTable): Format<SeenEvent> {
   const word = one<string>(
     { is: 'own' },
     (place) => (typeof place === 'number' ? words.all[place] : undefined) ?? refuse('word', 'not in the table'),

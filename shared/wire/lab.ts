@@ -24,7 +24,7 @@ import {
 } from './codec.ts'
 import { refuse } from './fields.ts'
 import { framed } from './framed.ts'
-import { eventFormat, Words } from './lab-events.ts'
+import { eventFormat, IdTable } from './lab-events.ts'
 
 const EVENTS_MAX = 2_000
 const WORDS = list(id, 1_000)
@@ -36,7 +36,7 @@ const WATCH = group('', {
   looking: uint,
 })
 /** Repeated for as long as the panel is open. */
-export type Watch = Of<typeof WATCH>
+export type WatchRequest = Of<typeof WATCH>
 
 const FAULTS = {
   /** All frames to and from these tabs are lost. */
@@ -74,7 +74,7 @@ const SEEN: Format<SeenEvents> = {
   size: SEEN_HEAD.size + 2,
   like: { is: 'own' },
   put(to, seen) {
-    const words = new Words([])
+    const words = new IdTable([])
     const told = seen.events.filter((event) => event.is !== 'deed')
     const events = packed(list(eventFormat(words), EVENTS_MAX), told)
     SEEN_HEAD.put(to, seen)
@@ -82,7 +82,7 @@ const SEEN: Format<SeenEvents> = {
   },
   take(from, at, name) {
     const head = SEEN_HEAD.take(from, at, name)
-    const words = new Words(WORDS.take(from, at + SEEN_HEAD.size, 'words'))
+    const words = new IdTable(WORDS.take(from, at + SEEN_HEAD.size, 'words'))
     return { ...head, events: list(eventFormat(words), EVENTS_MAX).take(from, at + SEEN_HEAD.size + 1, 'events') }
   },
 }

@@ -95,7 +95,7 @@ const KINDS = Object.keys(RECORDS) as readonly RecordContent['kind'][]
 export type RecordContent = Of<(typeof RECORDS)[keyof typeof RECORDS]>
 export type Birth = Of<typeof RECORDS.birth>
 export type Start = Of<typeof RECORDS.start>
-export type Save = Of<typeof RECORDS.save>
+export type SaveRecord = Of<typeof RECORDS.save>
 export type Base = Of<typeof RECORDS.base>
 export type Compacted = Of<typeof RECORDS.compacted>
 

@@ -5,7 +5,16 @@ import { hashOf } from '../raft/hash.ts'
 import { BEGINNING } from '../raft/log.ts'
 import type { Entry, Index, MachineId, NodeId, Position, Term } from '../raft/types.ts'
 import type { ClusterId } from './fields.ts'
-import { decodeRecord, encodeRecord, saysCompacted, type Base, type Birth, type Compacted, type RecordError, type Save } from './record.ts'
+import {
+  decodeRecord,
+  encodeRecord,
+  saysCompacted,
+  type Base,
+  type Birth,
+  type Compacted,
+  type RecordError,
+  type SaveRecord,
+} from './record.ts'
 import { accept, reject, type Result } from './result.ts'
 import { rewrite, type Whole } from './rewrite.ts'
 
@@ -181,7 +190,7 @@ function advance(state: ReplayState, number: number, bytes: Uint8Array): Damage 
   }
 }
 
-function whatIsWrong(state: ReplayState, save: Save): string | null {
+function whatIsWrong(state: ReplayState, save: SaveRecord): string | null {
   const { entries, base } = state
   if (save.term < state.term) return 'the term falls'
   if (save.term === state.term && state.votedFor !== null && save.votedFor !== state.votedFor) return 'two votes in one term'
@@ -200,7 +209,7 @@ function whatIsWrong(state: ReplayState, save: Save): string | null {
   return null
 }
 
-function take(state: ReplayState, save: Save): void {
+function take(state: ReplayState, save: SaveRecord): void {
   state.term = save.term
   state.votedFor = save.votedFor
   state.commitIndex = save.commitIndex

@@ -3,11 +3,12 @@
  * a row, so there are no other faults.
  */
 import type { Message } from '../../shared/raft/messages.ts'
-import type { Durable, RaftNode } from '../../shared/raft/node.ts'
+import type { Durable } from '../../shared/raft/node.ts'
 import { start } from '../../shared/raft/node.ts'
-import type { Input, Outgoing } from '../../shared/raft/step.ts'
+import type { Input } from '../../shared/raft/step.ts'
 import { step } from '../../shared/raft/step.ts'
-import type { Entry, Millis, NodeId, SaveNumber, Term } from '../../shared/raft/types.ts'
+import type { Entry, Millis, NodeId, Term } from '../../shared/raft/types.ts'
+import { live, livedBy, store, takeReady, type Life as Server } from '../support/cluster-life.ts'
 import { SETTINGS, configuration, drawnEntry } from '../support/cluster-picture.ts'
 
 /** Computed for each message and save from a random number in [0, 1). */
@@ -37,16 +38,9 @@ export interface Outcome {
   readonly firstTermWon: boolean
 }
 
-interface Server {
-  node: RaftNode
-  wake: Millis
-  saved: SaveNumber
-  held: Outgoing[]
-}
-
 type Happening =
   | { readonly at: Millis; readonly type: 'message'; readonly message: Message }
-  | { readonly at: Millis; readonly type: 'saved'; readonly id: NodeId; readonly number: SaveNumber }
+  | { readonly at: Millis; readonly type: 'saved'; readonly id: NodeId }
 
 /** The term of the leader that crashes. */
 const TERM: Term = 1
@@ -85,7 +79,7 @@ class Election {
       const entries = logOf(ids, world.logsDiffer ? 1 + k : 1)
       const durable: Durable = { currentTerm: TERM, votedFor: leader, entries, commitIndex: 1 }
       const node = start(id, durable, settings, { now: 0, random: 0 })
-      this.#servers.set(id, { node, wake: 0, saved: 0, held: [] })
+      this.#servers.set(id, livedBy(node, null))
       this.#act(id, { type: 'message', message: heartbeat(leader, id, entries.at(-1)!) })
     }
     // The answers go to the leader, which has crashed.
@@ -101,7 +95,7 @@ class Election {
     }
     this.#agenda.pop()
     this.#now = happening.at
-    if (happening.type === 'saved') return this.#saved(happening.id, happening.number)
+    if (happening.type === 'saved') return this.#saved(happening.id)
     const { message } = happening
     this.#act(message.to, { type: 'message', message })
     if (message.type === 'AppendEntries' && message.term >= this.#server(message.to).node.currentTerm) this.#heard.add(message.to)
@@ -122,25 +116,19 @@ class Election {
       this.#heard.clear()
     }
     this.#highest = Math.max(this.#highest, node.currentTerm)
-    server.node = node
-    server.wake = output.wake
-    for (const outgoing of output.send) {
-      if (outgoing.after === null || outgoing.after <= server.saved) this.#send(outgoing.message)
-      else server.held.push(outgoing)
-    }
+    live(server, node, output)
+    for (const message of takeReady(server)) this.#send(message)
     if (output.save === null) return
     const took = this.#world.save(this.#dice())
-    if (took === 0) this.#saved(id, output.save.number)
-    else this.#plan({ at: this.#now + took, type: 'saved', id, number: output.save.number })
+    if (took === 0) this.#saved(id)
+    else this.#plan({ at: this.#now + took, type: 'saved', id })
   }
 
-  #saved(id: NodeId, number: SaveNumber): void {
+  #saved(id: NodeId): void {
     const server = this.#server(id)
-    server.saved = number
-    const ready = server.held.filter(({ after }) => after! <= number)
-    server.held = server.held.filter(({ after }) => after! > number)
-    for (const { message } of ready) this.#send(message)
-    this.#act(id, { type: 'saved', number })
+    store(server)
+    for (const message of takeReady(server)) this.#send(message)
+    this.#act(id, { type: 'saved', number: server.lastSaved })
   }
 
   #send(message: Message): void {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { TabClock, messageTasks, timerAlarm, type Alarm } from '../../client/tab/clock.ts'
+import { TabClock, messageTasks, timerAlarm, type OneTimer } from '../../client/tab/clock.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { clockScenes, type ClockWorld } from './clock.ts'
 
@@ -26,7 +26,7 @@ describe('Clock over timers', () => {
 describe('Clock over clocks that misbehave', () => {
   function driven() {
     const time = { monotonic: 1_000, wall: 1_700_000_000_000, ring: () => {}, delays: [] as number[] }
-    const alarm = (ring: () => void): Alarm => {
+    const alarm = (ring: () => void): OneTimer => {
       time.ring = ring
       return { set: (delay) => time.delays.push(delay), close: () => {} }
     }

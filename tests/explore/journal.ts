@@ -6,7 +6,7 @@ import type { Durable } from '../../shared/raft/node.ts'
 import type { Save } from '../../shared/raft/saves.ts'
 import type { Entry, Index, NodeId } from '../../shared/raft/types.ts'
 import { decodeRecord, encodeRecord } from '../../shared/wire/record.ts'
-import type { Birth, Save as SaveRecord, Start } from '../../shared/wire/record.ts'
+import type { Birth, SaveRecord, Start } from '../../shared/wire/record.ts'
 import { beginStart } from '../../shared/wire/replay.ts'
 import type { Place } from './state.ts'
 

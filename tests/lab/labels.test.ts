@@ -1,7 +1,7 @@
 /** Names stand where no line between boats, and so no message, crosses them. */
 import { expect, test } from 'vitest'
 import { boxAt, crosses, sidesOf } from '../../client/lab/labels.ts'
-import { placesOf, type Place, type Room } from '../../client/lab/layout.ts'
+import { placesOf, type Place, type Space } from '../../client/lab/layout.ts'
 import { drawn } from './scene.ts'
 
 const NAMES = ['ana', 'ben', 'chi', 'dov', 'eve']
@@ -12,7 +12,7 @@ const [WIDE, PHONE, PANEL] = [
 ]
 
 /** How many of this many boats have a name that is crossed or outside. `others`: so many are behind a cut. */
-function wrongIn(room: Room, count: number, others: number): number {
+function wrongIn(room: Space, count: number, others: number): number {
   const ids = NAMES.slice(0, count)
   const parts = others === 0 ? [ids] : [ids.slice(others), ids.slice(0, others)]
   const places = placesOf(

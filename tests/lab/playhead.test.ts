@@ -1,11 +1,11 @@
 /** Moving through a recording: to the next new text, and back in the same way. */
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { Playhead } from '../../client/lab/playhead.svelte.ts'
-import type { Source, Stop } from '../../client/lab/source.ts'
+import type { Source, FilmStop } from '../../client/lab/source.ts'
 import { Film } from '../../shared/recording/film.ts'
 import { pictureOf } from './scene.ts'
 
-const stop = (at: number, sentence: number, chapter = 0): Stop => ({ at, sentence, chapter, halts: false })
+const stop = (at: number, sentence: number, chapter = 0): FilmStop => ({ at, sentence, chapter, halts: false })
 /** The second text has the same moment as the first. The fourth and fifth stops are repeated rounds of heartbeats. */
 const STOPS = [stop(0, 0), stop(0, 0, 1), stop(10, 1, 1), stop(60, 1, 1), stop(110, 1, 1), stop(130, 2, 1)]
 

@@ -1,7 +1,7 @@
 /** A replicated list with its log, which can continue in two places. */
 import { ReplicatedList } from '../../shared/open-list/replicated-list.ts'
 import { unionOf } from '../../shared/open-list/union.ts'
-import type { Union } from '../../shared/open-list/union.ts'
+import type { UnionPlan } from '../../shared/open-list/union.ts'
 import { LEVELS, LIMITS, SESSIONS } from '../../shared/limits.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
 import type { SessionLimits } from '../../shared/replica/sessions.ts'
@@ -49,7 +49,7 @@ export class Copy {
   }
 
   /** Adds what the other copy has. Returns the result of the last part. */
-  unite(other: Copy, session: string, union: Union = unionOf(other.list, this.list, 0)): CommandResult | null {
+  unite(other: Copy, session: string, union: UnionPlan = unionOf(other.list, this.list, 0)): CommandResult | null {
     const results = union.commands.map((bytes, at) => this.commit(session, at + 1, bytes))
     return results.at(-1) ?? null
   }

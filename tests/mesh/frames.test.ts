@@ -1,11 +1,11 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import { assemble, decodeFrame, encodeFrame, partCount, partOf, type Assembly, type Frame } from '../../client/mesh/frames.ts'
+import { assemble, decodeFrame, encodeFrame, partCount, partOf, type Assembly, type ChannelFrame } from '../../client/mesh/frames.ts'
 import { LIMITS } from '../../shared/limits.ts'
 
 const FRAME = LIMITS.frameBytes
 const bytes = (maxLength: number) => fc.uint8Array({ maxLength })
-const frames: fc.Arbitrary<Frame> = fc.oneof(
+const frames: fc.Arbitrary<ChannelFrame> = fc.oneof(
   fc.record({ type: fc.constantFrom('ask' as const, 'answer' as const, 'tell' as const), hello: bytes(200) }),
   fc.record({ type: fc.constant('ping' as const) }),
   fc.record({ type: fc.constantFrom('whole' as const, 'bye' as const), message: bytes(200) }),

@@ -1,7 +1,7 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import type { Frame } from '../../client/mesh/frames.ts'
-import { dueAt, greet, hear, pass, said, type Link, type LinkStep } from '../../client/mesh/link.ts'
+import type { ChannelFrame } from '../../client/mesh/frames.ts'
+import { dueAt, greet, hear, pass, said, type Liveness, type LinkStep } from '../../client/mesh/link.ts'
 import { MemoryAir } from '../support/memory-air.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
@@ -9,17 +9,17 @@ const HELLO = new Uint8Array([1])
 
 /** The two ends of one channel. Each sends something as soon as it is up. */
 class Ends {
-  readonly links: [Link, Link]
-  readonly under: [Frame[], Frame[]] = [[], []]
+  readonly links: [Liveness, Liveness]
+  readonly under: [ChannelFrame[], ChannelFrame[]] = [[], []]
   heard = 0
 
-  constructor(one: Link, other: Link) {
+  constructor(one: Liveness, other: Liveness) {
     this.links = [one, other]
   }
 
   take(end: 0 | 1, { link, send, event }: LinkStep): void {
     this.links[end] = link
-    this.under[end].push(...send.map((type): Frame => (type === 'ping' ? { type } : { type, hello: HELLO })))
+    this.under[end].push(...send.map((type): ChannelFrame => (type === 'ping' ? { type } : { type, hello: HELLO })))
     if (event === 'up') this.under[end].push({ type: 'whole', message: HELLO })
   }
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { packCompleted, packGiven, readCompleted, readGiven } from '../../shared/room/payload.ts'
-import type { Completed, Given } from '../../shared/room/payload.ts'
+import type { Completed, RoomCall } from '../../shared/room/payload.ts'
 import { pack } from '../../shared/wire/msgpack.ts'
 
-const GIVEN: Given = { name: 'take', argument: 12, by: 'ada', version: 1 }
+const GIVEN: RoomCall = { name: 'take', argument: 12, by: 'ada', version: 1 }
 const COMPLETED: Completed = { ...GIVEN, patch: [[[0, 'seats', '12'], 'ada']], answer: [0, { yours: 12 }] }
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 

@@ -7,11 +7,11 @@ import { plain } from '../../shared/room/draft.ts'
 import { replicaOf, RoomMachine } from '../../shared/room/machine.ts'
 import type { Rules } from '../../shared/room/machine.ts'
 import { packGiven } from '../../shared/room/payload.ts'
-import type { Answer } from '../../shared/room/payload.ts'
+import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { roomKind } from '../../shared/room/room-kind.ts'
 import { Machine, ROOM } from '../life/machine.ts'
 
-export type RoomTab = Lives<Answer, RoomMachine>
+export type RoomTab = Lives<RoomAnswer, RoomMachine>
 
 /** All browsers share one clock and one network. */
 export class Rooms {
@@ -57,12 +57,12 @@ export class Rooms {
     expect(isSo()).toBe(true)
   }
 
-  give(tab: RoomTab, name: string, argument: unknown = null, version = 1): Promise<Answer> {
+  give(tab: RoomTab, name: string, argument: unknown = null, version = 1): Promise<RoomAnswer> {
     return tab.submit(packGiven({ name, argument, by: 'somebody', version }))
   }
 
-  async ask(tab: RoomTab, name: string, argument: unknown = null, version = 1): Promise<Answer> {
-    let answer: Answer | null = null
+  async ask(tab: RoomTab, name: string, argument: unknown = null, version = 1): Promise<RoomAnswer> {
+    let answer: RoomAnswer | null = null
     void this.give(tab, name, argument, version).then((given) => (answer = given))
     await this.until(() => answer !== null)
     return answer!

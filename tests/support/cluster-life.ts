@@ -7,7 +7,7 @@ import type { Save } from '../../shared/raft/saves.ts'
 import type { Outgoing, Output } from '../../shared/raft/step.ts'
 import type { RefusedProposal } from '../../shared/raft/turn.ts'
 import type { Configuration, Entry, Index, Millis, Moment, NodeId, SaveNumber, Snapshot } from '../../shared/raft/types.ts'
-import { Disk } from '../../shared/sim/bare/disk.ts'
+import { BareDisk } from '../../shared/sim/bare/disk.ts'
 import { configuration, draw, parse } from './cluster-picture.ts'
 import { NOTHING_DURABLE } from './settings.ts'
 
@@ -18,7 +18,7 @@ export interface Life {
   isDown: boolean
   isSlow: boolean
   starts: number
-  readonly disk: Disk
+  readonly disk: BareDisk
   /** The one save in flight. */
   save: Save | null
   lastSaved: SaveNumber
@@ -58,6 +58,8 @@ export function lifeOf(id: NodeId, settings: Settings, initial: Configuration | 
 export function live(life: Life, node: RaftNode, output: Output): void {
   life.node = node
   life.wake = output.wake
+  if (output.save !== null && life.save !== null) throw new Error(`${node.id} issued save ${output.save.number} while one is in flight`)
+  life.save ??= output.save
   if (output.restore !== null) Object.assign(life, { restored: textsIn(output.restore), applied: [] })
   life.applied.push(...output.apply)
   life.refused.push(...output.refused)
@@ -140,9 +142,10 @@ function textsIn({ bytes }: Snapshot): readonly string[] {
 
 const LATER_MS = 100
 
-function livedBy(node: RaftNode, initial: Configuration | null): Life {
+/** All that the node has is also on its disk. */
+export function livedBy(node: RaftNode, initial: Configuration | null): Life {
   const { currentTerm, votedFor, log, commitIndex, role } = node
-  const disk = new Disk()
+  const disk = new BareDisk()
   disk.add(1, { number: 0, term: currentTerm, votedFor, commitIndex, from: 1, entries: log.slice(1), compaction: null })
   const wake = role.name === 'leader' ? role.heartbeatDue : role.deadline
   const nothing = {

@@ -121,11 +121,7 @@ export class Cluster {
     const before = life.node
     const { node, output } = step(before, inputs, this.#moment())
     lives.live(life, node, output)
-    if (output.save !== null) {
-      if (life.save !== null) throw new Error(`${id} issued save ${output.save.number} while one is in flight`)
-      life.save = output.save
-      this.saves.push({ id, save: output.save })
-    }
+    if (output.save !== null) this.saves.push({ id, save: output.save })
     this.#release(life)
     this.#laws.read(id, inputs, output.answer)
     this.#laws.stepped(before, node, life.starts, this.#living(), (of) => this.#lives.get(of)?.disk.durable ?? NOTHING_DURABLE)

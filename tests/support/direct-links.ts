@@ -1,5 +1,5 @@
 /** Direct links between tabs of this process. They meet over the real signaling server, as in browsers. Frames then pass in memory. */
-import { DIRECT_TAKES, type Channel, type ChannelEvents, type ChannelSignal, type OpenChannel } from '../../client/mesh/types.ts'
+import { DIRECT_CAPACITY, type Channel, type ChannelEvents, type ChannelSignal, type OpenChannel } from '../../client/mesh/types.ts'
 import { describe, endOf } from './descriptions.ts'
 
 const ends = new Map<number, LinkEnd>()
@@ -8,7 +8,7 @@ let opened = 0
 export const openDirect: OpenChannel = ({ initiator }, events) => new LinkEnd(initiator, events)
 
 class LinkEnd implements Channel {
-  readonly takes = DIRECT_TAKES
+  readonly capacity = DIRECT_CAPACITY
   readonly #events: ChannelEvents
   readonly #number = (opened += 1)
   #other: LinkEnd | null = null

@@ -8,7 +8,7 @@ import { isProven } from '../../client/mesh/proof.ts'
 import { framesIn } from '../../client/mesh/server-way.ts'
 import { Seal, sealedBy } from '../../client/mesh/seal.ts'
 import {
-  DIRECT_TAKES,
+  DIRECT_CAPACITY,
   type Channel,
   type ChannelEvents,
   type ChannelSignal,
@@ -204,7 +204,7 @@ export class AirTab {
 
 /** One end of a connection. */
 export class MemoryEnd implements Channel {
-  readonly takes = DIRECT_TAKES
+  readonly capacity = DIRECT_CAPACITY
   readonly #air: MemoryAir
   readonly #events: ChannelEvents
   readonly #tab: AirTab

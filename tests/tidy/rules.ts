@@ -133,6 +133,8 @@ const LONGER: Readonly<Record<string, string>> = Object.fromEntries(
   ),
 )
 
+/** `client/ui` imports nothing of ours, so it has its own view of the first ones. The last two are public names of the package. */
+const SHARED_NAMES = 'Caret Item ItemId ListView Millis Obstacle Person TabId Command CommandContext'.split(' ')
 const CODE = /\.(ts|mjs|svelte)$/
 const HOUSE = ['shared', 'server', 'client', 'library']
 
@@ -147,6 +149,7 @@ export function findViolations(tree: Tree): readonly string[] {
     ...sources.flatMap(unknownWords),
     ...sharedPackages(sources),
     ...cycles(sources),
+    ...namesakes(tree),
     ...paths.flatMap(vagueNames),
     ...[...tree].flatMap(longFiles),
   ]
@@ -204,6 +207,19 @@ function unknownWords({ path, words }: Source): readonly string[] {
 }
 
 /** Names that say nothing. */
+/** Exported types with one name. */
+function namesakes(tree: Tree): readonly string[] {
+  const first = new Map<string, string>()
+  const house = [...tree].filter(([path]) => HOUSE.some((folder) => isUnder(path, folder)))
+  return house.flatMap(([path, text]) =>
+    [...text.matchAll(/(?<=^export (?:abstract )?(?:interface|type|class) )\w+/gm)].flatMap(([name]) => {
+      if (first.has(name) && !SHARED_NAMES.includes(name)) return [`${path}: ${first.get(name)} exports a ${name}, too`]
+      first.set(name, path)
+      return []
+    }),
+  )
+}
+
 function vagueNames(path: string): readonly string[] {
   const vague = VAGUE_WORDS.filter((word) => path.toLowerCase().includes(word))
   return vague.map((word) => `${path}: "${word}" does not say what it is about`)

@@ -5,7 +5,7 @@ import { LIMITS } from '../../shared/limits.ts'
 import type { Entry } from '../../shared/raft/types.ts'
 import { recordSum } from '../../shared/wire/hash.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
-import { decodeRecord, encodeRecord, type RecordContent, type Save } from '../../shared/wire/record.ts'
+import { decodeRecord, encodeRecord, type RecordContent, type SaveRecord } from '../../shared/wire/record.ts'
 import { beginStart, replay } from '../../shared/wire/replay.ts'
 import { command, ENTRIES, entry, RECORDS } from './samples.ts'
 
@@ -16,7 +16,7 @@ const EMPTY: RecordContent = { ...BIRTH, term: 0, commitIndex: 0, entries: [] }
 const journal = (contents: readonly RecordContent[], first = 1): { number: number; bytes: Uint8Array }[] =>
   contents.map((content, k) => ({ number: first + k, bytes: encodeRecord(first + k, content) }))
 
-const save = (term: number, from: number, terms: readonly number[] = [], more: Partial<Save> = {}): Save => ({
+const save = (term: number, from: number, terms: readonly number[] = [], more: Partial<SaveRecord> = {}): SaveRecord => ({
   kind: 'save',
   term,
   votedFor: null,
@@ -200,7 +200,7 @@ describe('a start', () => {
   })
 
   test('a rewrite of large entries takes several records below 1 MiB, and adds up to the same', () => {
-    const saves = Array.from({ length: 1_000 }, (_, k): Save => {
+    const saves = Array.from({ length: 1_000 }, (_, k): SaveRecord => {
       const large = entry(k + 1, 1, command(k + 1, new Uint8Array(k % 10 === 0 ? LIMITS.entryBytes : 10)))
       return { ...save(1, k + 1), votedFor: 'b', commitIndex: k, entries: [large] }
     })

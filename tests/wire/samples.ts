@@ -3,8 +3,8 @@ import type { Message } from '../../shared/raft/messages.ts'
 import type { Body, Entry, Member } from '../../shared/raft/types.ts'
 import type { Hello } from '../../shared/wire/hello.ts'
 import type { RecordContent } from '../../shared/wire/record.ts'
-import type { Editing } from '../../shared/wire/editing.ts'
-import type { FaultsFrame, SeenEvents, Watch } from '../../shared/wire/lab.ts'
+import type { EditingFrame } from '../../shared/wire/editing.ts'
+import type { FaultsFrame, SeenEvents, WatchRequest } from '../../shared/wire/lab.ts'
 import type { Lend } from '../../shared/wire/lending.ts'
 import type { Report } from '../../shared/wire/report.ts'
 
@@ -210,7 +210,7 @@ export const LEND: Lend = {
   covered: { term: 3, time: 1_790_000_000_009, configuration: { index: 4, configuration: { voters: [member('n1')], learners: [] } } },
 }
 
-export const WATCH: Watch = { cluster: CLUSTER, looking: 300 }
+export const WATCH: WatchRequest = { cluster: CLUSTER, looking: 300 }
 
 /** One event of each kind, with every part of a portrait. */
 export const SEEN: SeenEvents = {
@@ -250,4 +250,4 @@ export const SEEN: SeenEvents = {
 
 export const FAULTS: FaultsFrame = { cluster: CLUSTER, by: 'Ana', cut: ['tab2'], paused: false, slow: 250, lose: 10 }
 
-export const EDITING: Editing = { cluster: CLUSTER, caret: { item: 'sess.7', at: 300 } }
+export const EDITING: EditingFrame = { cluster: CLUSTER, caret: { item: 'sess.7', at: 300 } }

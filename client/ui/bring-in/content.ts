@@ -18,7 +18,7 @@ import { rowsOf, tableOf, withText, type Table } from './table.ts'
 import { outlineIn, withBoxes } from './task-texts.ts'
 
 /** `unknown`: a program wrote it for programs, and no list was found in it. */
-export type Content =
+export type FileContent =
   | { readonly is: 'lines'; readonly lines: readonly Found[] }
   | { readonly is: 'table'; readonly table: Table }
   | { readonly is: 'unknown'; readonly format: TextFormat }
@@ -33,7 +33,7 @@ const FENCE = /^\s*```[\w-]*\r?\n([^]*?)\r?\n?```\s*$/
 const MARKDOWN_NAME = /\.(?:md|markdown|mkd)$/i
 
 /** For a list that is there. `file`: the name of the file, or empty for pasted text. Of several lists, the names are headings. */
-export function contentOf(file: string, text: string): Content {
+export function contentOf(file: string, text: string): FileContent {
   const read = readText(file, text)
   if (read.is !== 'lists') return read
   const { lists } = read
@@ -60,7 +60,7 @@ export function listsIn(file: string, text: string): readonly ListCopy[] {
   })
 }
 
-function readText(file: string, written: string): Lists | Exclude<Content, { is: 'lines' }> {
+function readText(file: string, written: string): Lists | Exclude<FileContent, { is: 'lines' }> {
   const text = withBoxes(file, written.replace(FENCE, '$1'))
   const format = formatOf(file, text)
   const page = format === 'HTML' ? rowsInPage(text) : null

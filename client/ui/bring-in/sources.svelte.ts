@@ -1,14 +1,14 @@
 /** What the user brings in: a pasted text, or files. */
-import { contentOf, type Content } from './content.ts'
+import { contentOf, type FileContent } from './content.ts'
 import { withoutTwins } from './file-names.ts'
 import { FILE_BYTES, textOf, type Unread } from './file-text.ts'
 import { textsIn } from './packed.ts'
 
-export interface Source {
+export interface ImportSource {
   /** The name of the file, or empty for pasted text. */
   readonly file: string
   readonly text: string
-  readonly content: Exclude<Content, { is: 'unknown' }>
+  readonly content: Exclude<FileContent, { is: 'unknown' }>
 }
 
 /** `nothing`: it has no text that can become an item. */
@@ -22,8 +22,8 @@ export class Sources {
   text = $state.raw('')
   /** The names of the chosen files. */
   files = $state.raw<readonly string[]>([])
-  #read = $state.raw<readonly (Source | Refused)[]>([])
-  readonly good: readonly Source[] = $derived(this.#read.filter((one) => 'content' in one))
+  #read = $state.raw<readonly (ImportSource | Refused)[]>([])
+  readonly good: readonly ImportSource[] = $derived(this.#read.filter((one) => 'content' in one))
   readonly refused: readonly Refused[] = $derived(this.#read.filter((one) => 'why' in one))
 
   async take(what: readonly File[] | string): Promise<void> {
@@ -39,7 +39,7 @@ export class Sources {
   }
 }
 
-async function readFile(from: File): Promise<readonly (Source | Refused)[]> {
+async function readFile(from: File): Promise<readonly (ImportSource | Refused)[]> {
   const file = from.name
   if (from.size > FILE_BYTES) return [{ file, why: 'too-large' }]
   const buffer = await from.arrayBuffer().catch(() => null)
@@ -53,7 +53,7 @@ async function readFile(from: File): Promise<readonly (Source | Refused)[]> {
   return good.length > 0 ? good : [{ file, why: 'nothing' }]
 }
 
-function read(file: string, text: string): Source | Refused {
+function read(file: string, text: string): ImportSource | Refused {
   const content = contentOf(file, text)
   if (content.is === 'unknown') return { file, why: content.format }
   return content.is === 'lines' && content.lines.length === 0 ? { file, why: 'nothing' } : { file, text, content }

@@ -5,7 +5,7 @@
  * Rules: no full stop after a single phrase, names instead of "he" or "she", no blame. `term`, `candidate`, `log` and `commit` are used
  * only where the cluster is shown. Names and other words of people arrive with marks around them (`words/theirs.ts`).
  */
-import { formatOf, type Format } from './format.ts'
+import { formatOf, type LocaleFormat } from './format.ts'
 
 /** A sentence whose beginning is bold. */
 type Pair = readonly [bold: string, rest: string]
@@ -40,7 +40,7 @@ type Device = string | null
 
 const ROLES = { leader: 'the leader', candidate: 'a candidate', follower: 'a follower', learner: 'a learner' } as const
 
-const format: Format = { ...formatOf('en-GB'), number, list }
+const format: LocaleFormat = { ...formatOf('en-GB'), number, list }
 
 export const en = {
   format,

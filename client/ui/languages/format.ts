@@ -3,7 +3,7 @@
  * delays the page by some milliseconds.
  */
 
-export interface Format {
+export interface LocaleFormat {
   readonly number: (n: number) => string
   readonly list: (names: readonly string[], last: 'and' | 'or') => string
   /** "18:04" */
@@ -15,7 +15,7 @@ export interface Format {
 }
 
 /** Without a region in `language`, the browser's decides about digits and separators: "de-CH", "ar-EG". */
-export function formatOf(language: string): Format {
+export function formatOf(language: string): LocaleFormat {
   const regional = typeof navigator === 'undefined' ? [] : navigator.languages
   const locale = regional.find((one) => one.startsWith(`${language}-`)) ?? language
   let numbers: Intl.NumberFormat | undefined

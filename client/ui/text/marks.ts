@@ -2,7 +2,7 @@
  * Recognises what may precede the text of a line in a list: a box, a bullet, a dash or a number. Whether it really is a mark depends on
  * all lines together.
  */
-import { HAN_NUMBER, valuesOf, type Values } from './numerals.ts'
+import { HAN_NUMBER, valuesOf, type NumeralValues } from './numerals.ts'
 
 /** A line without its possible mark. */
 export interface Marked {
@@ -25,7 +25,7 @@ export interface Dash {
 export interface Numbered {
   readonly isApart: boolean
   readonly closes: 'by a dot' | 'by a bracket'
-  readonly values: Values
+  readonly values: NumeralValues
   /** For "1.2.": [1, 2]. */
   readonly within: readonly number[] | null
 }

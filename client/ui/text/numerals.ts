@@ -1,7 +1,7 @@
 /** Numbers and letters that count lists, in all scripts. */
 
 export type Count = 'number' | 'letter' | 'roman'
-export type Values = { readonly [kind in Count]?: number }
+export type NumeralValues = { readonly [kind in Count]?: number }
 
 /** Letters whose order in lists differs from that in Unicode. */
 const SERIES = [
@@ -19,7 +19,7 @@ const HAN = '一二三四五六七八九'
 export const HAN_NUMBER = `[${HAN}]?十[${HAN}]?|[${HAN}]`
 
 /** A letter may have two values. */
-export function valuesOf(digits: string): Values {
+export function valuesOf(digits: string): NumeralValues {
   if (/^\p{Nd}/u.test(digits)) return { number: Array.from(digits, digitOf).reduce((sum, digit) => sum * 10 + digit, 0) }
   if (new RegExp(`^(?:${HAN_NUMBER})$`).test(digits)) return { number: hanOf(digits) }
   const roman = romanOf(digits.toLowerCase()) ?? placeIn([ARABIC], digits)

@@ -4,7 +4,7 @@ import type { Durable } from '../../raft/node.ts'
 import type { Save } from '../../raft/saves.ts'
 import type { Compaction, Index, NodeId, Term } from '../../raft/types.ts'
 
-export class Disk {
+export class BareDisk {
   /** The number of the newest record. */
   number = 0
   #term: Term = 0

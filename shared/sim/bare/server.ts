@@ -12,7 +12,7 @@ import type { Planned } from '../agenda.ts'
 import type { Dice } from '../dice.ts'
 import type { Laws } from '../laws.ts'
 import type { World } from '../world.ts'
-import { Disk } from './disk.ts'
+import { BareDisk } from './disk.ts'
 import { BareMachine } from './machine.ts'
 import type { BareProfile } from './profile.ts'
 
@@ -36,7 +36,7 @@ export class Server {
   /** Null while the server is down. */
   core: RaftNode | null = null
   readonly #owner: ServerOwner
-  readonly #disk = new Disk()
+  readonly #disk = new BareDisk()
   readonly #rate: number
   readonly #offset: Millis
   /** The number of the newest record that was written or read since the last start. */

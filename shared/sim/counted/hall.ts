@@ -4,11 +4,11 @@ import type { NodeId } from '../../host/ports.ts'
 import { beginWith, storeFounder } from '../../life/new-nodes.ts'
 import { plain } from '../../room/draft.ts'
 import { replicaOf, RoomMachine, type Rules } from '../../room/machine.ts'
-import { packGiven, type Answer } from '../../room/payload.ts'
+import { packGiven, type RoomAnswer } from '../../room/payload.ts'
 import { roomKind } from '../../room/room-kind.ts'
-import type { Machine } from '../machine.ts'
+import type { SimMachine } from '../machine.ts'
 import { SimPage } from '../page.ts'
-import { Fleet, FIRST } from '../parted/fleet.ts'
+import { Browsers, FIRST } from '../parted/fleet.ts'
 
 interface Counter {
   count: number
@@ -20,11 +20,11 @@ const ADD = packGiven({ name: 'add', argument: null, by: 'somebody', version: 1 
 /** A page gives no more commands while this many wait. */
 const WAITING_MAX = 20
 
-export class Hall extends Fleet {
+export class Hall extends Browsers {
   readonly answers = new Set<unknown>()
-  readonly #lives = new WeakMap<SimPage, Lives<Answer, RoomMachine>>()
+  readonly #lives = new WeakMap<SimPage, Lives<RoomAnswer, RoomMachine>>()
 
-  async foundRoom(machine: Machine): Promise<void> {
+  async foundRoom(machine: SimMachine): Promise<void> {
     const seat = machine.newTab(null)
     const page = new SimPage(this, machine, seat)
     const { disk, clock } = page.options
@@ -45,7 +45,7 @@ export class Hall extends Fleet {
     })
   }
 
-  lifeOf(page: SimPage): Lives<Answer, RoomMachine> | null {
+  lifeOf(page: SimPage): Lives<RoomAnswer, RoomMachine> | null {
     return this.#lives.get(page) ?? null
   }
 
@@ -69,7 +69,7 @@ export class Hall extends Fleet {
     )
   }
 
-  #answered(page: SimPage, [isRefused, answer]: Answer): void {
+  #answered(page: SimPage, [isRefused, answer]: RoomAnswer): void {
     if (isRefused === 1) return
     if (this.answers.has(answer)) this.world.fail('no two answers are the same number', `${page.name} was given ${String(answer)}, too`)
     this.answers.add(answer)

@@ -2,9 +2,9 @@
 import type { Millis } from '../../host/ports.ts'
 import { configurationOf } from '../../raft/node.ts'
 import { isVoter } from '../../raft/quorum.ts'
-import type { Machine } from '../machine.ts'
+import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
-import type { Fleet } from '../parted/fleet.ts'
+import type { Browsers } from '../parted/fleet.ts'
 import { picture } from '../parted/run.ts'
 
 const WITHIN: Millis = 5_000
@@ -13,8 +13,8 @@ const LOOK: Millis = 250
 const TOGETHER: Millis = 2_000
 
 export class Patience {
-  readonly #fleet: Fleet
-  readonly #keeper: Machine
+  readonly #fleet: Browsers
+  readonly #keeper: SimMachine
   /** Since when each page has had something that waits while it was linked with the keeper. */
   readonly #waiting = new Map<SimPage, Millis>()
   #vanished: readonly Millis[] = []
@@ -24,7 +24,7 @@ export class Patience {
   looked = 0
   paired = 0
 
-  constructor(fleet: Fleet, keeper: Machine) {
+  constructor(fleet: Browsers, keeper: SimMachine) {
     this.#fleet = fleet
     this.#keeper = keeper
     this.#look()

@@ -4,9 +4,9 @@
  */
 import type { Millis } from '../../host/ports.ts'
 import { Dice } from '../dice.ts'
-import type { Machine } from '../machine.ts'
+import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
-import { Fleet } from '../parted/fleet.ts'
+import { Browsers } from '../parted/fleet.ts'
 import { edit } from '../parted/people.ts'
 import { demandReunion, profileOf } from '../parted/run.ts'
 import type { Verdict } from '../verdict.ts'
@@ -27,7 +27,7 @@ const PHONES_MAX = 5
 
 export async function runKeptSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<KeptVerdict> {
   const world = new World({ seed, budget: BUDGET, trace: trace ?? null })
-  const fleet = new Fleet(world, { ...profileOf(seed), restAfter: new Dice(seed, 'rest').pick([10_000, 3_000, Infinity]) })
+  const fleet = new Browsers(world, { ...profileOf(seed), restAfter: new Dice(seed, 'rest').pick([10_000, 3_000, Infinity]) })
   const dice = world.dice('people')
   void fleet.foundList(machineOf(fleet, false))
   await world.run(2_000)
@@ -44,14 +44,14 @@ export async function runKeptSeed({ seed, trace }: { readonly seed: number; read
   return { seed, violation: world.violation, steps: world.steps, looked: patience.looked, paired: patience.paired }
 }
 
-function machineOf(fleet: Fleet, isKeeper: boolean): Machine {
+function machineOf(fleet: Browsers, isKeeper: boolean): SimMachine {
   const machine = fleet.newMachine()
   machine.isKeeper = isKeeper
   return machine
 }
 
 /** Random events, one after the other, until `end`. */
-function live(fleet: Fleet, keeper: Machine, patience: Patience, dice: Dice, end: Millis): void {
+function live(fleet: Browsers, keeper: SimMachine, patience: Patience, dice: Dice, end: Millis): void {
   const { world } = fleet
   let count = 0
   const later = (run: () => void): void => void world.after(dice.between(1_000, 20_000), () => world.now < end && run())
@@ -78,7 +78,7 @@ function live(fleet: Fleet, keeper: Machine, patience: Patience, dice: Dice, end
   happen()
 }
 
-function open(fleet: Fleet, keeper: Machine, dice: Dice): void {
+function open(fleet: Browsers, keeper: SimMachine, dice: Dice): void {
   const phones = fleet.machines.filter((machine) => machine !== keeper)
   const closed = phones.filter(({ pages }) => pages.length === 0)
   if (closed.length === 0 && phones.length >= PHONES_MAX) return
@@ -87,7 +87,7 @@ function open(fleet: Fleet, keeper: Machine, dice: Dice): void {
 }
 
 /** The page tells the others at once. The system may stop it then, or some seconds later. */
-function hide(fleet: Fleet, page: SimPage, dice: Dice, later: (run: () => void) => void): void {
+function hide(fleet: Browsers, page: SimPage, dice: Dice, later: (run: () => void) => void): void {
   see(fleet, page, false)
   if (dice.chance(0.5)) return
   fleet.world.after(dice.chance(0.3) ? 0 : dice.between(0, 4_000), () => page.seat.isHidden === true && page.freeze())
@@ -97,7 +97,7 @@ function hide(fleet: Fleet, page: SimPage, dice: Dice, later: (run: () => void) 
   })
 }
 
-function see(fleet: Fleet, page: SimPage, isSeen: boolean): void {
+function see(fleet: Browsers, page: SimPage, isSeen: boolean): void {
   page.seat.isHidden = !isSeen
   fleet.world.trace(page.name, isSeen ? 'is seen' : 'is hidden')
   page.deliver(() => {
@@ -107,7 +107,7 @@ function see(fleet: Fleet, page: SimPage, isSeen: boolean): void {
 }
 
 /** The server is stopped, by power or by its owner, and starts again. */
-function restart(fleet: Fleet, keeper: Machine, patience: Patience, dice: Dice): void {
+function restart(fleet: Browsers, keeper: SimMachine, patience: Patience, dice: Dice): void {
   const [page] = keeper.pages
   if (page === undefined) return
   patience.stop()

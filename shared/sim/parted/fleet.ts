@@ -8,11 +8,11 @@ import { isMember } from '../../raft/quorum.ts'
 import type { ClusterId } from '../../wire/envelope.ts'
 import { decodeRecord } from '../../wire/record.ts'
 import { Laws } from '../laws.ts'
-import { Machine } from '../machine.ts'
+import { SimMachine } from '../machine.ts'
 import { Network } from '../network.ts'
 import { overhear } from '../overhear.ts'
 import { SimPage, ROOM } from '../page.ts'
-import type { PageOwner, Seat } from '../page.ts'
+import type { PageOwner, BrowserTab } from '../page.ts'
 import type { Profile } from '../profile.ts'
 import type { Storage } from '../storage.ts'
 import type { Station } from '../transport.ts'
@@ -23,7 +23,7 @@ import { Truth } from './truth.ts'
 /** An id in the middle of the range, so that there are smaller and greater ones. */
 export const FIRST: ClusterId = `8${'0'.repeat(31)}`
 
-export class Fleet implements PageOwner {
+export class Browsers implements PageOwner {
   readonly world: World
   readonly profile: Profile
   readonly settings: Profile['settings']
@@ -31,18 +31,18 @@ export class Fleet implements PageOwner {
   readonly dice
   readonly truth = new Truth()
   readonly sights = new Sights(this)
-  readonly machines: Machine[] = []
+  readonly machines: SimMachine[] = []
   readonly transition = undefined
   readonly goesOn = {
     applied: (applied: AppliedCommand): void => this.truth.applied(applied),
     united: (): void => void this.unions++,
   }
   /** This browser is lost as soon as another one has stored its next edit. It shows the edit as agreed, but nobody else learns that. */
-  doomed: Machine | null = null
+  doomed: SimMachine | null = null
   readonly #laws = new Map<ClusterId, Laws>()
   /** Clusters in which a disk forgot what it had stored. Raft promises nothing there. */
   readonly #lawless = new Set<ClusterId>()
-  readonly #backups = new Map<Machine, Storage>()
+  readonly #backups = new Map<SimMachine, Storage>()
   restored = 0
   /** Two browsers ran the same node, and a page noticed that its list differs from the leader's. Then nothing more is expected. */
   isSpoiled = false
@@ -72,9 +72,9 @@ export class Fleet implements PageOwner {
     return new Set(this.#clusterOf.values()).size
   }
 
-  newMachine(isGuest = false): Machine {
+  newMachine(isGuest = false): SimMachine {
     const clock = { rate: 1, rounding: 0, wallOffset: this.dice.machines.between(0, 1_000) }
-    const machine = new Machine(this.world, this.machines.length, clock, isGuest)
+    const machine = new SimMachine(this.world, this.machines.length, clock, isGuest)
     this.machines.push(machine)
     return machine
   }
@@ -96,7 +96,7 @@ export class Fleet implements PageOwner {
   }
 
   /** "New list", as the client does it. Then its page opens. */
-  async foundList(machine: Machine): Promise<void> {
+  async foundList(machine: SimMachine): Promise<void> {
     const seat = machine.newTab(null)
     const page = new SimPage(this, machine, seat)
     const { disk, registry, clock, mintId } = page.options
@@ -115,7 +115,7 @@ export class Fleet implements PageOwner {
     this.open(machine, seat)
   }
 
-  open(machine: Machine, seat: Seat = machine.newTab(null)): void {
+  open(machine: SimMachine, seat: BrowserTab = machine.newTab(null)): void {
     if (seat.page !== null || (machine.isGuest && machine.pages.length > 0)) return
     if (machine.isGuest) this.wipe(machine)
     const page = new SimPage(this, machine, seat)
@@ -153,7 +153,7 @@ export class Fleet implements PageOwner {
     if (hasEdit && this.doomed !== null && keeper !== this.doomed && keeper?.isGuest === false) this.#lose(this.doomed)
   }
 
-  wipe(machine: Machine): void {
+  wipe(machine: SimMachine): void {
     this.world.trace(`machine ${machine.index + 1}`, 'is wiped')
     for (const page of machine.pages) page.crash()
     this.hearListed(machine)
@@ -161,19 +161,19 @@ export class Fleet implements PageOwner {
   }
 
   /** The browser deletes the databases of its nodes, and keeps the one of the origin. */
-  loseJournals(machine: Machine): void {
+  loseJournals(machine: SimMachine): void {
     this.world.trace(`machine ${machine.index + 1}`, 'loses its journals')
     for (const page of machine.pages) page.crash()
     machine.storage.journals.clear()
     this.sights.forget(machine.storage)
   }
 
-  backUp(machine: Machine): void {
+  backUp(machine: SimMachine): void {
     this.#backups.set(machine, machine.storage.copy(''))
   }
 
   /** A browser is restored from its backup, if it has one. */
-  restore(machine: Machine): void {
+  restore(machine: SimMachine): void {
     const backup = this.#backups.get(machine)
     if (backup === undefined) return
     this.world.trace(`machine ${machine.index + 1}`, 'is restored from a backup')
@@ -185,7 +185,7 @@ export class Fleet implements PageOwner {
   }
 
   /** Somebody copies a profile, and both browsers go on. */
-  copy(machine: Machine): void {
+  copy(machine: SimMachine): void {
     if (machine.isGuest) return
     this.restored++
     for (const node of machine.storage.journals.keys()) this.#forgetLaws(this.#clusterOf.get(node))
@@ -207,11 +207,11 @@ export class Fleet implements PageOwner {
   }
 
   /** Notes what this browser keeps for somebody to decide. It may be lost before it could show them. */
-  hearListed({ storage }: Machine): void {
+  hearListed({ storage }: SimMachine): void {
     this.truth.list(conflictsIn([...storage.nodes.values()].map((record) => ({ ...record, isIn: true }))))
   }
 
-  #lose(machine: Machine): void {
+  #lose(machine: SimMachine): void {
     this.doomed = null
     const isMuted = (from: Station): boolean => from.machine === machine.index
     this.network.block(isMuted)

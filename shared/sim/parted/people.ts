@@ -10,7 +10,7 @@ import { inverse } from '../../list/undo.ts'
 import { packCommand } from '../../wire/commands.ts'
 import type { Dice } from '../dice.ts'
 import type { SimPage } from '../page.ts'
-import type { Fleet } from './fleet.ts'
+import type { Browsers } from './fleet.ts'
 
 /** The undo and redo of one page, the newest last. */
 interface Steps {
@@ -21,7 +21,7 @@ interface Steps {
 const stepsOf = new WeakMap<SimPage, Steps>()
 
 /** Somebody changes something in this page, or undoes or redoes the last change. */
-export function edit(fleet: Fleet, page: SimPage, dice: Dice, text: string): void {
+export function edit(fleet: Browsers, page: SimPage, dice: Dice, text: string): void {
   page.deliver(() => {
     const { life } = page
     if (life === null || life.host.main === null) return
@@ -38,7 +38,7 @@ export function edit(fleet: Fleet, page: SimPage, dice: Dice, text: string): voi
   })
 }
 
-function submit({ truth, world }: Fleet, page: SimPage, life: NonNullable<SimPage['life']>, command: Command): CommandId {
+function submit({ truth, world }: Browsers, page: SimPage, life: NonNullable<SimPage['life']>, command: Command): CommandId {
   const { list, proposals } = life
   const id = commandId(proposals.session, proposals.nextSeq)
   truth.given(id, command, { page: page.tab, list })
@@ -68,7 +68,7 @@ function changeOf(item: Item, kind: number, other: Item, text: string): Command 
 }
 
 /** Somebody reads about a conflict, and uses the other version or keeps the current one. */
-export function decide(fleet: Fleet, page: SimPage, dice: Dice): void {
+export function decide(fleet: Browsers, page: SimPage, dice: Dice): void {
   page.deliver(() => {
     const { life } = page
     if (!(life instanceof ListLives) || life.conflicts.length === 0 || life.host.main === null) return
@@ -85,7 +85,7 @@ export function decide(fleet: Fleet, page: SimPage, dice: Dice): void {
 }
 
 /** A person decides to go on without the others, if the page offers it. */
-export function goOn({ world }: Fleet, page: SimPage): void {
+export function goOn({ world }: Browsers, page: SimPage): void {
   page.deliver(() => {
     if (!(page.life instanceof ListLives) || !page.life.canGoOn) return
     world.trace(page.name, 'goes on without the others')

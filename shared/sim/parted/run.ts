@@ -7,14 +7,14 @@ import { replay } from '../../wire/replay.ts'
 import { LEVELS, SESSIONS, UNION_LEVEL } from '../../limits.ts'
 import { configurationOf } from '../../raft/node.ts'
 import { Dice } from '../dice.ts'
-import type { Machine } from '../machine.ts'
+import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
 import { drawProfile } from '../profile.ts'
 import type { Profile } from '../profile.ts'
 import type { Verdict } from '../verdict.ts'
 import { World } from '../world.ts'
 import type { Trace } from '../world.ts'
-import { Fleet } from './fleet.ts'
+import { Browsers } from './fleet.ts'
 import { decide, edit, goOn } from './people.ts'
 
 /** Also counts what the run looked at. */
@@ -41,7 +41,7 @@ const SETTLE: Millis = 200_000
 
 export async function runPartedSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<PartedVerdict> {
   const world = new World({ seed, budget: BUDGET, trace: trace ?? null })
-  const fleet = new Fleet(world, profileOf(seed))
+  const fleet = new Browsers(world, profileOf(seed))
   const dice = world.dice('people')
   void fleet.foundList(fleet.newMachine())
   await world.run(2_000)
@@ -77,7 +77,7 @@ export function profileOf(seed: number): Profile {
 }
 
 /** Random events, one after the other, until `end`. */
-function live(fleet: Fleet, dice: Dice, end: Millis): void {
+function live(fleet: Browsers, dice: Dice, end: Millis): void {
   const { world } = fleet
   let count = 0
   const hasBackups = dice.chance(0.3)
@@ -116,14 +116,14 @@ function live(fleet: Fleet, dice: Dice, end: Millis): void {
 }
 
 /** A tab that has no page, a new one, or a duplicate. Its page may come from the cache of the browser, and be of an older build. */
-function openTab(fleet: Fleet, machine: Machine, isOlder: boolean): void {
+function openTab(fleet: Browsers, machine: SimMachine, isOlder: boolean): void {
   const seat = machine.tabs.find(({ page }) => page === null) ?? machine.newTab(machine.tabs[0]?.remembered ?? null)
   seat.isOlder = isOlder
   fleet.open(machine, seat)
 }
 
 /** A leader with at least two machines shows one more edit as agreed, and is then lost. */
-function loseLeader(fleet: Fleet, dice: Dice, text: string): void {
+function loseLeader(fleet: Browsers, dice: Dice, text: string): void {
   const leading = fleet.pages.find(({ nodes }) => nodes.some(({ role, log }) => role.name === 'leader' && log.lastIndex > 0))
   const isAlone = new Set(fleet.pages.map(({ machine }) => machine)).size < 2
   if (leading === undefined || isAlone) return
@@ -132,18 +132,18 @@ function loseLeader(fleet: Fleet, dice: Dice, text: string): void {
 }
 
 /** Another browser must keep a copy, or nothing would be left to check. */
-function lose(fleet: Fleet, machine: Machine, onlyJournals: boolean): void {
-  const isStored = ({ storage }: Machine): boolean =>
+function lose(fleet: Browsers, machine: SimMachine, onlyJournals: boolean): void {
+  const isStored = ({ storage }: SimMachine): boolean =>
     [...storage.nodes.values()].some(({ node, lastIndex, retired }) => lastIndex > 0 && !retired && storage.journals.has(node))
-  const isOpen = ({ pages }: Machine): boolean => pages.some(({ nodes }) => nodes.some(({ log }) => log.lastIndex > 0))
-  const hasList = (one: Machine): boolean => (one.isGuest ? isOpen(one) : isStored(one))
+  const isOpen = ({ pages }: SimMachine): boolean => pages.some(({ nodes }) => nodes.some(({ log }) => log.lastIndex > 0))
+  const hasList = (one: SimMachine): boolean => (one.isGuest ? isOpen(one) : isStored(one))
   if (!fleet.machines.some((other) => other !== machine && hasList(other))) return
   if (onlyJournals) fleet.loseJournals(machine)
   else fleet.wipe(machine)
 }
 
 /** All devices are up and connected. They must unite without anybody's help, unless there is no leader at all. */
-export async function demandReunion(fleet: Fleet): Promise<readonly string[]> {
+export async function demandReunion(fleet: Browsers): Promise<readonly string[]> {
   const { machines, network, truth, world } = fleet
   // From here on nobody is lost.
   fleet.doomed = null
@@ -152,7 +152,7 @@ export async function demandReunion(fleet: Fleet): Promise<readonly string[]> {
     checksumEvery: fleet.profile.checksumEvery,
     sessions: fleet.profile.sessions,
   }
-  const isOpen = ({ isGuest, pages }: Machine): boolean => !isGuest || pages.length > 0
+  const isOpen = ({ isGuest, pages }: SimMachine): boolean => !isGuest || pages.length > 0
   const copies = machines.filter(isOpen).flatMap(({ storage }) =>
     [...storage.journals.values()].flatMap((records): readonly ReplicatedList[] => {
       const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))
@@ -193,7 +193,7 @@ export async function demandReunion(fleet: Fleet): Promise<readonly string[]> {
   return survivors
 }
 
-function areTogether({ machines, pages }: Fleet): boolean {
+function areTogether({ machines, pages }: Browsers): boolean {
   const clusters = new Set(pages.map(({ life }) => life?.host.cluster))
   const applied = new Set(pages.map(({ life }) => life?.list.lastApplied))
   const leaders = pages.flatMap(({ nodes }) => nodes).filter(({ role }) => role.name === 'leader')
@@ -206,7 +206,7 @@ function areTogether({ machines, pages }: Fleet): boolean {
   return clusters.size === 1 && applied.size === 1 && leaders.length === 1 && isCalm && !hasOld
 }
 
-export function picture({ machines }: Fleet): string {
+export function picture({ machines }: Browsers): string {
   return machines
     .flatMap(({ index, pages, storage }) => [
       `machine ${index + 1} stores ${JSON.stringify([...storage.nodes.values()])}`,

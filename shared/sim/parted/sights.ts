@@ -3,7 +3,7 @@ import { ListLives } from '../../open-list/list-lives.ts'
 import { ownCopy } from '../../open-list/for-page.ts'
 import type { Millis } from '../../host/ports.ts'
 import type { ItemId } from '../../list/commands.ts'
-import type { Machine } from '../machine.ts'
+import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
 import type { Storage } from '../storage.ts'
 import type { World } from '../world.ts'
@@ -16,7 +16,7 @@ const SEEN: Millis = 6_000
 const LACKED: Millis = 16_000
 
 interface SightedFleet {
-  readonly machines: readonly Machine[]
+  readonly machines: readonly SimMachine[]
   readonly restored: number
   readonly truth: Truth
   readonly world: World

@@ -1,5 +1,5 @@
 /** One end of a data channel in a simulated world: in order, without loss, and held up for as long as its network is cut. */
-import { DIRECT_TAKES, DRAINED_BYTES, type Channel, type ChannelEvents, type ChannelSignal } from '../../../client/mesh/types.ts'
+import { DIRECT_CAPACITY, DRAINED_BYTES, type Channel, type ChannelEvents, type ChannelSignal } from '../../../client/mesh/types.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { Station } from '../../../shared/sim/transport.ts'
 import type { World } from '../../../shared/sim/world.ts'
@@ -21,7 +21,7 @@ const CHECK_EVERY: Millis = 50
 let count = 0
 
 export class SimChannel implements Channel {
-  readonly takes = DIRECT_TAKES
+  readonly capacity = DIRECT_CAPACITY
   readonly station: Station
   /** What it sends from now on is lost. */
   isMute = false

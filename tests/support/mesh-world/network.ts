@@ -11,7 +11,7 @@ import { Barriers } from '../../../shared/sim/barriers.ts'
 import type { Dice } from '../../../shared/sim/dice.ts'
 import type { OnSent } from '../../../shared/sim/network.ts'
 import type { NetworkProfile } from '../../../shared/sim/profile.ts'
-import type { Barrier, Station, Surroundings } from '../../../shared/sim/transport.ts'
+import type { Barrier, Station, WorldNetwork } from '../../../shared/sim/transport.ts'
 import type { World } from '../../../shared/sim/world.ts'
 import { SimChannel, type Air } from './channel.ts'
 
@@ -31,7 +31,7 @@ interface Post {
   newsAt: Millis
 }
 
-export class MeshNetwork implements Surroundings, Air {
+export class MeshNetwork implements WorldNetwork, Air {
   readonly world: World
   readonly dice: Dice
   readonly channels = new Set<SimChannel>()
