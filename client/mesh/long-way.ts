@@ -9,7 +9,7 @@ export interface LongWayOwner {
   now(): Millis
   /** True over the signaling server, except to and from a keeper. */
   isSlow(): boolean
-  /** The two have no need of a direct link (N15). */
+  /** The two have no need of a direct link (N15). Never true with a keeper, which must know at once who is in use (A17). */
   isLoose(): boolean
   /** See PairOwner. */
   readonly isServed: boolean

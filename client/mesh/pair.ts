@@ -65,7 +65,7 @@ export class Pair {
       tell: (event) => this.#heardDetour(event),
       isCarried: () => owner.ways().to(tab) !== null,
       isSlow: () => !isServed && owner.ways().to(tab) === 'server',
-      isLoose: () => owner.crowd.isLoose(tab),
+      isLoose: () => !isServed && owner.crowd.isLoose(tab),
       isServed,
       isInServer: owner.isInServer,
       silence: () => detourSilence(tab, owner, this.#detour.line?.isUp === true),

@@ -9,7 +9,7 @@ const RANDOM_BYTES = 12
 const PROOF_BYTES = 8
 const DIGITS = 2 * RANDOM_BYTES
 /** The last of them say that the tab can do without most links (N15). Those of an older build do so once in 65,536 times. */
-const SPARING = 'f1ee'
+const SPARING = 'f1e7'
 
 /**
  * 20 random hexadecimal digits, four that tell the build's habits, and 16 that are derived from all these and the key. `random`: 12 bytes

@@ -114,8 +114,8 @@ export class Reports {
   }
 }
 
-/** Whether a node leads, and whether it has the list. */
-const gistOf = ({ node, role, commitIndex }: NodeReport): string => `${node} ${role === 'leader'} ${commitIndex > 0}`
+/** The role of a node, and whether it has the list. */
+const gistOf = ({ node, role, commitIndex }: NodeReport): string => `${node} ${role} ${commitIndex > 0}`
 
 function reportOf(node: RaftNode): NodeReport {
   return {

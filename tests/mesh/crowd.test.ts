@@ -109,3 +109,13 @@ test('N16: all learn within a minute that a tab without a vote has crashed', asy
   await clock.pass(40_000)
   expect(stay.map(reached)).toEqual(stay.map(() => 12))
 })
+
+test('A17 N15: a keeper hears at once of every change in a tab, also in a large room', async () => {
+  air.carry = (from, to, bytes) => air.deliver(from.tab, to, bytes)
+  const keeper = air.open('0'.repeat(40))
+  const [tab] = room('abcde')
+  await clock.pass(10_000)
+  tab!.mesh.setHello(new TextEncoder().encode('idle'), true)
+  await clock.pass(500)
+  expect(keeper.told.at(-1)).toBe('hello a')
+})

@@ -13,7 +13,7 @@ const text = (opened: Uint8Array | null): string | null => opened && new TextDec
 
 describe('Tab ids', () => {
   test('an id proves the key it was made with, and no other', () => {
-    expect(A).toMatch(/^(01){10}f1ee[0-9a-f]{16}$/)
+    expect(A).toMatch(/^(01){10}f1e7[0-9a-f]{16}$/)
     expect(isProven(KEY, A)).toBe(true)
     expect(isProven(keyOf('theirs'), A)).toBe(false)
   })
