@@ -1,4 +1,7 @@
-/** The Outbox adapter: stores commands that are not agreed yet in the origin's database. */
+/**
+ * The Outbox adapter: stores commands that are not agreed yet in the origin's database. Each has a record of its own, because tabs of
+ * released builds take sessions over from these stores, and because one more edit should not write thousands again.
+ */
 import type { Outbox, OutboxSession } from '../../shared/life/ports.ts'
 import { startingWith, type OriginDatabase } from './origin.ts'
 

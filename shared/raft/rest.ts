@@ -3,7 +3,7 @@
  * one heartbeat in five seconds, and its followers wait as much longer for it. A node rests no more as soon as it is given anything to do
  * or is asked for a vote. A leader then sends heartbeats at once. A follower campaigns only if it hears none within an election timeout and
  * the least such timeout. A node without a leader that has asked for votes in vain rests, too: it asks again every 15 to 30 s. Safety does
- * not depend on rest.
+ * not depend on rest. It is a field beside the pace: members need the measured pace as soon as the rest ends, and protocol 6 has both.
  */
 import type { Progress, RaftNode } from './node.ts'
 import { leaderOf, mayCampaign, paced } from './node.ts'
