@@ -217,7 +217,7 @@ export const en = {
     /** How one speaks of somebody: with an honorific where that is usual. */
     called: (name: string) => name,
     youAre: (name: string) => `You are ${name}…`,
-    copyingFrom: (name: string) => `Copying it from ${name}. Read along as it arrives.`,
+    copyingFrom: (name: string) => `Copying it from ${name}. Read along.`,
     copyOf: (name: string, when: string) => `${name}’s copy of ${when}`,
     nameIsFull: (max: number) => `There is room for ${number(max)} letters. An emoji takes that of several.`,
     device: (name: string, device: string) => `${name}’s ${device}`,
