@@ -202,7 +202,25 @@ test('a saved recording has what each tab’s own transitions told, state by sta
     await first!.cluster.click()
     await panelOf(first!).getByRole('button', { name: 'Whole window' }).click()
     const save = first!.page.getByRole('button', { name: 'Save recording' })
-    await save.waitFor()
+    const statesOf = async (): Promise<ReadonlyMap<string, States>> => {
+      const [download] = await Promise.all([first!.page.waitForEvent('download'), save.click()])
+      const opened = readRecording(await readFile(await download.path(), 'utf8'))
+      if (!opened.ok) throw new Error(opened.why)
+      const states = new Map<string, string[]>()
+      let picture = opened.recording.from
+      for (const event of opened.recording.events) {
+        picture = pictureAfter(picture, event)
+        for (const { id, role, term, commitIndex } of picture.nodes)
+          states.set(id, [...(states.get(id) ?? []), `${role} of ${term}, ${commitIndex} committed`])
+      }
+      return new Map([...states].map(([node, all]) => [node, inTurn(all)]))
+    }
+    // The button is there before the other tabs have heard that the panel is open.
+    await others[0]!.page.evaluate(() => window.flotilla.add('Map'))
+    await scene.until('all tabs tell the panel what they do', async () => {
+      const [seen, all] = [await statesOf(), await scene.statuses(tabs)]
+      return all.every(({ id, role, term, commitIndex }) => seen.get(id!)?.at(-1) === `${role} of ${term}, ${commitIndex} committed`)
+    })
     for (const tab of tabs) {
       await tab.page.evaluate(() => {
         const told: [string, string][] = []
@@ -217,19 +235,6 @@ test('a saved recording has what each tab’s own transitions told, state by sta
     for (const text of ['Tent', 'Stove', 'Rope']) await others[0]!.page.evaluate((text) => window.flotilla.add(text), text)
     await scene.agree(tabs)
     const told = await Promise.all(tabs.map(({ page }) => page.evaluate(() => (window as unknown as { told: [string, string][] }).told)))
-    const statesOf = async (): Promise<ReadonlyMap<string, States>> => {
-      const [download] = await Promise.all([first!.page.waitForEvent('download'), save.click()])
-      const opened = readRecording(await readFile(await download.path(), 'utf8'))
-      if (!opened.ok) throw new Error(opened.why)
-      const states = new Map<string, string[]>()
-      let picture = opened.recording.from
-      for (const event of opened.recording.events) {
-        picture = pictureAfter(picture, event)
-        for (const { id, role, term, commitIndex } of picture.nodes)
-          states.set(id, [...(states.get(id) ?? []), `${role} of ${term}, ${commitIndex} committed`])
-      }
-      return new Map([...states].map(([node, all]) => [node, inTurn(all)]))
-    }
     await scene.until('the recording has come so far', async () => {
       const seen = await statesOf()
       return told.every((of) => {
