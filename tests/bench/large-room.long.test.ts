@@ -1,5 +1,6 @@
 /** V6: what the tabs of a large room tell each other about their nodes. Real pages, nodes and links, in virtual time. */
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
+import { decodeHello } from '../../shared/wire/hello.ts'
 import { encodeWatch } from '../../shared/wire/lab.ts'
 import { CountedWorld } from './counted-tabs.ts'
 import type { CountedTab } from './counted-tabs.ts'
@@ -23,11 +24,12 @@ test('V6: a tab reports an edit only to an open panel, and a lost leader only if
   expect(reportedTo(watching)).toBe(one.applied)
   expect(reportedTo(other)).toBeLessThan(one.applied)
 
-  const [before, term] = [greeting(), hostOf(one).main!.currentTerm]
+  // What it says is compared, not what arrives: the leader that leaves is also its carrier.
+  const [said, term] = [vi.spyOn(one.air.mesh, 'setHello'), hostOf(one).main!.currentTerm]
   hostOf(tabs[0]!).leave()
   await world.clock.pass(10_000)
   expect(hostOf(one).main!.currentTerm).toBeGreaterThan(term)
-  expect(greeting()).toBe(before)
+  expect(said.mock.calls.map(([bytes]) => decodeHello(bytes)).filter((read) => !read.ok || read.value.led !== true)).toEqual([])
 
   // All that vote lose each other, and go on carrying.
   const voters = tabs.slice(1).filter((tab) => one.page!.open!.life.status.voters.includes(hostOf(tab).main!.id))
