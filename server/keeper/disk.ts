@@ -106,10 +106,10 @@ class KeeperJournal implements Journal {
     this.#isOpen = false
   }
 
-  #add(first: number, given: readonly Uint8Array[], outdated: readonly number[]): Promise<Result<null, SaveError>> {
+  async #add(first: number, given: readonly Uint8Array[], outdated: readonly number[]): Promise<Result<null, SaveError>> {
+    if (!this.#isOpen) return { ok: false, error: { type: 'aborted', why: 'the journal is closed' } }
     const records = given.map((record) => record.slice()) // Copied, because the caller may change its buffer afterwards.
     return this.#storage.inTurn(this.#node, async () => {
-      if (!this.#isOpen) return { ok: false, error: { type: 'aborted', why: 'the journal is closed' } }
       try {
         const stored = await Promise.all(records.map((_, k) => this.#storage.get(keyOf(this.#node, first + k))))
         const isStored = this.#isUnsure && stored.every((one, k) => one !== undefined && isSame(one, records[k]!))

@@ -14,6 +14,7 @@ import type { TakeSeat } from '../residents.ts'
 import { reasonOf, type Logger } from '../log.ts'
 import { KeeperDisk } from './disk.ts'
 import { portsOn } from './ports.ts'
+import { Queues } from './queues.ts'
 import { KeeperRegistry } from './registry.ts'
 import { seatedBy } from './seat.ts'
 import { serveList, type ServedList } from './served-list.ts'
@@ -72,6 +73,8 @@ export class Keeper {
   readonly #ending = new Map<string, Promise<void>>()
   /** When the lists close in whose rooms nobody is left. */
   readonly #closing = new Map<string, () => void>()
+  /** Requests to keep or forget a list, by its room. */
+  readonly #requests = new Queues()
   readonly #newLists: AddressRate
   #isClosed = false
 
@@ -121,7 +124,7 @@ export class Keeper {
 
   /** Null if it is done. `room` and `address` are those of the tab that asks; without an address, another server has counted it. */
   keep(request: KeepRequest, room: string, address: string | null): Promise<SignalingRefusal | null> {
-    return this.#storage.inTurn(`keep ${room}`, () => this.#keep(request, room, address))
+    return this.#requests.run(room, () => this.#keep(request, room, address))
   }
 
   async #keep({ secret, on }: KeepRequest, room: string, address: string | null): Promise<SignalingRefusal | null> {

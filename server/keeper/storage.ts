@@ -6,6 +6,7 @@ import { statfs } from 'node:fs/promises'
 import { ClassicLevel } from 'classic-level'
 import type { SaveError } from '../../shared/host/ports.ts'
 import { reasonOf } from '../log.ts'
+import { Queues } from './queues.ts'
 
 type Database = ClassicLevel<string, Uint8Array>
 
@@ -24,8 +25,7 @@ export class KeeperStorage {
   readonly #folder: string
   /** Null after a failed write: LevelDB accepts no other one until it is opened again. */
   #opening: Promise<Database> | null = null
-  readonly #turns = new Map<string, Promise<unknown>>()
-  readonly #writing = new Set<Promise<void>>()
+  readonly #queues = new Queues()
   #isClosed = false
 
   /** Nothing is written, and the folder need not exist, before the first use. */
@@ -54,10 +54,8 @@ export class KeeperStorage {
   }
 
   /** All changes or none. After a failure it is unknown whether they were stored. */
-  async write(changes: readonly KeyChange[]): Promise<void> {
-    const written = this.#write(changes)
-    this.#writing.add(written)
-    return written.finally(() => this.#writing.delete(written))
+  write(changes: readonly KeyChange[]): Promise<void> {
+    return this.#queues.run(Symbol('write'), () => this.#write(changes))
   }
 
   /** About how many bytes are stored, without the newest ones. */
@@ -71,9 +69,9 @@ export class KeeperStorage {
     return bavail * bsize >= ROOM_BYTES
   }
 
-  /** Resolves when all writes that were asked for before have ended. */
-  async settled(): Promise<void> {
-    await Promise.allSettled(this.#writing)
+  /** Resolves when all writes that were asked for so far have ended, also those that read first. */
+  settled(): Promise<void> {
+    return this.#queues.settled()
   }
 
   async #write(changes: readonly KeyChange[]): Promise<void> {
@@ -89,18 +87,13 @@ export class KeeperStorage {
 
   /** Runs what reads before it writes, one after the other for each topic. */
   inTurn<T>(topic: string, run: () => Promise<T>): Promise<T> {
-    const before = this.#turns.get(topic) ?? Promise.resolve()
-    const turn = before.then(run, run)
-    this.#turns.set(topic, turn)
-    const end = (): void => void (this.#turns.get(topic) === turn && this.#turns.delete(topic))
-    turn.then(end, end)
-    return turn
+    return this.#queues.run(topic, run)
   }
 
-  /** What is asked for afterwards is refused. It would open the folder once more. */
+  /** Completes the writes that were asked for. Later requests are refused, because they would open the folder again. */
   async close(): Promise<void> {
-    this.#isClosed = true
     await this.settled()
+    this.#isClosed = true
     const opening = this.#opening
     this.#opening = null
     await opening?.then((database) => database.close()).catch(() => {})

@@ -103,7 +103,7 @@ export interface Journal {
    * before `first`, where no start reads them.
    */
   compact(first: number, records: readonly Uint8Array[]): Promise<Result<null, SaveError>>
-  /** Closes the connection. A write under way may still be completed. */
+  /** Closes the connection. A record that is being added is still stored, unless the page or process ends first. */
   close(): void
 }
 

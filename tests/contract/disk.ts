@@ -250,6 +250,17 @@ export const diskScenes: readonly Scene<DiskWorld>[] = [
     },
   },
   {
+    title: 'a record that was added right before the journal was closed is stored: a node that leaves notes what is committed',
+    async play(world) {
+      const node = world.node()
+      const journal = await created(world.disk(), node)
+      const last = saved(journal, 2, bytes(2))
+      journal.close()
+      await last
+      same(await stored(world, node), [record(1, BIRTH), record(2, bytes(2))], 'stored')
+    },
+  },
+  {
     title: 'journals do not mix',
     async play(world) {
       const [a, b] = [world.node(), world.node()]

@@ -8,6 +8,7 @@ import { KeeperDisk } from '../../server/keeper/disk.ts'
 import { KeeperOutbox } from '../../server/keeper/outbox.ts'
 import { KeeperRegistry } from '../../server/keeper/registry.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
+import { created } from './disk-world.ts'
 import { diskScenes } from './disk.ts'
 import { outboxScenes } from './outbox.ts'
 import { registryScenes } from './registry.ts'
@@ -69,6 +70,15 @@ test('what was stored is there after the process was killed and started again', 
   await storage.close()
   const read = await new KeeperDisk(storageIn(folder)).open('n', (records) => ({ ok: false, error: records }))
   expect(read).toMatchObject({ error: { type: 'refused', error: [{ number: 1, bytes: Uint8Array.of(7) }] } })
+})
+
+test('a record that was added right before the folder was closed is stored', async () => {
+  const folder = emptyFolder()
+  const storage = storageIn(folder)
+  const journal = await created(new KeeperDisk(storage), 'n')
+  void journal.append(2, Uint8Array.of(8))
+  await storage.close()
+  expect(await storageIn(folder).keysUnder('journal/n/')).toHaveLength(2)
 })
 
 test('a database of a later version is not opened, and stays as it is', async () => {
