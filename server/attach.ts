@@ -2,6 +2,7 @@
 import { createServer, type IncomingMessage, type Server as HttpServer } from 'node:http'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import type { Duplex } from 'node:stream'
 import { ROOMS, type IceServer } from '../shared/signaling.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { logNothing } from './log.ts'
@@ -39,11 +40,26 @@ export function attachSignaling(http: HttpServer, { ice = [], trustProxy = false
     return isOurs ? own.emit(event, ...args) : emit(event, ...args)
   }
   http.emit = divert as typeof http.emit
+  // Node emits upgrades only while somebody listens for them. Otherwise it treats them as ordinary requests.
+  const plain = createServer((request, response) => emit('request', request, response))
+  const upgrade = (request: IncomingMessage, socket: Duplex, body: Buffer): void => {
+    if (http.listenerCount('upgrade') > 1) return
+    socket.unshift(Buffer.concat([headOf(request), body]))
+    plain.emit('connection', socket)
+  }
+  http.on('upgrade', upgrade)
   return {
     takeSeat: (request, hears) => switchboard.seat(request, hears),
     close() {
       if (http.emit === divert) http.emit = emit
+      http.off('upgrade', upgrade)
       return switchboard.close()
     },
   }
+}
+
+/** The request line and headers as bytes, to be parsed again. The connection ends with the response. */
+function headOf({ method, url, httpVersion, rawHeaders }: IncomingMessage): Buffer {
+  const headers = rawHeaders.map((text, k) => (k % 2 === 0 ? `${text}: ` : `${text}\r\n`)).join('')
+  return Buffer.from(`${method} ${url} HTTP/${httpVersion}\r\n${headers}Connection: close\r\n\r\n`, 'latin1')
 }

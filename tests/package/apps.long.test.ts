@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import type { Page } from 'playwright-core'
 import { build } from 'vite'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { launchChromium } from '../support/browser.ts'
 import { Packed } from './packed.ts'
 
@@ -117,6 +117,7 @@ function exampleIn(page: string): string {
 /** Starts the app's server. Returns the link of its room, and what ends it. */
 async function serve(port = 0): Promise<{ readonly link: string; end(this: void): Promise<void> }> {
   const server = spawn(process.execPath, ['server.js', String(port)], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] })
+  onTestFinished(() => void server.kill('SIGKILL'))
   const [said] = (await once(server.stdout, 'data')) as [Buffer]
   return {
     link: said.toString().trim(),

@@ -1,6 +1,8 @@
 /** The signaling server for rooms, within an app that has routes and a socket.io of its own. */
-import { createServer } from 'node:http'
+import { once } from 'node:events'
+import { createServer, request as ask } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { text } from 'node:stream/consumers'
 import { Server } from 'socket.io'
 import { io } from 'socket.io-client'
 import { expect, test } from 'vitest'
@@ -44,6 +46,25 @@ test('both answer for their own, whoever came first, and the app goes on when ro
     expect(await connected(url, '/socket.io/')).toBe('"the app"')
   } finally {
     await own.close()
+    http.closeAllConnections()
+  }
+})
+
+test('WebSockets work in an app that has none, and its own requests that offer an upgrade stay ordinary requests', async () => {
+  await builtPage()
+  const http = createServer(async (request, response) => response.end(`${request.method} ${request.url} ${await text(request)}`))
+  const attached = attachSignaling(http)
+  await new Promise<void>((resolve) => http.listen(0, '127.0.0.1', resolve))
+  const url = `http://127.0.0.1:${(http.address() as AddressInfo).port}`
+  try {
+    expect(await connected(url, '/flotilla/socket.io/')).toBe('{"ok":false,"refusal":"malformed"}')
+    // Java's HttpClient offers this with every request.
+    const offer = ask(`${url}/orders`, { method: 'POST', headers: { connection: 'Upgrade', upgrade: 'h2c' } }).end('two teas')
+    expect(await text((await once(offer, 'response'))[0])).toBe('POST /orders two teas')
+    await attached.close()
+    expect(http.listenerCount('upgrade')).toBe(0)
+  } finally {
+    http.close()
     http.closeAllConnections()
   }
 })
