@@ -151,6 +151,11 @@ export class Line {
     if (!isEarly) this.#toldAt = now
   }
 
+  /** Frames may have been lost on the way. A loss is noticed within the longest silence, so an older HELLO has arrived. */
+  announceAgain(): void {
+    if (this.#owner.now() - this.#toldAt <= REST_SILENCE) this.announce()
+  }
+
   /** `mayBeLost`: see `Transport.send`. */
   send(message: Uint8Array, mayBeLost = false): void {
     if (!this.isUp) return this.#owner.count('dropped:down')

@@ -154,8 +154,9 @@ export class Pair {
     this.#owner.replan()
   }
 
-  /** There is no carrier any more. */
+  /** There is no carrier any more. What it was given last may be lost. */
   lost(): void {
+    this.#detour.line?.announceAgain()
     this.#detour.hurry()
     this.#owner.replan()
   }

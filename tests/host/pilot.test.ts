@@ -73,3 +73,18 @@ test('K2: a newcomer whose log has not come to its own admission yet is not take
   expect(unneeded(newcomer, 'D', ['D'])).toEqual([])
   expect(unneeded(newcomer, 'E', ['E', 'D']), 'a node beside the main one').toEqual(['D'])
 })
+
+test.each([
+  [3, true],
+  [12, false],
+])('L11 E31: among %i members, a tab whose timers are 100 ms late counts as late: %s', async (members, isLate) => {
+  const clock = new MemoryClock()
+  const pilot = new Pilot(clock, new Ticks(clock), () => {})
+  const node = draw('A follower t2  1 2 |', Array.from('ABCDEFGHIJKL').slice(0, members))
+  pilot.advise(node, () => [], { level: 1 }, 0)
+  for (let k = 0; k < 12; k++) {
+    clock.jump(250 + 100)
+    await clock.pass(0)
+  }
+  expect(pilot.isLate).toBe(isLate)
+})

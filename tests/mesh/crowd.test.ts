@@ -119,3 +119,18 @@ test('A17 N15: a keeper hears at once of every change in a tab, also in a large 
   await clock.pass(500)
   expect(keeper.told.at(-1)).toBe('hello a')
 })
+
+test('N16: a new HELLO arrives though its carrier leaves at that moment', async () => {
+  const tabs = room('aBcdEfg')
+  await clock.pass(10_000)
+  const [from, to] = [tabs[5]!, tabs[6]!]
+  const carriedBy = (): readonly number[] => tabs.map(({ mesh }) => mesh.counts['carried'] ?? 0)
+  const before = carriedBy()
+  from.mesh.send('g', new TextEncoder().encode('hi'))
+  await clock.pass(10)
+  const carrier = tabs.find((_, k) => carriedBy()[k]! > before[k]!)!
+  from.mesh.setHello(new TextEncoder().encode('renamed'))
+  carrier.mesh.close()
+  await clock.pass(20_000)
+  expect(to.told.filter((one) => one.endsWith(' f'))).toEqual(['up f', 'hello f'])
+})
