@@ -5,12 +5,12 @@ import { Host } from '../shared/host/host.ts'
 import type { Disk, OpenError, Result, Transport } from '../shared/host/ports.ts'
 import { Proposals } from '../shared/host/proposals.ts'
 import type { CommandStore } from '../shared/host/proposals.ts'
-import { ReplicatedMachine, UNKNOWN } from '../shared/host/replicated-machine.ts'
+import { HostedReplica, UNKNOWN } from '../shared/host/hosted-replica.ts'
 import { SETTINGS } from '../shared/host/settings.ts'
 import { statusOf } from '../shared/host/status.ts'
 import type { Status } from '../shared/host/status.ts'
 import { LIMITS } from '../shared/limits.ts'
-import type { Machine } from '../shared/replica/machine.ts'
+import type { StateMachine } from '../shared/replica/machine.ts'
 import { sessionName } from '../shared/replica/session-name.ts'
 import type { ClusterId } from '../shared/wire/envelope.ts'
 import { systemClock } from './clock.ts'
@@ -19,7 +19,7 @@ import { clusterOf, foundingState, REPLICATION } from './founding.ts'
 export interface NodeOptions<R> {
   /** 1 to 40 characters of `a-z 0-9 _ -`. A node that has lost its disk must not use its old id again. */
   readonly id: string
-  readonly machine: Machine<R>
+  readonly machine: StateMachine<R>
   readonly disk: Disk
   /** The transport knows this node by its id. */
   readonly transport: Transport
@@ -90,10 +90,10 @@ class EmbeddedNode<R> implements RunningNode<R> {
     this.met = new Promise((resolve) => (meet = resolve))
     this.stopped = new Promise((resolve) => (end = resolve))
     const who = { tab: id, machine: id, person: { id, name: id }, build: 'flotilla/host', votes: true }
-    const applier = new ReplicatedMachine(machine, REPLICATION)
+    const replica = new HostedReplica(machine, REPLICATION)
     this.#host = new Host(
       null,
-      { ...who, settings: SETTINGS, clock: this.#clock, transport, applier, proposals: this.#proposals },
+      { ...who, settings: SETTINGS, clock: this.#clock, transport, replica, proposals: this.#proposals },
       {
         changed() {},
         removed() {},

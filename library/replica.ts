@@ -1,18 +1,25 @@
 /** `flotilla/replica`: applies the commands in a log of your own exactly once, with any state machine. */
 import { Replica } from '../shared/replica/replica.ts'
-import type { Machine } from '../shared/replica/machine.ts'
+import type { StateMachine } from '../shared/replica/machine.ts'
 import { checksum } from '../shared/wire/hash.ts'
 import { pack } from '../shared/wire/msgpack.ts'
 import { REPLICATION } from './founding.ts'
 
 export type { Outcome, Replica, Stop } from '../shared/replica/replica.ts'
-export type { Applied, CommandContext, Machine, ReplicaBody, ReplicaEntry, ReplicaHeader } from '../shared/replica/machine.ts'
+export type {
+  Applied,
+  CommandContext,
+  StateMachine as Machine,
+  ReplicaBody,
+  ReplicaEntry,
+  ReplicaHeader,
+} from '../shared/replica/machine.ts'
 
 /**
  * Pass the entries to `applyEntry` in the order of the log. It returns the outcome of each command. A command that is in the log more
  * than once is applied once.
  */
-export function replicate<R>(machine: Machine<R>): Replica<R> {
+export function replicate<R>(machine: StateMachine<R>): Replica<R> {
   const { levels, checksumEvery, sessions } = REPLICATION
   return new Replica(machine, levels, { every: checksumEvery, hash: (snapshot) => checksum(pack(snapshot)) }, sessions)
 }

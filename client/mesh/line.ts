@@ -55,10 +55,9 @@ export type LastFrame = Extract<ChannelFrame, { readonly type: 'bye' | 'refuse' 
 /** A tab that is not admitted within this time is asked to reload. Older builds give up an attempt after ten seconds. */
 const ADMIT_WITHIN: Millis = 5_000
 const NO_MESSAGE = new Uint8Array(0)
-
 /** The most bytes that wait in the queue: two of the largest messages. More are dropped. */
 const QUEUE_BYTES = 2 * LIMITS.messageBytes
-
+/** The silence that is allowed while both tabs rest. */
 const REST_SILENCE: Millis = 30_000
 
 export class Line {

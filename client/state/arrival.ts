@@ -60,7 +60,7 @@ export class Arrival {
     const from = this.#lender()
     if (copy === null || from === null) return this.#alone(now)
     const target = copy.committedElsewhere
-    return { at: 'copying', from, share: target === 0 ? 0 : Math.min(this.#life.list.lastApplied / target, 1) }
+    return { at: 'copying', from, share: target === 0 ? 0 : Math.min(this.#life.replica.lastApplied / target, 1) }
   }
 
   /** True if the message on the page can change without any event, just because time passes. */
@@ -91,9 +91,9 @@ export class Arrival {
 
   /** A stored list is shown at once, a new copy when it is complete. If there is a leader, this tab must be a member by then. */
   #hasWhatOthersAgreed({ isLed, isMember, committedElsewhere }: CopyProgress): boolean {
-    const { list, hadStored } = this.#life
-    if (list.lastApplied === 0) return false
-    return hadStored || ((!isLed || (isMember && committedElsewhere > 0)) && list.lastApplied >= committedElsewhere)
+    const { replica, hadStored } = this.#life
+    if (replica.lastApplied === 0) return false
+    return hadStored || ((!isLed || (isMember && committedElsewhere > 0)) && replica.lastApplied >= committedElsewhere)
   }
 
   #lender(): Person | null {

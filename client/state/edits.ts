@@ -1,7 +1,7 @@
 /** The user's edits: submits commands, keeps undo and redo, and remembers what was refused. */
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import type { OpenLife } from '../../shared/open-list/for-page.ts'
-import type { ReplicatedList } from '../../shared/open-list/replicated-list.ts'
+import type { ListReplica } from '../../shared/open-list/list-replica.ts'
 import { underWay } from '../../shared/open-list/under-way.ts'
 import { commandId, END, forLevel } from '../../shared/list/commands.ts'
 import type { Command, CommandResult, ItemId } from '../../shared/list/commands.ts'
@@ -46,7 +46,7 @@ export class Edits {
   /** The item that was added last. */
   #added: ItemId | null = null
   returned: readonly Returned[] = []
-  #overlay: { readonly of: ReplicatedList; readonly key: string; readonly value: Overlay; readonly own: readonly OwnEdit[] } | null = null
+  #overlay: { readonly of: ListReplica; readonly key: string; readonly value: Overlay; readonly own: readonly OwnEdit[] } | null = null
 
   constructor(life: OpenLife, deletedBy: (item: ItemId) => Person | null = () => null, refused = new Refusals()) {
     this.#refused = refused
@@ -74,15 +74,15 @@ export class Edits {
 
   /** The agreed list with own pending commands applied, and the items that these are about. Cached while nothing changes. */
   look(): { readonly overlay: Overlay; readonly own: readonly OwnEdit[] } {
-    const { list, proposals } = this.#life
-    const key = `${list.lastApplied} ${proposals.nextSeq} ${proposals.count}`
-    if (this.#overlay?.key !== key || this.#overlay.of !== list) {
+    const { replica, proposals } = this.#life
+    const key = `${replica.lastApplied} ${proposals.nextSeq} ${proposals.count}`
+    if (this.#overlay?.key !== key || this.#overlay.of !== replica) {
       const pending = underWay(this.#life)
       const own = pending.flatMap(({ command, id, pending: one }) => {
         const item = subjectOf(command, id)
         return item === null ? [] : [{ item, pending: one }]
       })
-      this.#overlay = { of: list, key, value: overlay(list.level, list.agreed, pending), own }
+      this.#overlay = { of: replica, key, value: overlay(replica.level, replica.agreed, pending), own }
     }
     return { overlay: this.#overlay.value, own: this.#overlay.own }
   }
@@ -198,7 +198,7 @@ export class Edits {
   /** The result of an own command. Typed text that was refused stays on the page until the user has seen it. */
   settled({ session, seq, bytes }: PendingCommand, result: CommandResult): void {
     if (result.ok) return
-    const command = this.#life.list.readOwn(bytes)
+    const command = this.#life.replica.readOwn(bytes)
     if (command === null) return
     const why = shown(result.reason)
     const id = commandId(session, seq)
@@ -226,7 +226,7 @@ export class Edits {
     const text = command.type === 'restore' ? this.#deletions.textOf(command.id) : 'text' in command ? command.text : null
     if (text === null) return
     const item = subjectOf(command, id) ?? id
-    const { agreed } = this.#life.list
+    const { agreed } = this.#life.replica
     const last = agreed.view().items.at(-1)?.id ?? null
     const wanted = command.type !== 'add' ? visibleBefore(agreed, item) : command.after === END ? last : command.after
     const done = agreed.order.find(item)?.item.done ?? false
@@ -242,7 +242,7 @@ export class Edits {
     const backs: Command[] = []
     give((command) => {
       const { id, back } = this.#submit(command, list)
-      if (id !== null) list.apply(this.#life.list.level, command, { id })
+      if (id !== null) list.apply(this.#life.replica.level, command, { id })
       if (back !== null) backs.push(back)
       return id
     }, list)
@@ -251,8 +251,8 @@ export class Edits {
 
   /** `before`: the list as the user sees it. */
   #submit(wanted: Command, before: List): { readonly id: string | null; readonly back: Command | null } {
-    const command = forLevel(this.#life.list.level, wanted)
-    const given = this.#life.give(bytesOf(command, this.#life.list.level))
+    const command = forLevel(this.#life.replica.level, wanted)
+    const given = this.#life.give(bytesOf(command, this.#life.replica.level))
     if (given === null) {
       // This command has no number, so its row needs an id that no item can have, and no refused text of an earlier page.
       this.#refuse(command, `unsent.${crypto.getRandomValues(new Uint32Array(3)).join('')}`, 'too-long')

@@ -2,7 +2,7 @@
 import type { Status } from '../../shared/host/status.ts'
 import type { ListLives } from '../../shared/open-list/list-lives.ts'
 import { companyOf } from '../../shared/open-list/for-page.ts'
-import type { United } from '../../shared/open-list/replicated-list.ts'
+import type { United } from '../../shared/open-list/list-replica.ts'
 import type { Conflict } from '../../shared/open-list/unseen.ts'
 import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import type { List } from '../../shared/list/list.ts'
@@ -92,7 +92,7 @@ export class GoingOnState {
 
   /** If the list already has the other version, nothing is left to decide. */
   #conflicts(me: string): readonly ShownConflict[] {
-    const { agreed } = this.#life.list
+    const { agreed } = this.#life.replica
     // A take concerns only whoever took the item. The conflict is named after it.
     const isTheirs = ({ what, id }: Conflict): boolean => what === 'holder' && !isOf(me, ownerSession(id.replace('holder by ', '')))
     return this.#life.conflicts.flatMap((conflict) => (isTheirs(conflict) ? [] : (drawn(conflict, agreed) ?? [])))

@@ -3,7 +3,7 @@ import type { ListRecord, Person as Known } from '../../shared/life/ports.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import type { ListLivesWatch } from '../../shared/open-list/list-lives.ts'
 import { callMe, companyOf, isElecting, isMain, isResting, lastChangeIn, membersIn, storedIn } from '../../shared/open-list/for-page.ts'
-import type { AppliedCommand, United } from '../../shared/open-list/replicated-list.ts'
+import type { AppliedCommand, United } from '../../shared/open-list/list-replica.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { CommandResult } from '../../shared/list/commands.ts'
 import { isOf } from '../../shared/replica/session-name.ts'
@@ -72,7 +72,7 @@ export class ListState {
       isMine: (session) => this.#isMine(session),
       now: () => browser.clock.wall(),
     })
-    this.#items = new Items(open.life.list.lastApplied, this.takes)
+    this.#items = new Items(open.life.replica.lastApplied, this.takes)
     this.replaced = new ReplacedWords(open.room, me.id, (session) => open.life.proposals.isOwn(session))
     this.#arrival = new Arrival(open, browser.clock.now())
   }
@@ -291,7 +291,7 @@ export class ListState {
     const { life } = this.open
     if (!this.#arrival.isHere || life.proposals.isOwn(session) || !result.ok) return
     this.#people.meetAll(companyOf(life).tabs)
-    const text = result.id === null ? null : (life.list.agreed.order.find(result.id)?.item.text ?? null)
+    const text = result.id === null ? null : (life.replica.agreed.order.find(result.id)?.item.text ?? null)
     this.#news.add(command, { by: this.#people.ofSession(session), item: result.id, text })
     this.takes.heard(applied)
   }

@@ -5,7 +5,7 @@
 import type { Lent } from '../../shared/host/borrowing.ts'
 import { companyOf, lentTo, missingOf } from '../../shared/open-list/for-page.ts'
 import type { Hosting } from '../../shared/open-list/for-page.ts'
-import { ReplicatedList } from '../../shared/open-list/replicated-list.ts'
+import { ListReplica } from '../../shared/open-list/list-replica.ts'
 import type { Person } from '../../shared/life/ports.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
@@ -51,9 +51,9 @@ export class Reading {
   /** A state of a newer level cannot be read. */
   #take(lent: Lent): void {
     this.#lent = lent
-    const list = new ReplicatedList(REPLICA)
-    if (!list.restore(lent.bytes) || list.stop !== null || list.lastApplied !== lent.index) return
-    const { name, items } = list.agreed.view()
+    const replica = new ListReplica(REPLICA)
+    if (!replica.restore(lent.bytes) || replica.stop !== null || replica.lastApplied !== lent.index) return
+    const { name, items } = replica.agreed.view()
     const drawn = items.map(({ id, text, revision, done }): Item => {
       const before = this.#items.get(id)
       const isSame = before !== undefined && before.text === text && before.revision === revision && before.done === done
@@ -61,6 +61,6 @@ export class Reading {
     })
     this.#items = new Map(drawn.map((item) => [item.id, item]))
     const from = companyOf(this.#life).tabs.find(({ id }) => id === lent.from)?.person ?? { id: lent.from, name: '' }
-    this.#page = { name, items: drawn, from, asOf: list.time }
+    this.#page = { name, items: drawn, from, asOf: replica.time }
   }
 }

@@ -3,7 +3,7 @@
  * may happen while the page is closed. All tabs of this browser share them.
  */
 import { isOf } from '../../shared/replica/session-name.ts'
-import type { AppliedCommand } from '../../shared/open-list/replicated-list.ts'
+import type { AppliedCommand } from '../../shared/open-list/list-replica.ts'
 import type { ItemId } from '../../shared/list/commands.ts'
 import { SharedValue } from '../ui/browser/storage.ts'
 

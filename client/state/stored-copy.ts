@@ -8,6 +8,6 @@ import { Refusals } from './refusals.ts'
 
 /** Null if this browser has no copy that it can read. */
 export async function storedCopy(browser: Browser, room: string): Promise<ListCopy | null> {
-  const list = await storedList({ ...browser, replica: REPLICA }, room)
+  const list = await storedList({ ...browser, replication: REPLICA }, room)
   return list === null ? null : { name: list.name, items: withRefused(list.items, new Refusals(room).all) }
 }

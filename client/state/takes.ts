@@ -1,6 +1,6 @@
 /** Who has which item, as the page shows it, and what becomes of the user's own takes. */
 import type { OpenLife } from '../../shared/open-list/for-page.ts'
-import type { AppliedCommand } from '../../shared/open-list/replicated-list.ts'
+import type { AppliedCommand } from '../../shared/open-list/list-replica.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { TAKE_LEVEL } from '../../shared/limits.ts'
 import type { CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
@@ -14,7 +14,7 @@ const LATE_MS = 2_000
 type TakeWish = Extract<Wish, { do: 'take' | 'give-back' | 'seen-first' }>
 
 interface TakesOptions {
-  readonly life: Pick<OpenLife, 'list'>
+  readonly life: Pick<OpenLife, 'replica'>
   readonly edits: Pick<Edits, 'do' | 'toast'>
   readonly personOf: (session: string) => Person | null
   readonly isMine: (session: string) => boolean
@@ -37,7 +37,7 @@ export class Takes {
 
   /** False while a tab of an older build keeps the list at a level without takes. */
   get can(): boolean {
-    return this.#options.life.list.level >= TAKE_LEVEL
+    return this.#options.life.replica.level >= TAKE_LEVEL
   }
 
   /** Changes whenever a holder may look different. */
@@ -76,7 +76,7 @@ export class Takes {
   /** The result of an own command. */
   settled({ bytes, since }: Pick<PendingCommand, 'bytes' | 'since'>, result: CommandResult): void {
     const { life, edits, now, isMine } = this.#options
-    const command = life.list.read(bytes)
+    const command = life.replica.read(bytes)
     if (command?.type !== 'take' || !command.taken || command.back !== undefined) return
     const item = this.#itemOf(command.id)
     if (item?.holder === undefined) return
@@ -98,7 +98,7 @@ export class Takes {
   }
 
   #itemOf(id: ItemId): { readonly text: string; readonly holder?: CommandId } | undefined {
-    return this.#options.life.list.agreed.order.find(id)?.item
+    return this.#options.life.replica.agreed.order.find(id)?.item
   }
 
   #redraw(): void {

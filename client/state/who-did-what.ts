@@ -10,8 +10,8 @@ import { ownerSession } from './replaced-words.ts'
 
 export type WhoDidWhat = Pick<View, 'deletedBy' | 'deleted' | 'did' | 'history'>
 
-export function whoDidWhat(life: Pick<OpenLife, 'list'>, people: People): WhoDidWhat {
-  const slotOf = (id: ItemId): Slot | null => life.list.agreed.order.find(id)
+export function whoDidWhat(life: Pick<OpenLife, 'replica'>, people: People): WhoDidWhat {
+  const slotOf = (id: ItemId): Slot | null => life.replica.agreed.order.find(id)
   const personOf = (command: CommandId): Person | null => people.ofSession(ownerSession(command))
   const deletedBy = (id: ItemId): Person | null => {
     const slot = slotOf(id)
@@ -20,11 +20,11 @@ export function whoDidWhat(life: Pick<OpenLife, 'list'>, people: People): WhoDid
   return {
     deletedBy,
     deleted() {
-      const all = [...life.list.agreed.tombstones].toReversed().flatMap((id) => slotOf(id)?.item ?? [])
-      return all.map(({ id, text, done }) => ({ id, text, done, by: deletedBy(id), at: deletedAt(life.list.agreed.past, id) }))
+      const all = [...life.replica.agreed.tombstones].toReversed().flatMap((id) => slotOf(id)?.item ?? [])
+      return all.map(({ id, text, done }) => ({ id, text, done, by: deletedBy(id), at: deletedAt(life.replica.agreed.past, id) }))
     },
     history(id) {
-      const { past } = life.list.agreed
+      const { past } = life.replica.agreed
       const slot = slotOf(id)
       return slot === null || past === null ? null : historyOf(slot, past, personOf)
     },

@@ -69,7 +69,7 @@ export type Listeners = Set<(event: FlotillaEvent) => void>
 export function makeConsole(current: () => OpenList | null, listeners: Listeners, onlookers: Onlookers): Flotilla {
   const submit = async (command: Command): Promise<ConsoleResult> => current()?.submit(command) ?? { ok: false, reason: 'no-list' }
   const find = (id: string): ConsoleItem | undefined => items().find((item) => item.id === id)
-  const items = (): readonly ConsoleItem[] => plainItems(current()?.life.list.agreed.view().items ?? [])
+  const items = (): readonly ConsoleItem[] => plainItems(current()?.life.replica.agreed.view().items ?? [])
   return {
     status: () => current()?.life.status ?? null,
     items,

@@ -9,7 +9,7 @@ import type { Ports } from './ports.ts'
 import { whenUsed } from './use.ts'
 
 interface OpeningInTab
-  extends Pick<OpenMeshOptions, 'admits' | 'signalingUrl'>, Pick<Opening<LaterMesh>, 'secret' | 'replica' | 'settings' | 'shows'> {
+  extends Pick<OpenMeshOptions, 'admits' | 'signalingUrl'>, Pick<Opening<LaterMesh>, 'secret' | 'replication' | 'settings' | 'shows'> {
   readonly openMesh: OpenMesh
 }
 

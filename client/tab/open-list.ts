@@ -62,7 +62,7 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     const { clock, transport } = faults ?? options
     return ListLives.open({ ...options, clock, transport }, changed, watch)
   }
-  const opening = { secret, replica: REPLICA, settings: SETTINGS, openMesh: openLoaded, admits }
+  const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: openLoaded, admits }
   const { room, mesh, life, leave } = await openInTab(browser, opening, begin)
   opened = life
   const obstacles = new Obstacles(browser.clock, changed)
@@ -86,7 +86,7 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     },
     hasMetOlder: () => hasMetOlder,
     isTooOld: () => life.host.refusedBy === 'protocol',
-    submit: (command) => life.submit(bytesOf(command, life.list.level)),
+    submit: (command) => life.submit(bytesOf(command, life.replica.level)),
     leave,
   }
 }

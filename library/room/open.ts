@@ -5,7 +5,7 @@ import type { LifeOptions, LifePorts } from '../../shared/life/options.ts'
 import type { Opening, OpenLink } from '../../shared/life/open-link.ts'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
-import { replicaOf, RoomMachine, type Rules } from '../../shared/room/machine.ts'
+import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { roomKind } from '../../shared/room/room-kind.ts'
 import { foundRoom } from './founding.ts'
@@ -16,8 +16,8 @@ import { Shown } from './shown.ts'
 import type { Command, RoomOptions } from './types.ts'
 
 export type SomeOptions = RoomOptions<object, Record<string, Command<object>>, object>
-export type RoomLives = Lives<RoomAnswer, RoomMachine>
-export type AboutRoom = Pick<Opening<never>, 'secret' | 'replica' | 'settings' | 'shows'>
+export type RoomLives = Lives<RoomAnswer, RoomReplica>
+export type AboutRoom = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'shows'>
 
 /** The page or process that opens a room. */
 export interface RoomPlace {
@@ -46,17 +46,17 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
   const { ports, notes, server } = place
   const { clock, registry } = ports
   const rules = rulesOf(options, () => clock.wall())
-  const replica = replicaOf(rules.version, REPLICA)
+  const replication = replicationOf(rules.version, REPLICA)
   const [start, shown] = [plain(options.start, 'start'), new Shown(options.me ?? {})]
-  const secret = place.secret ?? (await foundRoom(ports, new RoomMachine(replica, rules), start))
+  const secret = place.secret ?? (await foundRoom(ports, new RoomReplica(replication, rules), start))
   const { id: me } = await registry.person()
   let inUse: RoomInUse | null = null
-  const { life, room, leave } = await place.open({ secret, replica, settings: TAIL, shows: () => shown.text }, (given, changed) => {
+  const { life, room, leave } = await place.open({ secret, replication, settings: TAIL, shows: () => shown.text }, (given, changed) => {
     const told = (): void => {
       inUse?.changed()
       changed?.()
     }
-    return new Lives(given, roomKind(replica, rules, me), { changed: told }).begin()
+    return new Lives(given, roomKind(replication, rules, me), { changed: told }).begin()
   })
   let hasLeft = false
   const end = (): Promise<void> => {

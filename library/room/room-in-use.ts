@@ -3,7 +3,7 @@ import { isLed } from '../../shared/host/pilot.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { edit, plain, Unfit } from '../../shared/room/draft.ts'
-import { call, type Rules } from '../../shared/room/machine.ts'
+import { call, type Rules } from '../../shared/room/room-replica.ts'
 import { packGiven, type RoomAnswer } from '../../shared/room/payload.ts'
 import type { Names } from './names.ts'
 import type { Shown } from './shown.ts'
@@ -83,7 +83,7 @@ export class RoomInUse {
     let unsubscribe = (): void => {}
     await new Promise<void>((resolve) => {
       clock.wake(clock.now() + STATE_WITHIN_MS, resolve)
-      unsubscribe = this.#subscribe(() => life.list.lastApplied > 0 && resolve())
+      unsubscribe = this.#subscribe(() => life.replica.lastApplied > 0 && resolve())
     })
     unsubscribe()
   }
@@ -128,7 +128,7 @@ export class RoomInUse {
       throw new Unfit(
         `${name} was given ${Math.ceil(bytes.length / 1024)} KB, and a command has ${LIMITS.entryBytes / 1024}. Give it less at once.`,
       )
-    if (life.list.lastApplied > 0) this.#rehearse(name, argument)
+    if (life.replica.lastApplied > 0) this.#rehearse(name, argument)
     const [isRefused, answer] = await life.submit(bytes)
     if (isRefused === 1) throw new Error(answer)
     return answer
@@ -150,7 +150,7 @@ export class RoomInUse {
   /** The first command of a new version brings the state into its shape. */
   #upgrade(): void {
     const { life, rules, me } = this.#in
-    if (this.#isUpgrading || !life.list.isOutdated || !isLed(life.host.main)) return
+    if (this.#isUpgrading || !life.replica.isOutdated || !isLed(life.host.main)) return
     this.#isUpgrading = true
     void life.submit(packGiven({ name: '', argument: null, by: me, version: rules.version })).then(([isRefused, why]) => {
       if (isRefused === 1) leaveUncaught(new Error(`The state could not be upgraded to version ${rules.version}: ${why}`))

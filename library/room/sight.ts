@@ -8,7 +8,7 @@ import type { Lack } from '../../shared/life/lacks.ts'
 import type { Phase } from '../../shared/life/options.ts'
 import { configurationOf } from '../../shared/raft/node.ts'
 import { membersOf } from '../../shared/raft/quorum.ts'
-import type { RoomMachine } from '../../shared/room/machine.ts'
+import type { RoomReplica } from '../../shared/room/room-replica.ts'
 import { compare, patched } from '../../shared/room/patch.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import type { Device } from '../../shared/wire/hello.ts'
@@ -17,7 +17,7 @@ import type { Waiting } from './types.ts'
 
 /** The room's nodes in this page. */
 export interface RoomLife {
-  readonly list: RoomMachine
+  readonly replica: RoomReplica
   readonly proposals: Proposals<RoomAnswer>
   readonly host: Host
   readonly phase: Phase
@@ -64,11 +64,11 @@ export class Sight {
 
   look(): RoomView {
     const { life, start } = this.#options
-    const { list, proposals } = life
-    const state = list.lastApplied === 0 ? start : list.agreed
+    const { replica, proposals } = life
+    const state = replica.lastApplied === 0 ? start : replica.agreed
     const next = {
       state,
-      optimistic: this.#optimistic(state, list, proposals),
+      optimistic: this.#optimistic(state, replica, proposals),
       people: same(this.#seen.people, this.#people()),
       waiting: same(this.#seen.waiting, this.#waiting()),
     }
@@ -77,9 +77,9 @@ export class Sight {
     return this.#seen
   }
 
-  #optimistic(state: unknown, list: RoomMachine, proposals: Proposals<RoomAnswer>): unknown {
+  #optimistic(state: unknown, replica: RoomReplica, proposals: Proposals<RoomAnswer>): unknown {
     const pending = proposals.pending()
-    if (pending.length === 0 || list.lastApplied === 0) {
+    if (pending.length === 0 || replica.lastApplied === 0) {
       this.#expectedOf = []
       return state
     }
@@ -87,7 +87,7 @@ export class Sight {
     const isKnown = of.length === this.#expectedOf.length && of.every((one, k) => one === this.#expectedOf[k])
     if (isKnown) return this.#seen.optimistic
     this.#expectedOf = of
-    return same(this.#seen.optimistic, list.expected(pending))
+    return same(this.#seen.optimistic, replica.expected(pending))
   }
 
   /** One for each person: the tab that they look at, if there are several. A server that shows nothing is nobody. */
@@ -106,10 +106,10 @@ export class Sight {
 
   #waiting(): Waiting | null {
     const { life, clock } = this.#options
-    const { host, list, phase, lack } = life
+    const { host, replica, phase, lack } = life
     const { main, routes } = host
     const isOlder =
-      list.stop !== null || host.refusedBy === 'protocol' || routes.peers.some(({ hello }) => hello.levels.max > list.levels.max)
+      replica.stop !== null || host.refusedBy === 'protocol' || routes.peers.some(({ hello }) => hello.levels.max > replica.levels.max)
     if (isOlder || (phase.at === 'stopped' && phase.why.why !== 'storage')) return { for: 'reload' }
     if (phase.at === 'stopped' || lack !== null) return { for: 'storage' }
     const now = clock.now()
@@ -119,7 +119,7 @@ export class Sight {
       clock.wake(now + PATIENCE, this.#changed)
     }
     if (this.#unledSince === null || now - this.#unledSince < PATIENCE) return null
-    return main === null || list.lastApplied === 0 ? { for: 'anybody' } : { for: 'people', people: this.#away() }
+    return main === null || replica.lastApplied === 0 ? { for: 'anybody' } : { for: 'people', people: this.#away() }
   }
 
   /** The people whose browsers vote, and are not connected. */

@@ -18,6 +18,6 @@ export function serveList(
   isInServer: boolean,
   inTrouble: (trouble: ReasonToClose) => void = () => {},
 ): Promise<ServedList> {
-  const about = { replica: REPLICA, settings: SETTINGS, keeps: true, inTrouble }
+  const about = { replication: REPLICA, settings: SETTINGS, keeps: true, inTrouble }
   return ServerMember.open({ ...about, opening, secret, introduceBy, isInServer }, (options, changed) => ListLives.open(options, changed))
 }

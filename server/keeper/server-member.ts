@@ -25,7 +25,7 @@ const GO_ON_EVERY: Millis = 1_000
 /** How long a server that ends waits for a tab that can go on. It comes back, and so does its vote. */
 export const HAND_OVER_WITHIN: Millis = 2_000
 
-interface OpeningOnServer extends Pick<Opening<Mesh>, 'secret' | 'replica' | 'settings' | 'shows'> {
+interface OpeningOnServer extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'shows'> {
   readonly opening: OpenPorts
   readonly introduceBy: (request: JoinRequest) => Introduce
   /** See MeshOptions. */

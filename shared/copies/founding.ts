@@ -3,7 +3,7 @@ import type { Host } from '../host/host.ts'
 import { UNION_LEVEL } from '../limits.ts'
 import { configurationOf } from '../raft/node.ts'
 import { membersOf } from '../raft/quorum.ts'
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import { compareLogs } from '../life/decisions.ts'
 import { nodeLock } from '../life/held-locks.ts'
@@ -15,7 +15,7 @@ import type { LifeOptions } from '../life/options.ts'
 import type { NodeRecord } from '../life/ports.ts'
 
 /** A state machine that has applied nothing. */
-type Empty = () => ReplicatedMachine<unknown>
+type Empty = () => HostedReplica<unknown>
 
 /** The next cluster. Null if this browser could not store it. A guest never can: it joins the same cluster again, with a new node. */
 export async function foundNext(options: LifeOptions, empty: Empty, host: Host, epoch: number): Promise<ClusterId | null> {
@@ -37,7 +37,7 @@ export async function foundNext(options: LifeOptions, empty: Empty, host: Host, 
  */
 export async function foundFromCopies(options: LifeOptions, empty: Empty, stored: readonly NodeRecord[]): Promise<boolean> {
   const isHere = nodesThatAre(['usable'], stored).some(({ lastIndex }) => lastIndex > 0)
-  if (options.replica.levels.max < UNION_LEVEL || isHere) return false
+  if (options.replication.levels.max < UNION_LEVEL || isHere) return false
   for (const copy of nodesThatAre(['copied'], stored)) if (await foundFrom(options, empty, copy).catch(() => false)) return true
   return false
 }

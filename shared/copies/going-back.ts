@@ -1,7 +1,7 @@
 /** The copy to which a tab returns, or that it shows while it moves. */
 import type { Host } from '../host/host.ts'
 import type { NodeId } from '../host/ports.ts'
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 import { isVoter } from '../raft/quorum.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Replayed } from '../wire/replay.ts'
@@ -43,17 +43,17 @@ export async function copyLeft(
  * The list of that copy, for a page that opens in another cluster. Null if `here` has everything: then the copy is only older, and what was
  * agreed since would be missing on the page for as long as nobody leads.
  */
-export async function listLeft<R, M extends ReplicatedMachine<R>>(
+export async function replicaLeft<R, M extends HostedReplica<R>>(
   options: Pick<LifeOptions, 'registry' | 'room' | 'disk'>,
   kind: Pick<Kind<R, M>, 'empty' | 'hasAll'>,
   cluster: ClusterId,
   copies: Locking,
-  here: { readonly list: M; readonly isEmpty: boolean },
+  here: { readonly replica: M; readonly isEmpty: boolean },
 ): Promise<M | null> {
   const left = await copyLeft(options, cluster, copies, here.isEmpty)
   const log = left === null ? null : agreedLog(left)
-  const list = log === null ? null : afterLog(kind.empty(), log)
-  return log === null || list === null || kind.hasAll(here.list, { log, list }) ? null : list
+  const replica = log === null ? null : afterLog(kind.empty(), log)
+  return log === null || replica === null || kind.hasAll(here.replica, { log, replica }) ? null : replica
 }
 
 /** The cluster to which a tab returns that waits in vain for a leader. Null: it stays. */

@@ -1,7 +1,7 @@
 /** What differs between lists and other state machines when a tab goes on in another cluster. */
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { KeptSession } from '../host/proposals.ts'
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 import type { Life } from '../life/life.ts'
 import type { Content, LifeOptions } from '../life/options.ts'
 import type { KeptLog } from '../life/kept-log.ts'
@@ -9,11 +9,11 @@ import type { KeptLog } from '../life/kept-log.ts'
 /** What another cluster had, and the state that it gives. */
 export interface Copy<M> {
   readonly log: KeptLog
-  readonly list: M
+  readonly replica: M
 }
 
 /** An old copy of this browser, and the place to which it is brought. */
-export interface Bringing<R, M extends ReplicatedMachine<R>> extends Copy<M> {
+export interface Bringing<R, M extends HostedReplica<R>> extends Copy<M> {
   readonly node: NodeId
   /** It was lent to a node that was never admitted, or it is a guest's. */
   readonly isSecondHand: boolean
@@ -33,8 +33,8 @@ export interface Unreported {
   readonly isBehind: boolean
 }
 
-export interface Kind<R, M extends ReplicatedMachine<R>> {
-  /** A state machine that has applied nothing. */
+export interface Kind<R, M extends HostedReplica<R>> {
+  /** A replica that has applied nothing. */
   empty(): M
   /** The same for a life, with its special commands. */
   content(news: Unreported): Content<R, M>

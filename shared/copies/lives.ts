@@ -6,14 +6,14 @@ import type { Host } from '../host/host.ts'
 import { isLed } from '../host/pilot.ts'
 import type { Millis, NodeId, TabId } from '../host/ports.ts'
 import type { Proposals, Submitted } from '../host/proposals.ts'
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 import type { Status } from '../host/status.ts'
 import { UNION_LEVEL } from '../limits.ts'
 import { configurationOf } from '../raft/node.ts'
 import type { Index } from '../raft/types.ts'
 import { isMember, isVoter } from '../raft/quorum.ts'
 import type { ClusterId } from '../wire/envelope.ts'
-import { clusterLeft, listLeft } from './going-back.ts'
+import { clusterLeft, replicaLeft } from './going-back.ts'
 import { LedClusters, ledPeers, Unled, UNLED_MS, whereTo } from './leaders.ts'
 import { foundNext } from './founding.ts'
 import { canBegin, hasCopy, holderOf } from './holders.ts'
@@ -47,7 +47,7 @@ export interface LivesWatch {
   readonly stored?: ((records: readonly NodeRecord[]) => void) | undefined
 }
 
-export class Lives<R, M extends ReplicatedMachine<R>> {
+export class Lives<R, M extends HostedReplica<R>> {
   readonly #options: LifeOptions
   readonly #kind: Kind<R, M>
   readonly #watch: LivesWatch
@@ -72,7 +72,7 @@ export class Lives<R, M extends ReplicatedMachine<R>> {
     this.#kind = kind
     this.#watch = watch
     this.#moving = new Moving(() => {
-      watch.moved?.(this.list.lastApplied)
+      watch.moved?.(this.replica.lastApplied)
       watch.changed()
     })
   }
@@ -92,14 +92,14 @@ export class Lives<R, M extends ReplicatedMachine<R>> {
   /** The page was closed while it was moving to this cluster. Its old copy is shown until everything from it has arrived. */
   async #resume(cluster: ClusterId | undefined): Promise<void> {
     if (cluster === undefined) return
-    const here = { list: this.#life.list, isEmpty: !hasCopy(this.host) }
-    const list = await listLeft(this.#options, this.#kind, cluster, this.#copies, here).catch(() => null)
-    if (list !== null) this.#moving.begin(list, this.#life, this.#copies)
+    const here = { replica: this.#life.replica, isEmpty: !hasCopy(this.host) }
+    const replica = await replicaLeft(this.#options, this.#kind, cluster, this.#copies, here).catch(() => null)
+    if (replica !== null) this.#moving.begin(replica, this.#life, this.#copies)
   }
 
-  /** The list as people see it. While the tab moves to another cluster, this is the old copy, until everything from it has arrived. */
-  get list(): M {
-    return this.#moving.left ?? this.#life.list
+  /** The replica that people see. While the tab moves to another cluster, this is the old copy, until everything from it has arrived. */
+  get replica(): M {
+    return this.#moving.left ?? this.#life.replica
   }
 
   /** The tab is moving to another cluster. `host` does not belong to the shown list yet. */
@@ -208,7 +208,7 @@ export class Lives<R, M extends ReplicatedMachine<R>> {
     const { clock } = this.#options
     if (this.#hasLeft) return
     this.#cancelTick = clock.wake(clock.now() + (this.host.resting.isResting ? REST_TICK_MS : TICK_MS), () => this.#tick())
-    if (this.#isBusy || this.phase.at === 'stopped' || this.#options.replica.levels.max < UNION_LEVEL) return
+    if (this.#isBusy || this.phase.at === 'stopped' || this.#options.replication.levels.max < UNION_LEVEL) return
     this.#look(clock.now())
     void this.#copies.look()
   }
@@ -217,7 +217,7 @@ export class Lives<R, M extends ReplicatedMachine<R>> {
     const { main, cluster, routes, hosted } = this.host
     // It goes on with its log, and then the two clusters unite.
     if (hosted.some(({ isContradicted }) => isContradicted)) return void this.#found()
-    const { level } = this.#life.list
+    const { level } = this.#life.replica
     if (level !== this.#level) this.host.announce()
     this.#level = level
     refuseOlder(this.host, now)
@@ -258,12 +258,12 @@ export class Lives<R, M extends ReplicatedMachine<R>> {
     const left = new Map([...this.#copies.ofGuest, ...hosted])
     this.#watch.moved?.(0)
     this.#enter(options, Life.follow(before, options, this.#content(), this.#watch.changed), left)
-    this.#moving.begin(before.list, this.#life, this.#copies)
+    this.#moving.begin(before.replica, this.#life, this.#copies)
     this.#watch.changed()
   }
 
   #optionsFor(cluster: ClusterId | undefined): LifeOptions {
-    const isAware = this.#options.replica.levels.max >= UNION_LEVEL
+    const isAware = this.#options.replication.levels.max >= UNION_LEVEL
     return { ...this.#options, cluster, epoch: isAware ? this.#epoch : undefined }
   }
 

@@ -1,9 +1,9 @@
 /** What people see while their tab moves to another cluster: their old copy, until everything from it has arrived. */
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 import type { Life } from '../life/life.ts'
 import type { Unreported } from './kind.ts'
 
-export class Moving<R, M extends ReplicatedMachine<R>> implements Unreported {
+export class Moving<R, M extends HostedReplica<R>> implements Unreported {
   readonly #arrived: () => void
   #left: M | null = null
   #to: Life<R, M> | null = null
@@ -35,8 +35,8 @@ export class Moving<R, M extends ReplicatedMachine<R>> implements Unreported {
    * `list`: what people have seen until now. Commands under way are held back, because they may build on edits that the other cluster
    * does not have yet.
    */
-  begin(list: M, to: Life<R, M>, copies: { areIn(): Promise<void> }): void {
-    this.#left ??= list
+  begin(replica: M, to: Life<R, M>, copies: { areIn(): Promise<void> }): void {
+    this.#left ??= replica
     this.#to = to
     this.#isBehind = true
     to.proposals.hold(true)

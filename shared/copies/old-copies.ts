@@ -5,7 +5,7 @@
 import type { Millis, NodeId } from '../host/ports.ts'
 import { isLed } from '../host/pilot.ts'
 import type { PendingCommand } from '../host/proposals.ts'
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 import { UNION_LEVEL } from '../limits.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isMember, isVoter } from '../raft/quorum.ts'
@@ -46,7 +46,7 @@ interface OldCopy<M> extends Copy<M> {
   in: { readonly at: Millis; readonly index: Index; readonly level: number } | null
 }
 
-export class OldCopies<R, M extends ReplicatedMachine<R>> {
+export class OldCopies<R, M extends HostedReplica<R>> {
   readonly #options: LifeOptions
   readonly #life: Life<R, M>
   readonly #kind: Kind<R, M>
@@ -104,18 +104,18 @@ export class OldCopies<R, M extends ReplicatedMachine<R>> {
 
   /** Called repeatedly while the list is open. */
   async look(): Promise<void> {
-    const { host, list } = this.#life
+    const { host, replica } = this.#life
     const { clock } = this.#options
     const isNeeded = this.#waiting.length > 0 || !host.resting.isResting
     const isUnderWay = [...this.#copies.values()].some((copy) => copy.in === null || !this.#isAhead(copy))
     const isDue = isUnderWay || (isNeeded && clock.now() - this.#lookedAt >= REST_MS)
-    if (this.#isLooking || !isLed(host.main) || list.stop !== null || !isDue) return
+    if (this.#isLooking || !isLed(host.main) || replica.stop !== null || !isDue) return
     this.#isLooking = true
     try {
-      if (list.level < UNION_LEVEL) return await this.#waitForLevel()
+      if (replica.level < UNION_LEVEL) return await this.#waitForLevel()
       await this.#find()
       const copies = [...this.#copies.values()]
-      for (const copy of copies) if (copy.in !== null && copy.in.level < list.level) copy.in = null
+      for (const copy of copies) if (copy.in !== null && copy.in.level < replica.level) copy.in = null
       if (copies.some((copy) => copy.in === null)) {
         // First see everything that is agreed, so that what others have added is not added again.
         const isAsked = host.reads.linearizable(() => null)
@@ -149,9 +149,9 @@ export class OldCopies<R, M extends ReplicatedMachine<R>> {
    * reached yet, and until then they are refused (C15).
    */
   async #raiseTime(): Promise<void> {
-    const { host, list, proposals } = this.#life
+    const { host, replica, proposals } = this.#life
     const latest = Math.max(0, ...proposals.pending().map(({ session }) => birthOf(session)))
-    if (latest <= list.time) return
+    if (latest <= replica.time) return
     this.#raising = await this.#newSession()
     const commands = [{ seq: 1, command: this.#kind.raising(latest) }]
     proposals.takeOver({ session: this.#raising, settled: 0, last: 1, commands }, 0, this.#options.clock.wall(), true)
@@ -160,7 +160,7 @@ export class OldCopies<R, M extends ReplicatedMachine<R>> {
 
   readonly #newSession = async (): Promise<string> => {
     const { id } = await this.#options.registry.person()
-    const session = sessionName(this.#life.list.time, ownerFor(id, this.#options.mintId()))
+    const session = sessionName(this.#life.replica.time, ownerFor(id, this.#options.mintId()))
     this.#made.add(session)
     return session
   }
@@ -184,8 +184,8 @@ export class OldCopies<R, M extends ReplicatedMachine<R>> {
   }
 
   /** An older build keeps the list below the level of this copy, which may have more than the list can take in, for example takes. */
-  #isAhead({ list }: OldCopy<M>): boolean {
-    return list.level > this.#life.list.level
+  #isAhead({ replica }: OldCopy<M>): boolean {
+    return replica.level > this.#life.replica.level
   }
 
   /** True if the lock of this node is free or held here. */
@@ -240,10 +240,10 @@ export class OldCopies<R, M extends ReplicatedMachine<R>> {
     const { cluster } = this.#life.host
     const read = await readJournal(disk, record.node)
     const log = read.ok && this.#isOld({ ...record, cluster: read.value.cluster }) ? this.#newestOf(read.value) : null
-    const list = log === null ? null : afterLog(this.#kind.empty(), log)
-    if (read.ok && log !== null && list !== null) {
+    const replica = log === null ? null : afterLog(this.#kind.empty(), log)
+    if (read.ok && log !== null && replica !== null) {
       const isSecondHand = this.#held.locks === null || !isMember(configurationIn(read.value), record.node)
-      this.#copies.set(record.node, { log, list, isSecondHand, sessions: new Map(), in: null })
+      this.#copies.set(record.node, { log, replica, isSecondHand, sessions: new Map(), in: null })
       return
     }
     if (read.ok && read.value.cluster === cluster) await registry.putNode({ ...record, cluster, epoch })
@@ -259,15 +259,15 @@ export class OldCopies<R, M extends ReplicatedMachine<R>> {
   }
 
   async #bring(node: NodeId, copy: OldCopy<M>): Promise<void> {
-    const { list, proposals } = this.#life
+    const { replica, proposals } = this.#life
     const { clock } = this.#options
-    const { log, list: old, isSecondHand } = copy
+    const { log, replica: old, isSecondHand } = copy
     const to = { options: this.#options, life: this.#life, enteredAt: this.#enteredAt, newSession: this.#newSession }
-    const missing = await this.#kind.bring({ node, log, list: old, isSecondHand, ...to })
-    if (missing?.length === 0) copy.in = { at: clock.now(), index: list.lastApplied, level: list.level }
+    const missing = await this.#kind.bring({ node, log, replica: old, isSecondHand, ...to })
+    if (missing?.length === 0) copy.in = { at: clock.now(), index: replica.lastApplied, level: replica.level }
     for (const kept of missing ?? []) {
       copy.sessions.set(kept.session, kept.last)
-      proposals.takeOver(kept, list.lastSeq(kept.session), clock.wall(), true)
+      proposals.takeOver(kept, replica.lastSeq(kept.session), clock.wall(), true)
     }
   }
 

@@ -14,7 +14,7 @@ const STAYS_UNLED_MS: Millis = 5_000
  * not refused, because a majority may need it (C13).
  */
 export function refuseOlder({ main, cluster: here, options, routes }: Host, now: Millis): void {
-  const { applier, transport } = options
+  const { replica, transport } = options
   if (main === null || here === null) return
   const isComing = ({ hello: { cluster, hosted, led, level = 1 }, since }: PeerTab): boolean => {
     const isUnled = led === false && now - since >= STAYS_UNLED_MS
@@ -23,5 +23,5 @@ export function refuseOlder({ main, cluster: here, options, routes }: Host, now:
     if (cluster === here) return !hosted.some(({ node }) => isVoter(configurationOf(main), node))
     return cluster !== null && led !== undefined && (here < cluster || isUnled)
   }
-  for (const peer of routes.peers) if (peer.hello.levels.max < applier.level && isComing(peer)) transport.refuse(peer.tab, 'protocol')
+  for (const peer of routes.peers) if (peer.hello.levels.max < replica.level && isComing(peer)) transport.refuse(peer.tab, 'protocol')
 }

@@ -1,6 +1,6 @@
 /** Keeps this browser's notes of its nodes right: when a list is opened, and when the old copy of one has been merged. */
 import type { NodeId } from '../host/ports.ts'
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 import { stateOf } from '../life/node-state.ts'
 import type { LifeOptions } from '../life/options.ts'
 import type { NodeRecord, Registry } from '../life/ports.ts'
@@ -8,7 +8,7 @@ import type { Replayed } from '../wire/replay.ts'
 import { foundFromCopies } from './founding.ts'
 import { lastOf, readJournal } from '../life/kept-log.ts'
 
-export async function storedNodes(options: LifeOptions, empty: () => ReplicatedMachine<unknown>): Promise<readonly NodeRecord[]> {
+export async function storedNodes(options: LifeOptions, empty: () => HostedReplica<unknown>): Promise<readonly NodeRecord[]> {
   const { registry, room } = options
   const stored = await registry.nodes(room)
   const hasChanged = (await completeRestored(options, stored)) || (await foundFromCopies(options, empty, stored))

@@ -5,9 +5,9 @@ import type { Input } from '../raft/step.ts'
 import type { RefusedProposal } from '../raft/turn.ts'
 import type { Command, Index, Millis, NodeId, Term } from '../raft/types.ts'
 import { birthOf } from '../replica/session-name.ts'
-import type { Applier, Completing } from './applier.ts'
+import type { HostedReplica, Completing } from './hosted-replica.ts'
 
-type Judge = Pick<Applier, 'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing'>
+type Judge = Pick<HostedReplica<unknown>, 'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing'>
 
 export interface Admitted {
   readonly inputs: readonly Input[]
@@ -20,7 +20,7 @@ export interface Admitted {
  * once a term and then as it grows.
  */
 export class Gate {
-  readonly #applier: Judge
+  readonly #replica: Judge
   #term: Term = 0
   #scanned: Index = 0
   #appended = new Map<string, number>()
@@ -28,8 +28,8 @@ export class Gate {
   /** After everything in the log, and after the commands of this turn, which may not enter it. */
   #states: { readonly log: unknown; readonly turn: unknown } = { log: null, turn: null }
 
-  constructor(applier: Judge) {
-    this.#applier = applier
+  constructor(replica: Judge) {
+    this.#replica = replica
   }
 
   /** The node whose client sent the last command that was accepted. Null before the first. */
@@ -56,12 +56,12 @@ export class Gate {
     if (node.role.name !== 'leader' || !inputs.some(isProposal)) return { inputs, refusals: [] }
     this.#scan(node)
     const turn = new Map<string, number>()
-    const { lastApplied, completing } = this.#applier
+    const { lastApplied, completing } = this.#replica
     // A new leader applies everything from earlier terms together with its first entry. Until then, clients may know a newer level.
     const isCurrent = completing === undefined && node.log.termAt(lastApplied) === node.currentTerm
     // The leader may be another node of this tab than the one whose log is applied here.
     const isBehind = completing !== undefined && node.log.base.index > lastApplied
-    const now = { time: Math.max(node.log.lastTime, this.#applier.time), isCurrent, isBehind }
+    const now = { time: Math.max(node.log.lastTime, this.#replica.time), isCurrent, isBehind }
     const refusals: { to: NodeId | null; refusal: RefusedProposal }[] = []
     const admitted = inputs.map((input): Input => {
       const to = input.type === 'message' ? input.message.from : null
@@ -95,13 +95,13 @@ export class Gate {
     const { session, seq } = header
     const last = turn.get(session) ?? this.#last(session)
     if (seq <= last) return 'known'
-    if (this.#applier.isExpired(session)) return 'known'
+    if (this.#replica.isExpired(session)) return 'known'
     // The session was created in another cluster of the list, whose log time is ahead. If it were appended now, it would never take
     // effect.
     if (last === 0 && birthOf(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
     if (seq > last + 1) return { session, seq, reason: 'gap', expected: last + 1 }
     if (isBehind) return { session, seq, reason: 'busy', expected: seq }
-    if (!this.#applier.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }
+    if (!this.#replica.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }
     turn.set(session, seq)
     return null
   }
@@ -114,7 +114,7 @@ export class Gate {
 
   /** The newest seq of a session in the log, applied or not. */
   #last(session: string): number {
-    return Math.max(this.#appended.get(session) ?? 0, this.#applier.lastSeq(session))
+    return Math.max(this.#appended.get(session) ?? 0, this.#replica.lastSeq(session))
   }
 
   #scan(node: RaftNode): void {
@@ -123,7 +123,7 @@ export class Gate {
       this.#appended = new Map()
       this.#scanned = -1
     }
-    const { lastApplied, completing } = this.#applier
+    const { lastApplied, completing } = this.#replica
     let { log } = this.#states
     if (lastApplied > this.#scanned) [this.#scanned, log] = [lastApplied, completing?.applied()]
     // Entries that are gone from the log were applied.

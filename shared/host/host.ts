@@ -71,9 +71,9 @@ export class Host {
     this.#applying = new Applying(options)
     this.resting = new Resting(this, () => this.#deliverToAll({ type: 'rouse' }))
     this.#pilot = new Pilot(options.clock, this.resting.ticks, () => (this.#hasLeft ? undefined : this.sayAgain(true)))
-    this.reads = new Reads(options.clock, () => options.applier.lastApplied)
+    this.reads = new Reads(options.clock, () => options.replica.lastApplied)
     this.#proposing = new Proposing(this)
-    this.#gate = new Gate(options.applier)
+    this.#gate = new Gate(options.replica)
     options.transport.listen({
       up: (tab, hello) => this.#hello(tab, hello, true),
       hello: (tab, hello) => this.#hello(tab, hello, false),
@@ -253,16 +253,16 @@ export class Host {
   }
 
   #changed(runner: Runner, before: RaftNode, after: RaftNode): void {
-    const { applier, clock } = this.options
+    const { replica, clock } = this.options
     const now = clock.now()
     const isMain = after.id === this.#main
     if (isMain) this.elections.look(before, after, now)
     // This tab's state differs from the leader's, so nothing that the node says can be trusted, even if its log is right.
-    if (isMain && applier.stop?.type === 'checksum') return runner.stop({ why: 'disagrees', index: applier.stop.index })
+    if (isMain && replica.stop?.type === 'checksum') return runner.stop({ why: 'disagrees', index: replica.stop.index })
     const tabs = (): ReturnType<typeof tabsSeen> => tabsSeen(this.#say(), this.#hostedSince, this.routes.peers)
-    const own = { level: applier.level, completing: applier.completing, editedBy: this.#gate.editedBy, cannotStore: runner.cannotStore }
+    const own = { level: replica.level, completing: replica.completing, editedBy: this.#gate.editedBy, cannotStore: runner.cannotStore }
     const advice = this.#pilot.advise(after, tabs, own, now)
-    const mark = this.#marks.due(after, isMain, applier)
+    const mark = this.#marks.due(after, isMain, replica)
     const rest = this.resting.hasTurned(before, after) ? ({ type: 'rest' } as const) : null
     for (const wish of [advice, mark, rest]) if (wish !== null) runner.deliver([wish])
     const taken = isMain ? this.#applying.snapshotDue(after) : null
@@ -278,7 +278,7 @@ export class Host {
 
   #say(): Hello {
     const seen = { cluster: this.#cluster, late: this.#pilot.isLate, isLed: this.reports.saysLed, activity: this.resting.activity }
-    return ownHello({ ...this.options, ...seen, person: this.#person }, this.options.applier, this.#runners)
+    return ownHello({ ...this.options, ...seen, person: this.#person }, this.options.replica, this.#runners)
   }
 
   #deliverToAll(input: Input): void {
@@ -292,7 +292,7 @@ export class Host {
 
   #stopped(node: NodeId, stopped: Stopped): void {
     this.#runners.delete(node)
-    if (node === this.#main && this.options.applier.lastApplied === 0) this.#main = null
+    if (node === this.#main && this.options.replica.lastApplied === 0) this.#main = null
     if (!this.#hasLeft) this.announce()
     this.#events.stopped(node, stopped)
   }

@@ -60,7 +60,7 @@ export class Lending {
   #isTooOld(tab: TabId): boolean {
     const { main, routes, options } = this.#host
     const isVoting = main !== null && routes.hostedBy(tab).some((node) => isVoter(configurationOf(main), node))
-    return !isVoting && (routes.peer(tab)?.hello.levels.max ?? 0) < options.applier.level
+    return !isVoting && (routes.peer(tab)?.hello.levels.max ?? 0) < options.replica.level
   }
 
   #mayServe(tab: TabId): boolean {
@@ -73,8 +73,8 @@ export class Lending {
 
   /** The state being lent, for as long as somebody reads it; otherwise the newest. */
   #stateFor(main: RaftNode, index: Index): LentState | null {
-    const { clock, applier } = this.#host.options
-    if (this.#state === null || (index === 0 && this.#state.index !== applier.lastApplied)) this.#state = this.#newest(main)
+    const { clock, replica } = this.#host.options
+    if (this.#state === null || (index === 0 && this.#state.index !== replica.lastApplied)) this.#state = this.#newest(main)
     this.#forget?.()
     this.#forget = clock.wake(clock.now() + KEPT, () => (this.#state = null))
     return this.#state
@@ -82,11 +82,11 @@ export class Lending {
 
   /** Only what is applied: later entries may never be committed. */
   #newest({ log, configurations }: RaftNode): LentState | null {
-    const { applier } = this.#host.options
-    const index = applier.lastApplied
+    const { replica } = this.#host.options
+    const index = replica.lastApplied
     const last = index === log.base.index ? log.base : log.at(index)
     const configuration = configurations.findLast((placed) => placed.index <= index)
-    const bytes = index === 0 || last === null || configuration === undefined ? null : applier.snapshot()
+    const bytes = index === 0 || last === null || configuration === undefined ? null : replica.snapshot()
     if (bytes === null) return null
     return { index, bytes, hash: hashOf(bytes), covered: { term: last!.term, time: last!.time, configuration: configuration! } }
   }

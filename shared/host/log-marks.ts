@@ -4,7 +4,7 @@ import type { RaftNode } from '../raft/node.ts'
 import { membersOf } from '../raft/quorum.ts'
 import type { Input } from '../raft/step.ts'
 import type { Index, Mark, Term } from '../raft/types.ts'
-import type { Applier } from './applier.ts'
+import type { HostedReplica } from './hosted-replica.ts'
 
 export class LogMarks {
   #term: Term = 0
@@ -15,17 +15,17 @@ export class LogMarks {
    * The next such entry, each once a term. Those of earlier leaders were either applied or lost. Only the main node's log is applied
    * here.
    */
-  due(node: RaftNode, isMain: boolean, applier: Applier): Input | null {
+  due(node: RaftNode, isMain: boolean, replica: HostedReplica<unknown>): Input | null {
     const { role, currentTerm } = node
     // A node whose state machine has stopped still stores and votes, but it must not lead.
-    if (applier.stop !== null) return node.abstains ? null : { type: 'abstain' }
+    if (replica.stop !== null) return node.abstains ? null : { type: 'abstain' }
     if (!isMain || role.name !== 'leader' || role.transfer !== null) return null
     if (currentTerm !== this.#term) [this.#term, this.#checksumAt, this.#level] = [currentTerm, 0, 0]
-    const mark = this.#checksum(applier) ?? this.#raise(node, applier)
+    const mark = this.#checksum(replica) ?? this.#raise(node, replica)
     return mark && { type: 'mark', mark }
   }
 
-  #checksum({ checksum }: Applier): Mark | null {
+  #checksum({ checksum }: HostedReplica<unknown>): Mark | null {
     if (checksum === null || checksum.index <= this.#checksumAt) return null
     this.#checksumAt = checksum.index
     return { type: 'checksum', ...checksum }
@@ -35,7 +35,7 @@ export class LogMarks {
    * Raises the level to what every member can apply, this one included. Not while a change is in flight: it may be rolled back, and then
    * the members are others.
    */
-  #raise(node: RaftNode, { level, levels, completing }: Applier): Mark | null {
+  #raise(node: RaftNode, { level, levels, completing }: HostedReplica<unknown>): Mark | null {
     if (isChangeInFlight(node)) return null
     const common = Math.min(levels.max, ...membersOf(configurationOf(node)).map((member) => member.levels.max))
     // Where the leader completes the commands, a newer one goes first, and the others are asked to reload.

@@ -3,7 +3,7 @@ import type { Words } from '../recording/portrait.ts'
 import type { Settings } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Device } from '../wire/hello.ts'
-import type { Applier } from './applier.ts'
+import type { HostedReplica } from './hosted-replica.ts'
 import type { Clock, MachineId, Millis, NodeId, TabId, Transport } from './ports.ts'
 import type { Proposals } from './proposals.ts'
 import type { Stopped } from './runner.ts'
@@ -28,7 +28,7 @@ export interface HostOptions {
   readonly settings: Settings
   readonly clock: Clock
   readonly transport: Transport
-  readonly applier: Applier
+  readonly replica: HostedReplica<unknown>
   readonly proposals: Proposals<unknown>
   /** A snapshot is taken after this many bytes of log at least. */
   readonly snapshotAfter?: number | undefined

@@ -10,7 +10,7 @@ type HelloSource = Pick<HostOptions, 'tab' | 'machine' | 'build' | 'votes' | 'pe
 /** The main node comes first. */
 export function ownHello(
   { tab, machine, build, votes, person, cluster, late, device, isSeen, isLed, asks, shows, activity }: HelloSource,
-  { level, levels }: HostOptions['applier'],
+  { level, levels }: HostOptions['replica'],
   running: ReadonlyMap<NodeId, Omit<HostedNode, 'node'>>,
 ): Hello {
   const hosted = [...running].map(([node, { incarnation, nonce }]) => ({ node, incarnation, nonce }))

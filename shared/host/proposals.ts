@@ -3,16 +3,16 @@ import type { RefusedProposal } from '../raft/turn.ts'
 import type { Command, NodeId, Term } from '../raft/types.ts'
 import { LIMITS, TIMES } from '../limits.ts'
 import { birthOf, ownerOf, sessionName } from '../replica/session-name.ts'
-import type { Applier, PendingCommand } from './applier.ts'
+import type { HostedReplica, PendingCommand } from './hosted-replica.ts'
 import type { Millis } from './ports.ts'
 import { allIn, firstOf, inOrder, inTurn, isHeldBack, lineOf } from './session-line.ts'
 import type { Early, KeptSession, SessionLine, WaitingCommand } from './session-line.ts'
 
-export type { PendingCommand } from './applier.ts'
+export type { PendingCommand } from './hosted-replica.ts'
 export type { KeptSession } from './session-line.ts'
 
 /** What is asked of the state machine that the commands are for. */
-export type Agreed = Pick<Applier, 'time' | 'lastSeq' | 'resultOf' | 'isExpired' | 'isStale' | 'decide'>
+export type Agreed = Pick<HostedReplica<unknown>, 'time' | 'lastSeq' | 'resultOf' | 'isExpired' | 'isStale' | 'decide'>
 
 /** Gives a command the words that the cluster knows. Null if that is not possible. */
 type Reworded = (bytes: Uint8Array) => Uint8Array | null

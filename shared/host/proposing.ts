@@ -29,7 +29,7 @@ export class Proposing {
   #patienceWith({ session, expected }: RefusedProposal): Millis {
     const { options } = this.#host
     // The command was agreed in this cluster, so that node no longer leads.
-    if (options.applier.lastSeq(session) >= expected) return Infinity
+    if (options.replica.lastSeq(session) >= expected) return Infinity
     return this.#patience
   }
 
@@ -43,12 +43,12 @@ export class Proposing {
 
   send(runner: Runner): void {
     const { reads, options } = this.#host
-    const { applier, proposals, clock } = options
+    const { replica, proposals, clock } = options
     reads.ask(runner)
     const now = clock.now()
     const leader = leaderOf(runner.node)
     const commands = proposals.due(leader, runner.node.currentTerm, now, {
-      is: (command) => applier.isEarly(command),
+      is: (command) => replica.isEarly(command),
       patience: this.#patience,
     })
     if (commands.length > 0) runner.deliver([{ type: 'proposal', commands }])

@@ -1,5 +1,5 @@
 /** One session of a client, with its commands that are not agreed yet. */
-import type { PendingCommand } from './applier.ts'
+import type { PendingCommand } from './hosted-replica.ts'
 import type { Index } from '../raft/types.ts'
 import type { Millis } from './ports.ts'
 

@@ -79,7 +79,7 @@ export interface Status {
 
 export function statusOf(host: Host): Status {
   const { main, hosted, routes, signaling, traffic, elections } = host
-  const { tab, applier, proposals } = host.options
+  const { tab, replica, proposals } = host.options
   const peers = routes.peers.map(({ tab: peer, hello }) => ({ tab: peer, nodes: hello.hosted.map(({ node }) => node) }))
   const inForce = main === null ? null : configurationOf(main)
   const role = main?.role.name ?? 'follower'
@@ -96,7 +96,7 @@ export function statusOf(host: Host): Status {
     firstIndex: (main?.log.base.index ?? 0) + 1,
     lastIndex: main?.log.lastIndex ?? 0,
     commitIndex: main?.commitIndex ?? 0,
-    lastApplied: applier.lastApplied,
+    lastApplied: replica.lastApplied,
     hosted: hosted.map(({ id }) => id),
     peers,
     majority: inForce !== null && isQuorum(inForce, (voter) => hosted.some(({ id }) => id === voter) || routes.tabOf(voter) !== null),

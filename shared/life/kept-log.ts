@@ -7,7 +7,7 @@ import { NO_CONFIGURATION } from '../raft/quorum.ts'
 import type { Configuration, Entry, Snapshot } from '../raft/types.ts'
 import { replay } from '../wire/replay.ts'
 import type { Damage, Replayed } from '../wire/replay.ts'
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 
 /** The log of a node: a snapshot, and entries that may begin before the snapshot's end. */
 export interface KeptLog {
@@ -51,7 +51,7 @@ export function agreedLog(replayed: Replayed): KeptLog {
  * The state machine after this log, including its last entries: this browser may not know that they are committed, but others may have seen
  * them agreed. Null if this build cannot apply the log, because a newer build wrote it. `empty` has applied nothing yet.
  */
-export function afterLog<M extends ReplicatedMachine<unknown>>(empty: M, { snapshot, entries }: KeptLog): M | null {
+export function afterLog<M extends HostedReplica<unknown>>(empty: M, { snapshot, entries }: KeptLog): M | null {
   if (snapshot !== null && !empty.restore(snapshot.bytes)) return null
   const left = entries.filter(({ index }) => index > empty.lastApplied)
   const batch = { first: left[0]?.index ?? 0, last: left.at(-1)?.index ?? 0 }

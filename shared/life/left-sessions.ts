@@ -1,7 +1,7 @@
 /** Commands that closed tabs of this machine left in the outbox (C5). */
 import type { Millis } from '../host/ports.ts'
 import type { Proposals } from '../host/proposals.ts'
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 import { sessionLock } from './held-locks.ts'
 import type { HeldLocks } from './held-locks.ts'
 import type { LifeOptions } from './options.ts'
@@ -14,14 +14,14 @@ export class LeftSessions<R> {
   readonly #options: LifeOptions
   readonly #held: HeldLocks
   readonly #proposals: Proposals<R>
-  readonly #list: ReplicatedMachine<R>
+  readonly #replica: HostedReplica<R>
   #soughtAt: Millis = -Infinity
 
-  constructor(options: LifeOptions, held: HeldLocks, proposals: Proposals<R>, list: ReplicatedMachine<R>) {
+  constructor(options: LifeOptions, held: HeldLocks, proposals: Proposals<R>, replica: HostedReplica<R>) {
     this.#options = options
     this.#held = held
     this.#proposals = proposals
-    this.#list = list
+    this.#replica = replica
   }
 
   /** True if it is time to look for them. `leftAt`: when a tab of this machine was last seen to close. */
@@ -41,9 +41,9 @@ export class LeftSessions<R> {
       const left = taken.size === 0 ? [] : (await outbox.sessions(room)).filter(({ session }) => taken.has(sessionLock(session)))
       for (const kept of left) {
         taken.delete(sessionLock(kept.session))
-        this.#proposals.takeOver(kept, this.#list.lastSeq(kept.session), clock.wall())
+        this.#proposals.takeOver(kept, this.#replica.lastSeq(kept.session), clock.wall())
       }
-      this.#proposals.expire(this.#list, clock.now())
+      this.#proposals.expire(this.#replica, clock.now())
     } catch {
       // The outbox did not answer. This is tried again soon.
     }

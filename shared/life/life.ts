@@ -2,7 +2,7 @@
 import { Host } from '../host/host.ts'
 import type { MachineId, Millis, NodeId } from '../host/ports.ts'
 import { Proposals, type Submitted } from '../host/proposals.ts'
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 import { statusOf, type Status } from '../host/status.ts'
 import { LIMITS } from '../limits.ts'
 import { birthOf, ownerFor, sessionName } from '../replica/session-name.ts'
@@ -33,8 +33,8 @@ interface Who {
 /** What is remembered of nodes, read once this tab's own locks are held. These are only hints; the lock of each node decides. */
 type StoredNotes = Promise<readonly [readonly NodeRecord[], ...unknown[]]>
 
-export class Life<R, M extends ReplicatedMachine<R>> {
-  readonly list: M
+export class Life<R, M extends HostedReplica<R>> {
+  readonly replica: M
   readonly proposals: Proposals<R>
   readonly host: Host
   readonly #options: LifeOptions
@@ -57,6 +57,7 @@ export class Life<R, M extends ReplicatedMachine<R>> {
 
   private constructor(options: LifeOptions, who: Who, content: Content<R, M>, changed: () => void) {
     const { machine, person, session, held } = who
+    const { replica, wordsOf: words } = content
     this.#options = options
     this.#changed = changed
     this.#who = who
@@ -64,14 +65,14 @@ export class Life<R, M extends ReplicatedMachine<R>> {
     this.#orphans = new Orphans(options, this.#held, () => this.host.cluster)
     this.#deaths = new Deaths(options.locks, (tab) => this.host.gone(tab, true))
     this.#bornAt = options.clock.now()
-    this.list = content.list
+    this.replica = replica
     this.#tooLong = content.tooLong
     this.#store = new OutboxWriter(options, (lack) => this.#lacks.note('outbox', lack))
-    this.proposals = new Proposals(session, this.#store, content.filler, content.settled, (bytes) => this.list.reworded(bytes))
-    this.#sessions = new LeftSessions(options, this.#held, this.proposals, this.list)
+    this.proposals = new Proposals(session, this.#store, content.filler, content.settled, (bytes) => replica.reworded(bytes))
+    this.#sessions = new LeftSessions(options, this.#held, this.proposals, replica)
     this.host = new Host(
       options.isInTouch === true ? (options.cluster ?? null) : null,
-      { ...options, machine, person, words: content.wordsOf, votes: options.locks !== null, applier: this.list, proposals: this.proposals },
+      { ...options, machine, person, words, votes: options.locks !== null, replica, proposals: this.proposals },
       {
         changed,
         foundCluster: () => void this.#join(),
@@ -85,11 +86,7 @@ export class Life<R, M extends ReplicatedMachine<R>> {
   }
 
   /** Opens a list by its room: from stored data, otherwise from other tabs. Opening never creates a list. */
-  static async open<R, M extends ReplicatedMachine<R>>(
-    options: LifeOptions,
-    content: Content<R, M>,
-    changed: () => void,
-  ): Promise<Life<R, M>> {
+  static async open<R, M extends HostedReplica<R>>(options: LifeOptions, content: Content<R, M>, changed: () => void): Promise<Life<R, M>> {
     const { registry, locks, room, tab, mintId } = options
     const held = new HeldLocks(locks)
     // All requests at once, because the browser takes some time for each.
@@ -111,7 +108,7 @@ export class Life<R, M extends ReplicatedMachine<R>> {
    * Goes on in another cluster of the same list, with the same links. It takes over what is under way, and new edits begin another
    * session.
    */
-  static follow<R, M extends ReplicatedMachine<R>>(
+  static follow<R, M extends HostedReplica<R>>(
     before: Life<R, M>,
     options: LifeOptions,
     content: Content<R, M>,
@@ -121,7 +118,7 @@ export class Life<R, M extends ReplicatedMachine<R>> {
     const { person, held } = before.#who
     // An older session would count as forgotten in a cluster that has forgotten any. The log time of the new one may be behind, but
     // commands wait until it has been raised.
-    const time = Math.max(before.list.time, birthOf(before.proposals.session))
+    const time = Math.max(before.replica.time, birthOf(before.proposals.session))
     // A new owner name as well: the log time of two clusters may be the same, and then the names of two sessions would be.
     const session = sessionName(time, ownerFor(person.id, options.mintId()))
     const life = new Life(options, { ...before.#who, session }, content, changed)

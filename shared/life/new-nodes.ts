@@ -2,7 +2,7 @@
 import { mint, store } from '../host/birth.ts'
 import type { Alive, Minting } from '../host/birth.ts'
 import type { Disk, MachineId, NodeId, Result, SaveError } from '../host/ports.ts'
-import type { ReplicatedMachine } from '../host/replicated-machine.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
 import { hashOf } from '../raft/hash.ts'
 import type { Entry, Member } from '../raft/types.ts'
 import type { ClusterId } from '../wire/envelope.ts'
@@ -15,7 +15,7 @@ import type { LifeOptions } from './options.ts'
  * durable before anybody learns of it. An old cluster does not change: what others still have of it is added later. Null if the state
  * machine has stopped or applied nothing.
  */
-export async function beginWith(disk: Disk, minting: Minting, state: ReplicatedMachine<unknown>): Promise<Result<Alive, SaveError> | null> {
+export async function beginWith(disk: Disk, minting: Minting, state: HostedReplica<unknown>): Promise<Result<Alive, SaveError> | null> {
   const bytes = state.snapshot()
   if (bytes === null || state.lastApplied === 0) return null
   const { node, machine, at: createdAt } = minting

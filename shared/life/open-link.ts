@@ -7,7 +7,7 @@ import { keysOf, type ListKeys } from '../wire/keys.ts'
 import type { LifeOptions, LifePorts } from './options.ts'
 
 /** The page or server on which a member runs, and the kind of state machine that it has. */
-export interface Opening<T> extends Pick<LifeOptions, 'build' | 'device' | 'isSeen' | 'replica' | 'settings' | 'shows'> {
+export interface Opening<T> extends Pick<LifeOptions, 'build' | 'device' | 'isSeen' | 'replication' | 'settings' | 'shows'> {
   /** That of the link. */
   readonly secret: string
   readonly ports: LifePorts

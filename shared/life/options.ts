@@ -8,7 +8,7 @@ import type { ClusterId } from '../wire/envelope.ts'
 import type { Device } from '../wire/hello.ts'
 import type { Damage } from '../wire/replay.ts'
 import type { Locks, Outbox, Registry } from './ports.ts'
-import type { ReplicatedMachine, ReplicaSettings } from '../host/replicated-machine.ts'
+import type { HostedReplica, ReplicaSettings } from '../host/hosted-replica.ts'
 
 export interface LifePorts {
   readonly clock: Clock
@@ -32,7 +32,7 @@ export interface LifeOptions extends LifePorts {
   /** The cluster comes to rest after this time without use: ten seconds. */
   readonly restAfter?: Millis | undefined
   readonly settings: Settings
-  readonly replica: ReplicaSettings
+  readonly replication: ReplicaSettings
   readonly build: string
   readonly device?: Device | undefined
   /** The cluster to open. Undefined if this browser knows only one. */
@@ -49,10 +49,10 @@ export interface LifeOptions extends LifePorts {
   readonly shows?: (() => string) | undefined
 }
 
-/** The state machine of a life and its special commands. `R` is the type of results. */
-export interface Content<R, M extends ReplicatedMachine<R>> extends Watch<R> {
+/** The replica of a life and its special commands. `R` is the type of results. */
+export interface Content<R, M extends HostedReplica<R>> extends Watch<R> {
   /** The first state, before any command. */
-  readonly list: M
+  readonly replica: M
   /** The command that replaces a lost one. */
   readonly filler: Uint8Array
   /** The result of a command that is too large for a log entry. */

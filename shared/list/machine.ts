@@ -1,5 +1,5 @@
 /** The list as a state machine for the replica: bytes in, results out. The caller provides the unpacking. */
-import type { Applied, Machine, Union } from '../replica/machine.ts'
+import type { Applied, StateMachine, Union } from '../replica/machine.ts'
 import { commandId, sessionOf } from './commands.ts'
 import type { CommandResult } from './commands.ts'
 import { List } from './list.ts'
@@ -14,7 +14,7 @@ export type Unpack = (bytes: Uint8Array) => { readonly ok: true; readonly value:
 const ACCEPTED: CommandResult = { ok: true, id: null, revision: null, overwrote: false }
 const CHANGED: CommandResult = { ok: false, reason: 'changed' }
 
-export class ListMachine implements Machine<CommandResult> {
+export class ListMachine implements StateMachine<CommandResult> {
   readonly #unpack: Unpack
   #list = new List()
   #unfinished = new Unfinished()

@@ -16,7 +16,7 @@ import type { Voter } from '../wire/lending.ts'
 import type { NodeReport } from '../wire/report.ts'
 import type { ListLife } from './list-kind.ts'
 
-export type OpenLife = Pick<ListLife, 'list' | 'proposals' | 'host' | 'status' | 'phase' | 'hadStored' | 'lack' | 'give'>
+export type OpenLife = Pick<ListLife, 'replica' | 'proposals' | 'host' | 'status' | 'phase' | 'hadStored' | 'lack' | 'give'>
 export type Hosting = Pick<OpenLife, 'host'>
 
 interface SomeTab {
@@ -130,7 +130,7 @@ export function isResting({ host }: Hosting): boolean {
 
 /** True if the others use commands that only a newer build knows. Asks the cluster to which this tab is moving, if it is. */
 export function isBehind({ host }: Hosting): boolean {
-  const { stop } = host.options.applier
+  const { stop } = host.options.replica
   return stop?.type === 'level' || stop?.type === 'unknown-command'
 }
 
@@ -163,8 +163,8 @@ export function lentTo({ host }: Hosting): { readonly lent: Lent | null; readonl
 }
 
 /** When the newest change was made that is agreed here, by the clock of its device, in ms since 1970. Null if unknown. */
-export function lastChangeIn({ list }: Pick<OpenLife, 'list'>): number | null {
-  const minutes = list.agreed.past?.lastAt ?? null
+export function lastChangeIn({ replica }: Pick<OpenLife, 'replica'>): number | null {
+  const minutes = replica.agreed.past?.lastAt ?? null
   return minutes === null ? null : minutes * 60_000
 }
 

@@ -1,7 +1,7 @@
 /** What `Life` and `Lives` have to know about lists: their state machine, and how the copies of two clusters are compared and united. */
 import type { Millis } from '../host/ports.ts'
 import type { KeptSession } from '../host/proposals.ts'
-import type { ReplicaSettings } from '../host/replicated-machine.ts'
+import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import type { Bringing, Kind } from '../copies/kind.ts'
 import type { Life } from '../life/life.ts'
 import type { Watch } from '../life/options.ts'
@@ -11,12 +11,12 @@ import type { UnionPart } from '../list/union.ts'
 import { packCommand } from '../wire/commands.ts'
 import { wordsOf } from './command-words.ts'
 import { lostTakes, noteConflicts } from './conflicts.ts'
-import { ReplicatedList, SKIP } from './replicated-list.ts'
-import type { AppliedCommand, United } from './replicated-list.ts'
+import { ListReplica, SKIP } from './list-replica.ts'
+import type { AppliedCommand, United } from './list-replica.ts'
 import { unionOf } from './union.ts'
 import { unseen } from './unseen.ts'
 
-export type ListLife = Life<CommandResult, ReplicatedList>
+export type ListLife = Life<CommandResult, ListReplica>
 
 /** Events for the page, besides the general notice that something changed. */
 export interface ListWatch extends Watch<CommandResult> {
@@ -31,17 +31,17 @@ export interface ListWatch extends Watch<CommandResult> {
  */
 const MEMBERS_FIRST_MS: Millis = 10_000
 
-export function listKind(replica: ReplicaSettings, watch: ListWatch): Kind<CommandResult, ReplicatedList> {
+export function listKind(replication: ReplicaSettings, watch: ListWatch): Kind<CommandResult, ListReplica> {
   return {
-    empty: () => new ReplicatedList(replica),
+    empty: () => new ListReplica(replication),
     content(news) {
       const applied = (command: AppliedCommand): unknown => news.isNew(command) && watch.applied?.(command)
       const united = (copies: United): unknown => news.isBehind || watch.united?.(copies)
-      const list = new ReplicatedList(replica, applied, united)
-      return { ...watch, list, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, wordsOf }
+      const replica = new ListReplica(replication, applied, united)
+      return { ...watch, replica, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, wordsOf }
     },
     raising,
-    hasAll: (now, { list }) => unseen(list, now, 0).commands.length === 0,
+    hasAll: (now, { replica }) => unseen(replica, now, 0).commands.length === 0,
     bring,
   }
 }
@@ -54,17 +54,17 @@ function raising(time: Millis): Uint8Array {
 
 async function bring({
   node,
-  list: old,
+  replica: old,
   isSecondHand,
   options,
   life,
   enteredAt,
   newSession,
-}: Bringing<CommandResult, ReplicatedList>): Promise<readonly KeptSession[] | null> {
+}: Bringing<CommandResult, ListReplica>): Promise<readonly KeptSession[] | null> {
   const { clock, registry, room } = options
-  const { list, proposals, host } = life
-  const { commands, conflicts: all, conflicting } = unionOf(old, list, 0, isSecondHand)
-  const lost = lostTakes(all, list.agreed, await registry.person())
+  const { replica, proposals, host } = life
+  const { commands, conflicts: all, conflicting } = unionOf(old, replica, 0, isSecondHand)
+  const lost = lostTakes(all, replica.agreed, await registry.person())
   if (commands.length === 0) for (const { use } of lost) for (const take of use) void life.submit(packCommand(take))
   const conflicts = all.filter((conflict) => !lost.includes(conflict))
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null

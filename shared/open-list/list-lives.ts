@@ -9,18 +9,18 @@ import { Lives, type LivesWatch } from '../copies/lives.ts'
 import type { OpenLife } from './for-page.ts'
 import { readList } from './read-list.ts'
 import type { Consistency, ListRead } from './read-list.ts'
-import type { ReplicatedList } from './replicated-list.ts'
+import type { ListReplica } from './list-replica.ts'
 import type { Conflict } from './unseen.ts'
 
 export type ListLivesWatch = ListWatch & Pick<LivesWatch, 'moved'>
 
-export class ListLives extends Lives<CommandResult, ReplicatedList> implements OpenLife {
+export class ListLives extends Lives<CommandResult, ListReplica> implements OpenLife {
   readonly #in: Pick<LifeOptions, 'registry' | 'room'>
   readonly #changed: () => void
   #conflicts: readonly Conflict[] = []
 
   private constructor(options: LifeOptions, changed: () => void, watch: ListLivesWatch) {
-    super(options, listKind(options.replica, watch), { changed, moved: watch.moved, stored: (records) => this.#note(records) })
+    super(options, listKind(options.replication, watch), { changed, moved: watch.moved, stored: (records) => this.#note(records) })
     this.#in = options
     this.#changed = changed
   }

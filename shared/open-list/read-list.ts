@@ -2,7 +2,7 @@
 import type { Host } from '../host/host.ts'
 import type { Item } from '../list/list.ts'
 import type { Index } from '../raft/types.ts'
-import type { ReplicatedList } from './replicated-list.ts'
+import type { ListReplica } from './list-replica.ts'
 
 /** `local`: as this tab knows it. `linearizable`: with everything that was agreed anywhere before the call. */
 export type Consistency = 'linearizable' | 'local'
@@ -16,10 +16,10 @@ export interface ListRead {
 }
 
 /** A linearizable read waits through elections and partitions until the page closes. */
-export function readList({ host, list }: { readonly host: Host; readonly list: ReplicatedList }, by: Consistency): Promise<ListRead> {
+export function readList({ host, replica }: { readonly host: Host; readonly replica: ListReplica }, by: Consistency): Promise<ListRead> {
   const look = (): ListRead => {
-    const { name, items } = list.agreed.view()
-    return { ok: true, name, items, index: list.lastApplied }
+    const { name, items } = replica.agreed.view()
+    return { ok: true, name, items, index: replica.lastApplied }
   }
   if (by === 'local') return Promise.resolve(look())
   const seen = host.reads.linearizable(look)

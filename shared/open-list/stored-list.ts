@@ -14,12 +14,12 @@ import type { NodeRecord } from '../life/ports.ts'
 import type { Entry, Index } from '../raft/types.ts'
 import { birthOf, isOf } from '../replica/session-name.ts'
 import type { Replayed } from '../wire/replay.ts'
-import { copyLeft, listLeft } from '../copies/going-back.ts'
+import { copyLeft, replicaLeft } from '../copies/going-back.ts'
 import { afterLog, agreedLog, configurationIn, lastOf, readJournal, storedLog } from '../life/kept-log.ts'
 import { listKind } from './list-kind.ts'
-import type { ReplicatedList } from './replicated-list.ts'
+import type { ListReplica } from './list-replica.ts'
 
-type StoredListOptions = Pick<LifeOptions, 'registry' | 'disk' | 'outbox' | 'locks' | 'clock' | 'replica'>
+type StoredListOptions = Pick<LifeOptions, 'registry' | 'disk' | 'outbox' | 'locks' | 'clock' | 'replication'>
 
 /** The newest log of a cluster that this browser has. */
 interface StoredCopy {
@@ -36,12 +36,12 @@ const SETTLED_MS = TIMES.commitHintPause + 200
 
 /** Null if this browser has no copy, or none that this build can read. */
 export async function storedList(stored: StoredListOptions, room: string): Promise<Overlay | null> {
-  const kind = listKind(stored.replica, {})
+  const kind = listKind(stored.replication, {})
   const copy = await settledCopy(stored, room)
   const agreed = copy === null ? null : afterLog(kind.empty(), agreedLog({ ...copy.log, commitIndex: copy.commitIndex }))
   if (copy === null || agreed === null) return null
   const { cluster } = copy.log
-  const shown = (await listLeft({ ...stored, room }, kind, cluster, READABLE, { list: agreed, isEmpty: false })) ?? agreed
+  const shown = (await replicaLeft({ ...stored, room }, kind, cluster, READABLE, { replica: agreed, isEmpty: false })) ?? agreed
   const { id } = await stored.registry.person()
   const own = entriesAfter(copy).flatMap((entry) => commandIn(entry, id, shown))
   const known = new Set(own.map(({ session, seq }) => commandId(session, seq)))
@@ -91,23 +91,23 @@ function entriesAfter({ log, commitIndex }: StoredCopy): readonly Entry[] {
 }
 
 /** Commands of this person are shown whether they are agreed or not. Those of others only once they are. */
-function commandIn({ body }: Entry, person: string, list: ReplicatedList): readonly Pending[] {
+function commandIn({ body }: Entry, person: string, replica: ListReplica): readonly Pending[] {
   if (body.type !== 'command' || !isOf(person, body.command.header.session)) return []
   const { header, bytes } = body.command
-  return unlessIn(list, header.session, header.seq, bytes)
+  return unlessIn(replica, header.session, header.seq, bytes)
 }
 
 /** The edits of this browser's tabs, open or closed, that are not known to be agreed. */
-async function waitingIn({ outbox }: StoredListOptions, room: string, list: ReplicatedList): Promise<readonly Pending[]> {
+async function waitingIn({ outbox }: StoredListOptions, room: string, replica: ListReplica): Promise<readonly Pending[]> {
   const sessions = (await outbox.sessions(room)).toSorted((a, b) => birthOf(a.session) - birthOf(b.session))
-  return sessions.flatMap(({ session, commands }) => commands.flatMap(({ seq, command }) => unlessIn(list, session, seq, command)))
+  return sessions.flatMap(({ session, commands }) => commands.flatMap(({ seq, command }) => unlessIn(replica, session, seq, command)))
 }
 
 /** Empty if the list has applied the command, or if this build cannot read it. */
-function unlessIn(list: ReplicatedList, session: string, seq: number, bytes: Uint8Array): readonly Pending[] {
-  if (list.lastSeq(session) >= seq) return []
+function unlessIn(replica: ListReplica, session: string, seq: number, bytes: Uint8Array): readonly Pending[] {
+  if (replica.lastSeq(session) >= seq) return []
   // Of a forgotten session, only the list itself shows what was applied.
-  if (list.isExpired(session) && list.decide({ session, seq, bytes, since: 0 }).ok) return []
-  const command = list.readOwn(bytes)
+  if (replica.isExpired(session) && replica.decide({ session, seq, bytes, since: 0 }).ok) return []
+  const command = replica.readOwn(bytes)
   return command === null ? [] : [{ session, seq, command }]
 }

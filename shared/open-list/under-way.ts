@@ -13,9 +13,9 @@ interface UnderWay {
 }
 
 /** In the order of submission. Commands of a newer build that this one cannot read are left out. */
-export function underWay(life: Pick<OpenLife, 'list' | 'proposals'>): readonly UnderWay[] {
+export function underWay(life: Pick<OpenLife, 'replica' | 'proposals'>): readonly UnderWay[] {
   return life.proposals.pending().flatMap((pending) => {
-    const command = life.list.readOwn(pending.bytes)
+    const command = life.replica.readOwn(pending.bytes)
     const { session, seq } = pending
     return command === null ? [] : [{ id: commandId(session, seq), session, seq, command, pending }]
   })

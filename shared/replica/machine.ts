@@ -28,7 +28,7 @@ export interface Union<R> {
  * A deterministic state machine. It uses no clock, random numbers or locale: the same commands in the same order give the same state and
  * the same results.
  */
-export interface Machine<R> {
+export interface StateMachine<R> {
   /** Never throws because of the bytes of a command: if they make no sense, the result says so. */
   apply(level: number, command: Uint8Array, context: CommandContext): Applied<R>
   /**

@@ -2,7 +2,7 @@
 import { assert, unreachable } from '../assert.ts'
 import { Checksums } from './checksum.ts'
 import type { Batch, Hashing } from './checksum.ts'
-import type { Machine, ReplicaEntry, ReplicaHeader, Union } from './machine.ts'
+import type { StateMachine, ReplicaEntry, ReplicaHeader, Union } from './machine.ts'
 import { isTime, Sessions } from './sessions.ts'
 import type { SessionLimits, SessionTable } from './sessions.ts'
 
@@ -41,7 +41,7 @@ export type Outcome<R> =
 export class Replica<R> {
   /** The levels that this build can apply. */
   readonly levels: ReplicaLevels
-  readonly #machine: Machine<R>
+  readonly #machine: StateMachine<R>
   readonly #limits: SessionLimits
   readonly #checksums: Checksums
   #sessions: Sessions<R>
@@ -50,7 +50,7 @@ export class Replica<R> {
   #time = 0
   #stop: Stop | null = null
 
-  constructor(machine: Machine<R>, levels: ReplicaLevels, hashing: Hashing, limits: SessionLimits) {
+  constructor(machine: StateMachine<R>, levels: ReplicaLevels, hashing: Hashing, limits: SessionLimits) {
     this.#machine = machine
     this.#checksums = new Checksums(hashing)
     this.levels = levels

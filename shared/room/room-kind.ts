@@ -4,24 +4,24 @@
  */
 import type { Kind, Copy } from '../copies/kind.ts'
 import type { KeptSession } from '../host/proposals.ts'
-import type { ReplicaSettings } from '../host/replicated-machine.ts'
+import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import { birthOf } from '../replica/session-name.ts'
-import { RoomMachine, type Rules } from './machine.ts'
+import { RoomReplica, type Rules } from './room-replica.ts'
 import { packGiven, readGiven, type RoomAnswer } from './payload.ts'
 
 /** `by`: the person at this tab, for commands of the room itself. */
-export function roomKind(replica: ReplicaSettings, rules: Rules, by: string): Kind<RoomAnswer, RoomMachine> {
-  const empty = (): RoomMachine => new RoomMachine(replica, rules)
+export function roomKind(replication: ReplicaSettings, rules: Rules, by: string): Kind<RoomAnswer, RoomReplica> {
+  const empty = (): RoomReplica => new RoomReplica(replication, rules)
   const own = (argument: number | null): Uint8Array => packGiven({ name: '', argument, by, version: rules.version })
   return {
     empty,
-    content: () => ({ list: empty(), filler: own(null), tooLong: [1, 'too long'], wordsOf: (bytes) => readGiven(bytes)?.name ?? '' }),
+    content: () => ({ replica: empty(), filler: own(null), tooLong: [1, 'too long'], wordsOf: (bytes) => readGiven(bytes)?.name ?? '' }),
     raising: own,
     hasAll: (now, copy) => unseenIn(copy, now).length === 0,
-    async bring({ log, list, life, newSession }) {
-      const unseen = unseenIn({ log, list }, life.list)
+    async bring({ log, replica, life, newSession }) {
+      const unseen = unseenIn({ log, replica }, life.replica)
       const latest = Math.max(0, ...unseen.map(({ session }) => birthOf(session)))
-      if (latest <= life.list.time) return unseen
+      if (latest <= life.replica.time) return unseen
       // Until then, these sessions seem to come from the future.
       return [{ session: await newSession(), settled: 0, last: 1, commands: [{ seq: 1, command: own(latest) }] }]
     },
@@ -29,7 +29,7 @@ export function roomKind(replica: ReplicaSettings, rules: Rules, by: string): Ki
 }
 
 /** The commands that `now` has not seen. */
-function unseenIn({ log }: Copy<RoomMachine>, now: RoomMachine): readonly KeptSession[] {
+function unseenIn({ log }: Copy<RoomReplica>, now: RoomReplica): readonly KeptSession[] {
   const sessions = new Map<string, KeptSession['commands'][number][]>()
   for (const { index, body } of log.entries) {
     if (body.type !== 'command') continue

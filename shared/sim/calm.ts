@@ -34,7 +34,7 @@ async function demandEquality(cluster: Cluster): Promise<void> {
   if (world.violation !== null) return
   const leaders = cluster.pages.flatMap(({ nodes }) => nodes).filter(({ role }) => role.name === 'leader')
   if (leaders.length !== 1) world.fail('one leader', leaders.map(({ id }) => id).join())
-  for (const page of cluster.pages) oracle.checkView(page.name, page.life!.list)
+  for (const page of cluster.pages) oracle.checkView(page.name, page.life!.replica)
   oracle.checkNothingLost()
   demandLinearizable(cluster)
 }
@@ -62,7 +62,7 @@ async function demandToldCopies(cluster: Cluster, adversary: Adversary): Promise
   const others = machines.filter(({ index }) => !copies.concern(index))
   await demandProgress(cluster, adversary, others, () => !copies.leaveAMajority)
   if (!copies.leaveAMajority) return
-  for (const page of others.flatMap(({ pages }) => pages)) oracle.checkView(page.name, page.life!.list)
+  for (const page of others.flatMap(({ pages }) => pages)) oracle.checkView(page.name, page.life!.replica)
   demandLinearizable(cluster)
 }
 
@@ -140,7 +140,7 @@ function haveEqualLogs({ pages, laws, oracle }: Cluster): boolean {
   const isEqual = (node: RaftNode): boolean => node.commitIndex === laws.lastCommitted && node.log.lastIndex === leader.log.lastIndex
   const inForce = configurationOf(leader)
   const areMembersEqual = nodes.every((node) => !isMember(inForce, node.id) || isEqual(node))
-  return areMembersEqual && pages.every(({ life }) => life?.list.lastApplied === oracle.lastApplied)
+  return areMembersEqual && pages.every(({ life }) => life?.replica.lastApplied === oracle.lastApplied)
 }
 
 /** Describes the state of all machines for people. */

@@ -1,5 +1,5 @@
 /** Simulated people who edit the list from random tabs. */
-import type { ReplicatedList } from '../open-list/replicated-list.ts'
+import type { ListReplica } from '../open-list/list-replica.ts'
 import type { Millis } from '../host/ports.ts'
 import { PAST_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../limits.ts'
 import { commandId, END } from '../list/commands.ts'
@@ -49,9 +49,9 @@ export class Clients {
     page.deliver(() => {
       const { life } = page
       if (life === null) return
-      const { proposals, list } = life
+      const { proposals, replica } = life
       const [session, seq] = [proposals.session, proposals.nextSeq]
-      const command = given ?? this.#timed(list, this.#command(list))
+      const command = given ?? this.#timed(replica, this.#command(replica))
       const bytes = packCommand(command)
       this.history.asked(commandId(session, seq), command)
       this.#oracle.asked(session, seq, bytes)
@@ -62,13 +62,13 @@ export class Clients {
         if (!page.isAlive) return
         // The session expired, so the result only says what can still be seen in the list. The operation stays open in the history.
         if (!this.#oracle.isExpired(session)) this.history.told(commandId(session, seq), result)
-        this.#oracle.told({ name: page.name, session, lastApplied: list.lastApplied }, seq, result)
+        this.#oracle.told({ name: page.name, session, lastApplied: replica.lastApplied }, seq, result)
         if (result.ok && result.id === commandId(session, seq)) this.#items.push(result.id)
       })
     })
   }
 
-  #command(list: ReplicatedList): Command {
+  #command(replica: ListReplica): Command {
     const ids = this.#items
     const text = `text ${++this.#count}`
     const kind = ids.length === 0 ? 0 : this.#dice.below(8)
@@ -76,10 +76,10 @@ export class Clients {
     const after: Anchor = this.#dice.pick([END, null, id === '' ? null : id])
     switch (kind) {
       case 1:
-        return { type: 'edit', id, revision: 1, ...this.#saw(list, id), text }
+        return { type: 'edit', id, revision: 1, ...this.#saw(replica, id), text }
       case 2: {
         const yes = this.#dice.chance(0.5)
-        return this.#take(list, id, yes) ?? { type: 'check', id, done: yes }
+        return this.#take(replica, id, yes) ?? { type: 'check', id, done: yes }
       }
       case 3:
         return { type: 'move', id, after }
@@ -95,18 +95,18 @@ export class Clients {
   }
 
   /** The clocks of devices differ by minutes. */
-  #timed({ level }: ReplicatedList, command: Command): Command {
+  #timed({ level }: ListReplica, command: Command): Command {
     return level < PAST_LEVEL ? command : { ...command, at: Math.floor(this.#world.now / 60_000) + (this.#count % 4) }
   }
 
   /** Half of them see who has the item, and take it over. The others press as if nobody had it. */
-  #take({ level, agreed }: ReplicatedList, id: string, taken: boolean): Command | null {
+  #take({ level, agreed }: ListReplica, id: string, taken: boolean): Command | null {
     if (level < TAKE_LEVEL || this.#count % 2 === 0) return null
     return { type: 'take', id, taken, from: this.#count % 4 === 1 ? (agreed.order.find(id)?.item.holder ?? null) : null }
   }
 
   /** Every other edit is merged with those of others, where the list can do so. */
-  #saw({ level, agreed }: ReplicatedList, id: string): { readonly was?: string } {
+  #saw({ level, agreed }: ListReplica, id: string): { readonly was?: string } {
     const item = agreed.order.find(id)?.item
     return level < UNION_LEVEL || item === undefined || this.#count % 2 === 0 ? {} : { was: item.text }
   }

@@ -162,7 +162,7 @@ export class Cluster implements PageOwner {
 
   changed(page: SimPage, nodes: readonly RaftNode[]): void {
     this.laws.look(page, nodes, page.storage.mark)
-    if (page.life !== null) this.oracle.shown(page, page.name, page.life.list.lastApplied)
+    if (page.life !== null) this.oracle.shown(page, page.name, page.life.replica.lastApplied)
   }
 
   died(page: SimPage): void {

@@ -45,7 +45,7 @@ export class Losses {
     world.trace(page.name, 'is corrupt')
     world.suspend(['equal lists', 'a read shows what is committed'])
     this.#corrupt.add(page)
-    page.life.list.agreed.apply(LEVELS.min, { type: 'add', after: null, text: 'corrupt' }, { id: 'corrupt.1' })
+    page.life.replica.agreed.apply(LEVELS.min, { type: 'add', after: null, text: 'corrupt' }, { id: 'corrupt.1' })
   }
 
   /** True if the disks of these browsers hold a majority of the voters in every configuration that may be in force among them. */

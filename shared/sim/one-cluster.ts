@@ -4,6 +4,6 @@ import type { LifeOptions } from '../life/options.ts'
 import { listKind, type ListLife, type ListWatch } from '../open-list/list-kind.ts'
 
 export function openLife(options: LifeOptions, changed: () => void, watch: ListWatch = {}): Promise<ListLife> {
-  const content = listKind(options.replica, watch).content({ isNew: () => true, isBehind: false })
+  const content = listKind(options.replication, watch).content({ isNew: () => true, isBehind: false })
   return Life.open(options, content, changed)
 }

@@ -5,9 +5,9 @@
 import type { CommandResult } from '../list/commands.ts'
 import type { ListView } from '../list/list.ts'
 import { ListMachine } from '../list/machine.ts'
-import { SKIP } from '../open-list/replicated-list.ts'
+import { SKIP } from '../open-list/list-replica.ts'
 import type { ListRead } from '../open-list/read-list.ts'
-import type { ReplicatedList } from '../open-list/replicated-list.ts'
+import type { ListReplica } from '../open-list/list-replica.ts'
 import { LEVELS } from '../limits.ts'
 import type { Entry, Index } from '../raft/types.ts'
 import type { SessionLimits } from '../replica/sessions.ts'
@@ -161,10 +161,10 @@ export class Oracle {
   }
 
   /** What a page shows as agreed must be what the committed log gives. */
-  checkView(name: string, list: ReplicatedList): void {
-    if (list.stop !== null) return this.#world.fail('nobody stops applying', `${name}: ${JSON.stringify(list.stop)}`)
-    if (list.lastApplied !== this.lastApplied) return
-    const [shown, agreed] = [JSON.stringify(list.agreed.view()), JSON.stringify(this.view)]
+  checkView(name: string, replica: ListReplica): void {
+    if (replica.stop !== null) return this.#world.fail('nobody stops applying', `${name}: ${JSON.stringify(replica.stop)}`)
+    if (replica.lastApplied !== this.lastApplied) return
+    const [shown, agreed] = [JSON.stringify(replica.agreed.view()), JSON.stringify(this.view)]
     if (shown !== agreed) this.#world.fail('equal lists', `${name} shows ${shown}, the log gives ${agreed}`)
   }
 

@@ -130,7 +130,7 @@ export class SimPage implements Station {
       room: ROOM,
       build: 'sim',
       settings: owner.settings,
-      replica: { levels: this.#build(), checksumEvery: owner.profile.checksumEvery, sessions: owner.profile.sessions },
+      replication: { levels: this.#build(), checksumEvery: owner.profile.checksumEvery, sessions: owner.profile.sessions },
       snapshotAfter: owner.profile.snapshotAfter,
       restAfter: owner.profile.restAfter,
       device: home.isKeeper === true ? 'server' : undefined,
@@ -188,7 +188,7 @@ export class SimPage implements Station {
 
   /** The page met a newer level and asks to be reloaded. */
   get isTooOld(): boolean {
-    return this.life?.list.stop?.type === 'level'
+    return this.life?.replica.stop?.type === 'level'
   }
 
   get nodes(): readonly RaftNode[] {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { HostedReplica } from '../../shared/host/hosted-replica.ts'
 import { Applying, isSnapshotDue } from '../../shared/host/applying.ts'
 import { Proposals } from '../../shared/host/proposals.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
@@ -33,7 +34,7 @@ class Scene {
   readonly applying: Applying
 
   constructor(snapshotAfter = 1_000) {
-    const applier = {
+    const replica = {
       ...NOTHING_AGREED,
       lastApplied: 7,
       level: 1,
@@ -49,8 +50,8 @@ class Scene {
       resultOf: (_: string, seq: number) => (this.lost.includes(seq) ? null : `result ${seq}`),
       snapshot: () => this.state,
       restore: (bytes: Uint8Array) => bytes.length > 0,
-    }
-    this.applying = new Applying({ applier, proposals: this.proposals, clock: new MemoryClock(), snapshotAfter })
+    } as unknown as HostedReplica<string> // It has all that is used here.
+    this.applying = new Applying({ replica, proposals: this.proposals, clock: new MemoryClock(), snapshotAfter })
   }
 
   apply(count: number): void {

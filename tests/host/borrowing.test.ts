@@ -17,7 +17,7 @@ class Borrower {
   readonly scene = new Scene()
 
   constructor() {
-    this.scene.applier.restore = () => true
+    this.scene.replica.restore = () => true
     this.scene.host.add(newcomer('n1'), JOURNAL)
   }
 

@@ -36,7 +36,7 @@ describe('K3: a host listens', () => {
 
   test('to no node of another cluster, though builds that can unite the two stay connected', async () => {
     const scene = new Scene('n1')
-    Object.assign(scene.applier, { levels: { min: 1, max: 3 } })
+    Object.assign(scene.replica, { levels: { min: 1, max: 3 } })
     scene.meet('t2', CLUSTER, first('n2'))
     scene.say('t2', { cluster: OTHER, hosted: [first('n9')], led: true })
     expect([scene.refused, scene.host.routes.tabOf('n2'), scene.host.routes.peer('t2')?.hello.led]).toEqual([[], null, true])
@@ -158,7 +158,7 @@ describe('a machine that stopped', () => {
   test('C11: stops its node where it has another state than the leader, and no other of the tab', async () => {
     const scene = new Scene('n1', 'n2')
     await scene.pass(0)
-    scene.applier.stop = { type: 'checksum', index: 1 }
+    scene.replica.stop = { type: 'checksum', index: 1 }
     await scene.pass(400)
     expect(scene.stopped).toEqual(['n1: disagrees'])
     expect(scene.host.hosted.map(({ id }) => id)).toEqual(['n2'])

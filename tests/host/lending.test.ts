@@ -10,7 +10,7 @@ function lender(): Scene {
   const scene = new Scene('n1')
   scene.meet('t2', CLUSTER, first('n2'))
   scene.snapshot = STATE
-  scene.applier.lastApplied = 1
+  scene.replica.lastApplied = 1
   return scene
 }
 
@@ -65,7 +65,7 @@ test('a tab without a state lends nothing', () => {
 
 test('C13: a tab whose build cannot read the list is refused where nobody leads, and otherwise left to the leader', async () => {
   const ask = (scene: Scene) => {
-    scene.applier.level = 2
+    scene.replica.level = 2
     scene.meet('t4', CLUSTER, first('n4'))
     scene.listener.message('t4', encodeBorrow(BORROW))
     return scene.refused

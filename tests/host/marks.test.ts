@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Applier } from '../../shared/host/applier.ts'
+import type { HostedReplica } from '../../shared/host/hosted-replica.ts'
 import { LogMarks } from '../../shared/host/log-marks.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
 import type { Input } from '../../shared/raft/step.ts'
@@ -9,8 +9,8 @@ const hash = Uint8Array.of(7)
 const NOTHING = { level: 1, levels: { min: 1, max: 1 }, checksum: null, stop: null }
 
 /** The entry that is due for a state machine with these properties. */
-function due(marks: LogMarks, node: RaftNode, machine: Partial<Applier>, isMain = true): Input | null {
-  return marks.due(node, isMain, { ...NOTHING, ...machine } as Applier)
+function due(marks: LogMarks, node: RaftNode, machine: Partial<HostedReplica<unknown>>, isMain = true): Input | null {
+  return marks.due(node, isMain, { ...NOTHING, ...machine } as HostedReplica<unknown>)
 }
 
 const led = (): Cluster => Cluster.of('A', 'B', 'C').timeout('A').settle().heartbeat('A').settle()
@@ -85,7 +85,7 @@ describe('levels', () => {
   test('C13: if the state machine met a newer level, all nodes of the tab are told once to lead no more', () => {
     const node = led().node('B')
     for (const isMain of [true, false]) {
-      for (const stop of [{ type: 'level' }, { type: 'unknown-command' }] as const) {
+      for (const stop of [{ type: 'level', level: 9 }, { type: 'unknown-command' }] as const) {
         expect(due(new LogMarks(), node, { stop }, isMain)).toEqual({ type: 'abstain' })
         expect(due(new LogMarks(), { ...node, abstains: true }, { stop }, isMain)).toBe(null)
       }

@@ -1,7 +1,7 @@
 /** A host whose links the test controls. */
 import { PROTOCOL } from '../../shared/limits.ts'
 import { Host } from '../../shared/host/host.ts'
-import type { Applier } from '../../shared/host/applier.ts'
+import type { HostedReplica } from '../../shared/host/hosted-replica.ts'
 import type { Journal, NodeId, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
 import { Proposals } from '../../shared/host/proposals.ts'
 import type { Transition } from '../../shared/host/transition.ts'
@@ -58,20 +58,20 @@ export class Scene {
   readonly transitions: Transition[] = []
   /** The snapshot that the state machine returns. */
   snapshot: Uint8Array | null = null
-  readonly applier = {
+  readonly replica = {
     ...NOTHING_AGREED,
     lastApplied: 0,
     level: 1,
     levels: LEVELS,
     checksum: null,
-    stop: null as Applier['stop'],
+    stop: null as HostedReplica<unknown>['stop'],
     isValid: () => true,
     isEarly: () => false,
     snapshot: () => this.snapshot,
     restore: () => false,
     apply: ({ index }: Entry) => {
       this.applied.push(index)
-      this.applier.lastApplied = index
+      this.replica.lastApplied = index
       return null
     },
   }
@@ -92,10 +92,11 @@ export class Scene {
       close: () => {},
     }
     const proposals = new Proposals<unknown>('s', { put: () => {}, settle: () => {}, drop: () => {} }, Uint8Array.of(0))
+    const replica = this.replica as unknown as HostedReplica<unknown> // It has all that a host uses.
     const who = { tab: 't1', machine: 'm', person: { id: 'p', name: 'Ada' }, build: 'test', votes: true }
     this.host = new Host(
       null,
-      { ...who, settings: SETTINGS, clock: this.clock, transport, applier: this.applier, proposals, snapshotAfter: 1 },
+      { ...who, settings: SETTINGS, clock: this.clock, transport, replica, proposals, snapshotAfter: 1 },
       {
         changed: () => {},
         foundCluster: () => {},

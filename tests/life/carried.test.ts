@@ -67,7 +67,7 @@ test('N7: a newcomer that reaches only a follower is given the list', async () =
   room.air.part(leader, 'd')
   await room.open('d')
   await room.machine.clock.pass(5_000)
-  expect(room.get('d').list.agreed.view().name).toBe('Camping')
+  expect(room.get('d').replica.agreed.view().name).toBe('Camping')
 })
 
 test('N7: whichever pairs are kept apart, whoever shares a third tab with the leader has its edits agreed', async () => {
@@ -93,6 +93,6 @@ test('N7: whichever pairs are kept apart, whoever shares a third tab with the le
       await clock.pass(2_000)
       expect(agreed, `seed ${seed}, round ${round}`).toBe(room.lives.size)
     }
-    for (const life of room.lives.values()) expect(life.list.agreed.view().items.length, `seed ${seed}`).toBe(count)
+    for (const life of room.lives.values()) expect(life.replica.agreed.view().items.length, `seed ${seed}`).toBe(count)
   }
 })

@@ -12,7 +12,7 @@ async function open() {
   const seen = async () => {
     const shown = edits.look().overlay.items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
     await machine.clock.pass(1_000)
-    const agreed = life.list.agreed.view().items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
+    const agreed = life.replica.agreed.view().items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
     expect(agreed).toEqual(shown)
     return agreed.join(' ')
   }
@@ -25,13 +25,13 @@ test('an item that is added as done is one step for Undo, and for Redo', async (
   const { edits, life, seen } = await open()
   edits.add(null, items('Tent'))
   expect(await seen()).toBe('Tent')
-  const before = life.list.agreed.view()
+  const before = life.replica.agreed.view()
   edits.add(null, items('Milk', '✓Salt', 'Eggs', '✓Soap'))
   expect(await seen()).toBe('Milk ✓Salt Eggs ✓Soap Tent')
   for (let round = 0; round < 2; round++) {
     edits.undo(null)
     expect(await seen()).toBe('Tent')
-    expect(life.list.agreed.view()).toEqual(before)
+    expect(life.replica.agreed.view()).toEqual(before)
     edits.redo()
     expect(await seen()).toBe('Milk ✓Salt Eggs ✓Soap Tent')
   }

@@ -19,7 +19,7 @@ interface Met {
 /** The phone went on alone and both changed the milk; then they met, until the laptop was gone again: `isLong` enough to compare. */
 async function metBriefly(scene: Scene, isLong = true): Promise<Met> {
   const { laptop, phone } = await scene.twoVoters()
-  const milk = phone.list.agreed.view().items[0]!.id
+  const milk = phone.replica.agreed.view().items[0]!.id
   scene.laptop.net.get('a')!.cut(['b'])
   await scene.until(() => phone.canGoOn)
   await phone.goOn()
@@ -138,7 +138,7 @@ test('C22, G7: an edit of a page that closed on its way is agreed, however soon 
   await scene.give(phone, add('tea'))
   await scene.until(() => texts(writer).length === 2)
   await scene.pass(3_000)
-  const tea = phone.list.agreed.view().items.find(({ text }) => text === 'tea')!.id
+  const tea = phone.replica.agreed.view().items.find(({ text }) => text === 'tea')!.id
   scene.laptop.net.get('a')!.heal()
   await scene.until(() => writer.isMoving)
   void writer.submit(packCommand({ type: 'edit', id: tea, revision: 1, text: 'green tea' }))

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { mint } from '../../shared/host/birth.ts'
 import type { Minting } from '../../shared/host/birth.ts'
 import type { Disk } from '../../shared/host/ports.ts'
-import type { ReplicaSettings } from '../../shared/host/replicated-machine.ts'
-import { ReplicatedList } from '../../shared/open-list/replicated-list.ts'
+import type { ReplicaSettings } from '../../shared/host/hosted-replica.ts'
+import { ListReplica } from '../../shared/open-list/list-replica.ts'
 import { afterLog, logOf, storedLog } from '../../shared/life/kept-log.ts'
 import type { KeptLog } from '../../shared/life/kept-log.ts'
 import { ListLives } from '../../shared/open-list/list-lives.ts'
@@ -27,11 +27,11 @@ function drawnLog(...bodies: readonly Body[]): KeptLog {
   return { snapshot: null, entries: bodies.map((body, at): Entry => ({ index: at + 1, term: 7, time: 1_000 + at, body })) }
 }
 
-const keptList = (log: KeptLog, settings: ReplicaSettings): ReplicatedList | null => afterLog(new ReplicatedList(settings), log)
+const keptList = (log: KeptLog, settings: ReplicaSettings): ListReplica | null => afterLog(new ListReplica(settings), log)
 
 async function goOnFrom(disk: Disk, minting: Minting, log: KeptLog, settings: ReplicaSettings): ReturnType<typeof beginWith> {
-  const list = keptList(log, settings)
-  return list === null ? null : beginWith(disk, minting, list)
+  const replica = keptList(log, settings)
+  return replica === null ? null : beginWith(disk, minting, replica)
 }
 
 describe('G3: a list goes on in a new cluster', () => {
@@ -47,9 +47,9 @@ describe('G3: a list goes on in a new cluster', () => {
     })
     const stored = [...machine.storage.journals.get('new')!].map(([number, bytes]) => ({ number, bytes }))
     expect(replay(stored)).toEqual({ ok: true, value: saved })
-    const list = keptList(storedLog(saved), SETTINGS)!
-    expect(list.agreed.view().items.map(({ text }) => text)).toEqual(['bread', 'milk'])
-    expect([list.level, list.lastSeq('t0_ada')]).toEqual([LEVELS.max, 2])
+    const replica = keptList(storedLog(saved), SETTINGS)!
+    expect(replica.agreed.view().items.map(({ text }) => text)).toEqual(['bread', 'milk'])
+    expect([replica.level, replica.lastSeq('t0_ada')]).toEqual([LEVELS.max, 2])
   })
 
   test('and the page that opens it leads, and agrees on edits', async () => {
@@ -64,8 +64,8 @@ describe('G3: a list goes on in a new cluster', () => {
     void life.submit(packCommand(add('bread')))
     await machine.clock.pass(500)
     expect([life.status.role, life.host.cluster, life.proposals.count]).toEqual(['leader', MINTING.cluster, 0])
-    expect(life.list.agreed.view().items.map(({ text }) => text)).toEqual(['bread', 'milk'])
-    expect(keptList(logOf(life.host.main!), SETTINGS)?.agreed.view()).toEqual(life.list.agreed.view())
+    expect(life.replica.agreed.view().items.map(({ text }) => text)).toEqual(['bread', 'milk'])
+    expect(keptList(logOf(life.host.main!), SETTINGS)?.agreed.view()).toEqual(life.replica.agreed.view())
   })
 
   test('a large one in several records, all of them or none', async () => {

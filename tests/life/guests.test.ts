@@ -20,7 +20,7 @@ async function goneOn(scene: Scene): Promise<Apart> {
   const phone = await scene.tab(scene.phone, 'b')
   const guest = await scene.tab(new Machine(), 'g', () => {}, {}, null)
   await scene.until(() => texts(phone).length === 1 && texts(guest).length === 1 && phone.status.voters.length === 2)
-  const milk = phone.list.agreed.view().items[0]!.id
+  const milk = phone.replica.agreed.view().items[0]!.id
   scene.laptop.net.get('a')!.cut(['b', 'g'])
   await scene.until(() => phone.canGoOn)
   await phone.goOn()

@@ -65,7 +65,7 @@ export class World {
   #edit(at: number, { what, item, other }: Step): void {
     const { copy, seen } = this.#clusters[at]!
     const ids: ItemId[] = []
-    for (let slot = copy.list.agreed.order.first; slot !== null; slot = slot.next) ids.push(slot.item.id)
+    for (let slot = copy.replica.agreed.order.first; slot !== null; slot = slot.next) ids.push(slot.item.id)
     const id = ids[item % Math.max(ids.length, 1)]
     const text = `words ${this.#changes.length}`
     const command: Command | null =
@@ -77,7 +77,7 @@ export class World {
             ? { type: 'edit', id, revision: 1, text }
             : { type: what === 'delete' ? 'delete' : 'restore', id }
     if (command === null) return
-    const [session, seq] = [`t0_page-${at}`, copy.list.lastSeq(`t0_page-${at}`) + 1]
+    const [session, seq] = [`t0_page-${at}`, copy.replica.lastSeq(`t0_page-${at}`) + 1]
     const result = copy.give(session, seq, command)
     if (result?.ok !== true || what === 'restore') return
     const change = commandId(session, seq)
@@ -88,11 +88,11 @@ export class World {
   /** `late`: agreed after the two were compared, and before the union is. A guest forgets the conflicts that it finds. */
   #unite(from: Cluster, to: Cluster, late: Step | null, isGuest = false): void {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const union = unionOf(from.copy.list, to.copy.list, 0, isGuest)
+      const union = unionOf(from.copy.replica, to.copy.replica, 0, isGuest)
       if (!isGuest) this.#listed.push(...union.conflicts)
       if (union.commands.length === 0) return
       if (attempt === 0 && late !== null) this.#edit(this.#clusters.indexOf(to), late)
-      const result = to.copy.unite(from.copy, sessionName(to.copy.list.time, `union-${++this.#unions}`), union)
+      const result = to.copy.unite(from.copy, sessionName(to.copy.replica.time, `union-${++this.#unions}`), union)
       if (result?.ok !== true) continue
       // Nobody there sees what a guest leaves to others.
       const left = isGuest ? union.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text : []))) : []
@@ -104,7 +104,7 @@ export class World {
 
   /** It is on the list, or in a conflict, or somebody who had seen it replaced or deleted it. */
   #isAccountedFor({ id, item, text }: Change): boolean {
-    const { agreed } = this.#clusters[0]!.copy.list
+    const { agreed } = this.#clusters[0]!.copy.replica
     const isThere = agreed.view().items.some((one) => one.id === item && one.text === text)
     const isListed = this.#listed.some(({ use }) =>
       use.some((command) => ('id' in command && command.id === item) || ('text' in command && command.text === text)),

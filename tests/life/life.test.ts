@@ -6,7 +6,7 @@ import { LIMITS } from '../../shared/limits.ts'
 import { Machine, ROOM } from './machine.ts'
 import { Scene, voting } from './orphan-scene.ts'
 
-const nameIn = (life: ListLives): string => life.list.agreed.view().name
+const nameIn = (life: ListLives): string => life.replica.agreed.view().name
 
 describe('K: what is stored here is found, whatever a tab hosts by itself', () => {
   test('a tab reloaded before its new node heard anything takes the node that holds the list', async () => {

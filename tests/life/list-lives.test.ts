@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { ListLives } from '../../shared/open-list/list-lives.ts'
 import type { ListRead } from '../../shared/open-list/read-list.ts'
-import type { AppliedCommand } from '../../shared/open-list/replicated-list.ts'
+import type { AppliedCommand } from '../../shared/open-list/list-replica.ts'
 import { Machine } from './machine.ts'
 import { add } from './replicas.ts'
 import { Scene, texts } from './scene.ts'
@@ -11,7 +11,7 @@ describe('a phone goes on without the laptop', () => {
     const scene = await Scene.open()
     const { laptop, phone } = await scene.twoVoters()
     expect(phone.canGoOn).toBe(false)
-    const milk = phone.list.agreed.view().items[0]!.id
+    const milk = phone.replica.agreed.view().items[0]!.id
 
     scene.laptop.net.get('a')!.cut(['b'])
     await scene.until(() => phone.canGoOn)
@@ -112,7 +112,7 @@ describe('a phone goes on without the laptop', () => {
     const phone = await scene.tab(scene.phone, 'b')
     const guest = await scene.tab(new Machine(), 'g', () => {}, {}, null)
     await scene.until(() => texts(phone).length === 1 && texts(guest).length === 1 && phone.status.voters.length === 2)
-    const milk = phone.list.agreed.view().items[0]!.id
+    const milk = phone.replica.agreed.view().items[0]!.id
     scene.laptop.net.get('a')!.cut(['b', 'g'])
     await scene.until(() => phone.canGoOn)
     await phone.goOn()

@@ -145,7 +145,7 @@ describe('K1 C5: the memory of a list', () => {
     await machine.clock.pass(100)
     expect(await options.outbox.sessions(ROOM)).toMatchObject([{ settled: 0, commands: [{ seq: 1 }] }])
     await machine.clock.pass(3_000)
-    expect(life.list.agreed.view().items).toMatchObject([{ text: 'milk' }])
+    expect(life.replica.agreed.view().items).toMatchObject([{ text: 'milk' }])
     expect(await options.outbox.sessions(ROOM)).toMatchObject([{ settled: 1, commands: [] }])
   })
 
@@ -166,7 +166,7 @@ describe('K1 C5: the memory of a list', () => {
     await machine.locks.open().take('session:going-on', 0)
     const life = await ListLives.open(options, () => {})
     await machine.clock.pass(4_000)
-    expect(life.list.agreed.view().items.map(({ text }) => text)).toEqual(['of a tab that went'])
+    expect(life.replica.agreed.view().items.map(({ text }) => text)).toEqual(['of a tab that went'])
   })
 
   test('edits of a tab that goes later come to an end, too', async () => {
@@ -177,10 +177,10 @@ describe('K1 C5: the memory of a list', () => {
     await other.take('session:other', 0)
     const life = await ListLives.open(options, () => {})
     await machine.clock.pass(4_000)
-    expect(life.list.agreed.view().items).toEqual([])
+    expect(life.replica.agreed.view().items).toEqual([])
     machine.locks.die(other)
     await machine.clock.pass(10_000)
-    expect(life.list.agreed.view().items).toMatchObject([{ text: 'of a tab that went' }])
+    expect(life.replica.agreed.view().items).toMatchObject([{ text: 'of a tab that went' }])
   })
 
   test('no edit that is longer than any entry may be', async () => {

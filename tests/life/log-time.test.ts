@@ -11,6 +11,6 @@ test('C15, G8: an edit whose cluster is lost is agreed, though its session was c
   await options.outbox.put(ROOM, `t${birth.toString(36)}_gone`, 1, packCommand(add('milk')))
   const laptop = await scene.tab(scene.laptop, 'b')
   await scene.until(() => texts(laptop).length === 1)
-  expect(laptop.list.time).toBeGreaterThanOrEqual(birth)
+  expect(laptop.replica.time).toBeGreaterThanOrEqual(birth)
   expect(laptop.proposals.count).toBe(0)
 })

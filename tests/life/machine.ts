@@ -55,7 +55,7 @@ export class Machine {
       room: ROOM,
       build: 'test',
       settings: ROOMY,
-      replica: REPLICA,
+      replication: REPLICA,
       clock,
       disk,
       registry,

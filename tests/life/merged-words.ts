@@ -76,7 +76,7 @@ export class MergedWords {
   #change(by: readonly Cluster[], what: Move['what'], at: number, other: number): void {
     const { copy, seen } = by[0]!
     const slots: Slot[] = []
-    for (let slot = copy.list.agreed.order.first; slot !== null; slot = slot.next) slots.push(slot)
+    for (let slot = copy.replica.agreed.order.first; slot !== null; slot = slot.next) slots.push(slot)
     const item = slots[at % Math.max(slots.length, 1)]?.item
     if (item === undefined) return
     const { id, revision, text: was } = item
@@ -94,7 +94,7 @@ export class MergedWords {
     const session = `t0_page-${++this.#ids}`
     return [...new Set(by)].map(({ copy }) => {
       const wordsNow = (): readonly string[] =>
-        command.type === 'edit' ? (copy.list.agreed.order.find(command.id)?.item.text.split(' ') ?? []) : []
+        command.type === 'edit' ? (copy.replica.agreed.order.find(command.id)?.item.text.split(' ') ?? []) : []
       const before = wordsNow()
       const result = copy.give(session, 1, command)
       if (result?.ok === true && result.overwrote) for (const word of before) if (!wordsNow().includes(word)) this.#told.add(word)
@@ -110,10 +110,10 @@ export class MergedWords {
 
   #unite(from: Cluster, to: Cluster): void {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const union = unionOf(from.copy.list, to.copy.list, 0)
+      const union = unionOf(from.copy.replica, to.copy.replica, 0)
       const texts = union.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text.split(' ') : [])))
       for (const word of texts) this.#told.add(word)
-      if (union.commands.length > 0) to.copy.unite(from.copy, sessionName(to.copy.list.time, `union-${++this.#ids}`), union)
+      if (union.commands.length > 0) to.copy.unite(from.copy, sessionName(to.copy.replica.time, `union-${++this.#ids}`), union)
       else {
         for (const word of from.seen) to.seen.add(word)
         return
@@ -124,7 +124,7 @@ export class MergedWords {
 
   /** It is on the list, or somebody was told of it, or somebody who had seen it replaced it or deleted the item. */
   #isAccountedFor({ item }: Change, word: string): boolean {
-    const slot = this.#clusters[0]!.copy.list.agreed.order.find(item)
+    const slot = this.#clusters[0]!.copy.replica.agreed.order.find(item)
     const isThere = slot?.deleted === false && slot.item.text.split(' ').includes(word)
     const isReplaced = (later: Change): boolean =>
       later.item === item && (later.word === null || later.word[0] === word[0]) && later.after.has(word)

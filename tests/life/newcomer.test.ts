@@ -121,7 +121,7 @@ describe('the list has gone on elsewhere, and the newcomer has only the copy tha
     const { net } = scene.laptop
     net.get('c')!.cut(['a', 'b', 'b2', 'n'])
     await scene.until(() => on.canGoOn)
-    const milk = a.list.agreed.view().items[0]!.id
+    const milk = a.replica.agreed.view().items[0]!.id
     await scene.give(a, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
     await scene.until(() => texts(b).join() === 'soy milk')
     await on.goOn()

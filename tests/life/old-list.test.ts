@@ -11,7 +11,7 @@ test('C15: what somebody types while their tab moves to another cluster is agree
   const scene = await Scene.open()
   const open = async (machine: Machine, name: string): Promise<ListLives> => {
     const options = scene.options(machine, name)
-    const opened = ListLives.open({ ...options, replica: { ...options.replica, sessions: { ...SESSIONS, count: 6 } } }, () => {})
+    const opened = ListLives.open({ ...options, replication: { ...options.replication, sessions: { ...SESSIONS, count: 6 } } }, () => {})
     await scene.pass(2_000)
     return opened
   }
@@ -23,7 +23,7 @@ test('C15: what somebody types while their tab moves to another cluster is agree
   const laptop = await open(scene.laptop, 'a')
   const phone = await open(scene.phone, 'b')
   await scene.until(() => phone.status.voters.length === 2)
-  expect(phone.list.table.forgottenAt).toBeGreaterThan(0)
+  expect(phone.replica.table.forgottenAt).toBeGreaterThan(0)
   scene.laptop.net.get('a')!.cut(['b'])
   await scene.until(() => phone.canGoOn)
   await phone.goOn()

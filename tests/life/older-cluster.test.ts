@@ -25,8 +25,8 @@ interface Older {
 async function withOlder(scene: Scene, max = 2): Promise<Older> {
   const options = scene.options(scene.laptop, 'a')
   let isSeen = true
-  const replica = { ...options.replica, levels: { min: 1, max } }
-  const laptop = await openLife({ ...options, replica, isSeen: () => isSeen }, () => {})
+  const replication = { ...options.replication, levels: { min: 1, max } }
+  const laptop = await openLife({ ...options, replication, isSeen: () => isSeen }, () => {})
   await scene.until(() => laptop.status.role === 'leader')
   void laptop.submit(packCommand(add('milk')))
   const phone = await scene.tab(scene.phone, 'b')
@@ -79,25 +79,25 @@ test('C21: edits that are made while a tab moves to a cluster at a lower level a
   const scene = await Scene.open()
   const { phone, tablet } = await withOlder(scene, PAST_LEVEL - 1)
   await phone.goOn()
-  await scene.until(() => phone.list.level === PAST_LEVEL)
+  await scene.until(() => phone.replica.level === PAST_LEVEL)
   scene.laptop.net.get('b')!.heal()
   const given: string[] = []
   let hidden = 0
   await scene.until(() => {
     given.push(`item ${given.length}`)
-    if (given.length < 200) void phone.submit(packCommand(forLevel(phone.list.level, { ...add(given.at(-1)!), at: 29_000_000 })))
+    if (given.length < 200) void phone.submit(packCommand(forLevel(phone.replica.level, { ...add(given.at(-1)!), at: 29_000_000 })))
     hidden += phone.proposals.pending().filter(isAdd).length - underWay(phone).length
     return phone.host.cluster === tablet.host.cluster && !phone.isMoving
   })
   await scene.until(() => given.slice(0, 199).every((text) => texts(tablet).includes(text)))
-  expect([tablet.list.level, hidden]).toEqual([PAST_LEVEL - 1, 0])
+  expect([tablet.replica.level, hidden]).toEqual([PAST_LEVEL - 1, 0])
 })
 
 test('C8, G5: a tab that would move to a cluster of newer builds is told that it is too old, and keeps its own copy', async () => {
   const scene = await Scene.open()
   const older = (tab: string): Promise<ListLives> => {
     const options = scene.options(scene.laptop, tab)
-    return ListLives.open({ ...options, replica: { ...options.replica, levels: { min: 1, max: 3 } } }, () => {})
+    return ListLives.open({ ...options, replication: { ...options.replication, levels: { min: 1, max: 3 } } }, () => {})
   }
   const before = await older('a')
   await scene.until(() => before.status.role === 'leader')
@@ -124,13 +124,13 @@ test.each([
   const laptop = await scene.tab(scene.laptop, 'a')
   await scene.give(laptop, add('milk'))
   const guest = await scene.tab(new Machine(), 'g', () => {}, {}, null)
-  await scene.until(() => texts(guest).length === 1 && guest.list.level === PAST_LEVEL)
+  await scene.until(() => texts(guest).length === 1 && guest.replica.level === PAST_LEVEL)
   laptop.leave()
   scene.laptop.net.crash('a')
   if (isElsewhere) await scene.phone.newcomer('empty', 'f'.repeat(32))
   const options = scene.options(scene.phone, 'b')
-  const replica = { ...options.replica, levels: { min: 1, max: PAST_LEVEL - 1 } }
-  const opened = ListLives.open({ ...options, replica }, () => {})
+  const replication = { ...options.replication, levels: { min: 1, max: PAST_LEVEL - 1 } }
+  const opened = ListLives.open({ ...options, replication }, () => {})
   await scene.pass(50)
   const older = await opened
   await scene.until(() => older.host.refusedBy === 'protocol')
@@ -148,12 +148,15 @@ test('C13: a voter whose page is older is not refused, because the others may ne
   const phone = await scene.tab(scene.phone, 'b')
   const tablet = new Machine()
   const third = await scene.tab(tablet, 'c')
-  await scene.until(() => [laptop, phone, third].every((one) => one.status.voters.length === 3 && one.list.level === PAST_LEVEL))
+  await scene.until(() => [laptop, phone, third].every((one) => one.status.voters.length === 3 && one.replica.level === PAST_LEVEL))
   third.leave()
   const options = scene.options(tablet, 'd')
-  const again = await ListLives.open({ ...options, replica: { ...options.replica, levels: { min: 1, max: PAST_LEVEL - 1 } } }, () => {})
+  const again = await ListLives.open(
+    { ...options, replication: { ...options.replication, levels: { min: 1, max: PAST_LEVEL - 1 } } },
+    () => {},
+  )
   await scene.pass(3_000)
-  expect([again.list.stop?.type, again.host.refusedBy]).toEqual(['level', null])
+  expect([again.replica.stop?.type, again.host.refusedBy]).toEqual(['level', null])
   scene.laptop.net.get('a')!.cut(['b', 'd'])
   laptop.leave()
   await scene.until(() => phone.status.role === 'leader')
@@ -162,8 +165,8 @@ test('C13: a voter whose page is older is not refused, because the others may ne
 test('C19, G7: a take is there again once the last older page is gone, though its cluster could not take it in', async () => {
   const scene = await Scene.open(5)
   const options = scene.options(scene.laptop, 'a')
-  const replica = { ...options.replica, levels: { min: 1, max: TAKE_LEVEL - 1 } }
-  const opened = ListLives.open({ ...options, replica }, () => {})
+  const replication = { ...options.replication, levels: { min: 1, max: TAKE_LEVEL - 1 } }
+  const opened = ListLives.open({ ...options, replication }, () => {})
   await scene.pass(50)
   const laptop = await opened
   await scene.give(laptop, add('milk'))
@@ -172,8 +175,8 @@ test('C19, G7: a take is there again once the last older page is gone, though it
   scene.laptop.net.get('a')!.cut(['b'])
   await scene.until(() => phone.canGoOn)
   await phone.goOn()
-  await scene.until(() => phone.list.level === TAKE_LEVEL)
-  const milk = (): Item => phone.list.agreed.view().items[0]!
+  await scene.until(() => phone.replica.level === TAKE_LEVEL)
+  const milk = (): Item => phone.replica.agreed.view().items[0]!
   await scene.give(phone, { type: 'take', id: milk().id, taken: true, from: null })
   scene.laptop.net.get('a')!.heal()
   await scene.until(() => phone.host.cluster === laptop.host.cluster && !phone.isMoving && phone.status.voters.length === 2)

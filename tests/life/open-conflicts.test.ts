@@ -12,8 +12,8 @@ test('G9: words that met a deletion are still to be decided after somebody resto
   for (const copy of [laptop, phone]) copy.give('t0_ada', 1, add('milk'))
   phone.give('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, text: 'soy milk' })
   laptop.give('t0_chi', 1, { type: 'delete', id: 't0_ada.1' })
-  const conflicts = unseen(phone.list, laptop.list, 0).conflicts
-  const life = { conflicts, list: laptop.list, canGoOn: false, isMoving: false } as unknown as ListLives
+  const conflicts = unseen(phone.replica, laptop.replica, 0).conflicts
+  const life = { conflicts, replica: laptop.replica, canGoOn: false, isMoving: false } as unknown as ListLives
   const shown = () => new GoingOnState(life, {} as Edits, () => 0).view({ ...SCENE, status: { leader: 'a' } } as never)?.conflicts
   expect(shown()).toMatchObject([{ is: 'gone', had: 'soy milk' }])
   laptop.give('t0_chi', 2, { type: 'restore', id: 't0_ada.1' })

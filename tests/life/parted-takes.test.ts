@@ -11,17 +11,17 @@ function parted(): { readonly old: Copy; readonly now: Copy } {
   return { old, now: old.clone() }
 }
 const take = (from: CommandId | null = null) => ({ type: 'take', id: 't0_ada.1', taken: true, from }) as const
-const holderIn = ({ list }: Copy): CommandId | undefined => list.agreed.order.find('t0_ada.1')!.item.holder
+const holderIn = ({ replica }: Copy): CommandId | undefined => replica.agreed.order.find('t0_ada.1')!.item.holder
 
 test('C19, G7: a take that only the old copy has comes in, also if somebody here had the item and gave it back', () => {
   const { old, now } = parted()
   old.give('t0_ada', 2, take())
   now.give('t0_ben', 1, take())
   now.give('t0_ben', 2, { ...take('t0_ben.1'), taken: false })
-  expect(unionOf(old.list, now.list, 0).conflicts).toEqual([])
+  expect(unionOf(old.replica, now.replica, 0).conflicts).toEqual([])
   expect(now.unite(old, 't0_tab')).toMatchObject({ ok: true })
   expect(holderIn(now)).toBe('t0_ada.2')
-  expect(unionOf(old.list, now.list, 0)).toMatchObject({ commands: [], conflicts: [] })
+  expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
 })
 
 test('C19, G7: so does a give-back of an item that nobody here took since', () => {
@@ -39,7 +39,7 @@ test('C19, G7: an item that both deleted is still taken when somebody restores i
   now.give('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
   expect(now.unite(old, 't0_tab')).toMatchObject({ ok: true })
   expect(now.texts).toEqual([])
-  expect(unionOf(old.list, now.list, 0)).toMatchObject({ commands: [], conflicts: [] })
+  expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
   now.give('t0_ben', 2, { type: 'restore', id: 't0_ada.1' })
   expect(holderIn(now)).toBe('t0_ada.2')
 })
@@ -48,7 +48,7 @@ test('C19, G9: whoever has the item here keeps it, and the other take is listed'
   const { old, now } = parted()
   old.give('t0_ada', 2, take())
   now.give('t0_ben', 1, take())
-  const union = unionOf(old.list, now.list, 0)
+  const union = unionOf(old.replica, now.replica, 0)
   expect(union.conflicts).toEqual([{ id: 'holder by t0_ada.2', what: 'holder', use: [take('t0_ben.1')] }])
   expect(now.unite(old, 't0_tab', union)).toMatchObject({ ok: true })
   expect(holderIn(now)).toBe('t0_ben.1')
@@ -57,7 +57,7 @@ test('C19, G9: whoever has the item here keeps it, and the other take is listed'
 test('C19, G7: somebody who takes the item before the union is applied keeps it', () => {
   const { old, now } = parted()
   old.give('t0_ada', 2, take())
-  const late = unionOf(old.list, now.list, 0)
+  const late = unionOf(old.replica, now.replica, 0)
   now.give('t0_ben', 1, take())
   expect(now.unite(old, 't0_tab', late)).toEqual({ ok: false, reason: 'changed' })
   expect(holderIn(now)).toBe('t0_ben.1')

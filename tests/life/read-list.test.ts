@@ -10,7 +10,7 @@ test('Q5: a linearizable read waits for a leader and sees what was agreed before
   const life = await ListLives.open(machine.options('t1'), () => {})
   const read = async (by: 'local' | 'linearizable'): Promise<unknown> => {
     const { index, items, ...more } = await readList(life, by)
-    return { ...more, texts: items.map(({ text }) => text), isNewest: index === life.list.lastApplied }
+    return { ...more, texts: items.map(({ text }) => text), isNewest: index === life.replica.lastApplied }
   }
   let isAnswered = false
   const asked = read('linearizable').finally(() => (isAnswered = true))

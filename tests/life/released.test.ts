@@ -36,12 +36,12 @@ test.each(BUILDS)('a list of build %s has the same items, name and waiting edits
   await machine.clock.pass(1_000)
   expect(life.phase).toEqual({ at: 'here' })
   expect(life.status.id).toBe(agreed.node)
-  const { name, items } = life.list.agreed.view()
+  const { name, items } = life.replica.agreed.view()
   expect(name).toBe(agreed.name)
   expect(
     items.map(({ id, text, done, revision, holder }) => ({ id, text, done, revision, ...(holder !== undefined && { holder }) })),
   ).toEqual(agreed.items)
-  const waiting = life.proposals.pending().map(({ session, seq, bytes }) => ({ ...life.list.read(bytes), session, seq }))
+  const waiting = life.proposals.pending().map(({ session, seq, bytes }) => ({ ...life.replica.read(bytes), session, seq }))
   expect(waiting).toEqual(agreed.pending)
 })
 
@@ -51,13 +51,13 @@ test.each(BUILDS)(
     const { machine, options, agreed } = await stored(build)
     // A list goes on at the least level at which lists unite, unless it has a higher one.
     const level = build === 'c2ae9ae' ? REPLICA.levels.max : UNION_LEVEL
-    const replica = { ...REPLICA, levels: { min: 1, max: level } }
-    const list = await ListLives.open({ ...options, replica }, () => {})
+    const replication = { ...REPLICA, levels: { min: 1, max: level } }
+    const list = await ListLives.open({ ...options, replication }, () => {})
     await machine.clock.pass(1_000)
     expect(await list.goOn()).toBe(true)
     await machine.clock.pass(5_000)
-    expect([list.status.role, list.list.level, list.proposals.count, list.isMoving]).toEqual(['leader', level, 0, false])
-    const { name, items } = list.list.agreed.view()
+    expect([list.status.role, list.replica.level, list.proposals.count, list.isMoving]).toEqual(['leader', level, 0, false])
+    const { name, items } = list.replica.agreed.view()
     expect(name).toBe(agreed.name)
     const texts = items.map(({ text }) => text)
     expect(texts).toEqual(expect.arrayContaining(agreed.items.map(({ text }) => text)))
@@ -71,8 +71,8 @@ test.each(BUILDS)('K9: a list of build %s is read as its page shows it, without 
   const read = await storedList(options, options.room)
   expect(JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))).toBe(before)
   const list = await ListLives.open(options, () => {})
-  const pending = list.proposals.pending().map(({ session, seq, bytes }) => ({ session, seq, command: list.list.readOwn(bytes)! }))
-  const { name, items } = overlay(list.list.level, list.list.agreed, pending)
+  const pending = list.proposals.pending().map(({ session, seq, bytes }) => ({ session, seq, command: list.replica.readOwn(bytes)! }))
+  const { name, items } = overlay(list.replica.level, list.replica.agreed, pending)
   expect(read).toMatchObject({ name, items })
   expect(pending).toHaveLength(agreed.pending.length)
 })

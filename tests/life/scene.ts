@@ -26,7 +26,7 @@ export class Scene {
 
   options(machine: Machine, tab: string): LifeOptions {
     const { clock, net } = this.laptop
-    return { ...machine.options(tab), replica: REPLICA, clock, transport: net.open(tab), mintId: () => `${tab}-${++this.#ids}` }
+    return { ...machine.options(tab), replication: REPLICA, clock, transport: net.open(tab), mintId: () => `${tab}-${++this.#ids}` }
   }
   #ids = 0
 
@@ -67,4 +67,4 @@ export class Scene {
   }
 }
 
-export const texts = (list: ListLives): readonly string[] => list.list.agreed.view().items.map(({ text }) => text)
+export const texts = (list: ListLives): readonly string[] => list.replica.agreed.view().items.map(({ text }) => text)

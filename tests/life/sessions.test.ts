@@ -34,14 +34,14 @@ class Scene {
       scene?.told.push([`${command.session}.${command.seq}`, result])
       scene?.edits.settled(command, result)
     }
-    const life = await ListLives.open({ ...machine.options('t1'), replica: { ...REPLICA, sessions } }, () => {}, { settled })
+    const life = await ListLives.open({ ...machine.options('t1'), replication: { ...REPLICA, sessions } }, () => {}, { settled })
     scene = new Scene(machine, life)
     await machine.clock.pass(3_000)
     return scene
   }
 
   get texts(): readonly string[] {
-    return this.life.list.agreed.view().items.map(({ text }) => text)
+    return this.life.replica.agreed.view().items.map(({ text }) => text)
   }
 
   async submit(command: Command): Promise<void> {
@@ -85,7 +85,7 @@ describe('commands that a tab left behind in a session that expired meanwhile', 
   test('C16: an edit that nobody knows of is made again on the item itself; other changes are asked about together', async () => {
     const scene = await Scene.open()
     await scene.submit(add('milk'))
-    const id = scene.life.list.agreed.view().items[0]!.id
+    const id = scene.life.replica.agreed.view().items[0]!.id
     await scene.leave(
       GONE,
       { type: 'edit', id, revision: 1, text: 'oat milk' },
@@ -96,7 +96,7 @@ describe('commands that a tab left behind in a session that expired meanwhile', 
     scene.edits.again(id)
     scene.edits.sendAgain(scene.edits.toasts[0]!.id)
     await scene.machine.clock.pass(500)
-    expect(scene.life.list.agreed.view()).toMatchObject({ name: 'Alps', items: [{ id, text: 'oat milk', done: true }] })
+    expect(scene.life.replica.agreed.view()).toMatchObject({ name: 'Alps', items: [{ id, text: 'oat milk', done: true }] })
     expect(scene.edits.toasts).toEqual([])
   })
 
@@ -109,7 +109,7 @@ describe('commands that a tab left behind in a session that expired meanwhile', 
     await before.machine.options('t2').outbox.drop(ROOM, session)
     const scene = await Scene.open(ONE, before.machine)
     await scene.submit(add('milk'))
-    expect([scene.texts, scene.life.list.lastSeq(session)]).toEqual([['milk', 'bread'], 0])
+    expect([scene.texts, scene.life.replica.lastSeq(session)]).toEqual([['milk', 'bread'], 0])
     await scene.leave(session, add('bread'))
     expect(scene.told.at(-1)).toEqual([`${session}.1`, { ok: true, id: `${session}.1`, revision: 1, overwrote: false }])
     expect([scene.texts, scene.edits.refused]).toEqual([['milk', 'bread'], []])
@@ -127,11 +127,11 @@ test('C5: if a page had begun another session, both are settled', async () => {
 
 test('C17: a page begins another session when the log has moved on from the birth of its own', async () => {
   const scene = await Scene.open({ from: 2, count: Infinity, idle: 8_000 })
-  const { proposals, list } = scene.life
+  const { proposals, replica } = scene.life
   expect(birthOf(proposals.session)).toBe(0)
   await scene.leave(GONE, add('bread'))
-  expect(birthOf(proposals.session)).toBe(list.time)
-  expect(list.time).toBeGreaterThan(4_000)
+  expect(birthOf(proposals.session)).toBe(replica.time)
+  expect(replica.time).toBeGreaterThan(4_000)
   await scene.submit(add('milk'))
   expect(scene.texts).toEqual(['milk', 'bread'])
 })
@@ -164,5 +164,5 @@ test('C5: commands that a page wrote until its lock was free are settled as well
   }
   const life = await ListLives.open(options, () => {})
   await machine.clock.pass(3_000)
-  expect(life.list.agreed.view().items.map(({ text }) => text)).toEqual(['butter', 'bread'])
+  expect(life.replica.agreed.view().items.map(({ text }) => text)).toEqual(['butter', 'bread'])
 })

@@ -43,7 +43,7 @@ test('K9: an edit of somebody else that is not agreed changes nothing in the cop
   const guest = await scene.tab(new Machine(), 'g', () => {}, {}, null)
   await scene.until(() => texts(guest).length === 1)
   scene.laptop.net.get('b')!.cut(['a', 'g'])
-  const [milk] = guest.list.agreed.view().items
+  const [milk] = guest.replica.agreed.view().items
   const before = laptop.status.lastIndex
   void guest.submit(packCommand({ type: 'delete', id: milk!.id }))
   await scene.until(() => laptop.status.lastIndex > before)
@@ -93,7 +93,7 @@ test('K9: the copy of a node that never runs again can still be saved', async ()
 test('K9: an edit whose session the list has forgotten is in the copy once', async () => {
   const machine = await Machine.withList()
   const forgetful = { ...REPLICA, sessions: { from: 2, count: 1, idle: Infinity } }
-  const options = (tab: string): LifeOptions => ({ ...machine.options(tab), mintId, replica: forgetful })
+  const options = (tab: string): LifeOptions => ({ ...machine.options(tab), mintId, replication: forgetful })
   const give = async (tab: string, text: string): Promise<string> => {
     const life = await ListLives.open(options(tab), () => {})
     await machine.clock.pass(2_000)
@@ -123,7 +123,7 @@ test('K4: a list that begins with items has them all at once, ticked and in orde
   expect(await read()).toEqual(items)
   const life = await ListLives.open({ ...browser, room: record!.room }, () => {})
   await machine.clock.pass(1_000)
-  const deleted = life.submit(packCommand({ type: 'delete', id: life.list.agreed.view().items[0]!.id }))
+  const deleted = life.submit(packCommand({ type: 'delete', id: life.replica.agreed.view().items[0]!.id }))
   await machine.clock.pass(1_000)
   expect(await deleted).toMatchObject({ ok: true })
   expect(await read()).toEqual(items.slice(1))

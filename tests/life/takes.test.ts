@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { Takes } from '../../client/state/takes.ts'
 import { ListLives } from '../../shared/open-list/list-lives.ts'
-import type { AppliedCommand } from '../../shared/open-list/replicated-list.ts'
+import type { AppliedCommand } from '../../shared/open-list/list-replica.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from './machine.ts'
 
@@ -22,12 +22,12 @@ async function scene() {
   await machine.clock.pass(3_000)
   edits.add(null, [{ text: 'Tent', done: false }])
   await machine.clock.pass(500)
-  const item = life.list.agreed.view().items[0]!.id
+  const item = life.replica.agreed.view().items[0]!.id
   const ownTakes = new Set<string>()
   const shown = new Takes({ life, edits, personOf: () => BEN, isMine: (session) => ownTakes.has(session), now: () => machine.clock.wall() })
   takes = shown
   const holder = () => {
-    const take = life.list.agreed.order.find(item)!.item.holder
+    const take = life.replica.agreed.order.find(item)!.item.holder
     return take === undefined ? null : shown.holderBy(take)
   }
   return { machine, life, edits, takes: shown, item, holder, applied, isMine: () => ownTakes.add(life.proposals.session) }

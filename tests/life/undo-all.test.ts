@@ -28,7 +28,7 @@ async function open() {
   const seen = async () => {
     const before = shown()
     await machine.clock.pass(1_000)
-    expect(life.list.agreed.view().items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)).toEqual(before)
+    expect(life.replica.agreed.view().items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)).toEqual(before)
     return before
   }
   return { edits, life, machine, add, shown, seen }

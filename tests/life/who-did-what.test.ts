@@ -12,13 +12,13 @@ test('the list tells who made and who deleted its items, and deleted ones come b
   const edits = new Edits(life)
   const people = new People()
   const who = whoDidWhat(life, people)
-  const texts = () => life.list.agreed.view().items.map(({ text }) => text)
+  const texts = () => life.replica.agreed.view().items.map(({ text }) => text)
   edits.add(
     null,
     ['Tent', 'Rope', 'Kite'].map((text) => ({ text, done: false })),
   )
   await machine.clock.pass(1_000)
-  const [tent, rope] = life.list.agreed.view().items
+  const [tent, rope] = life.replica.agreed.view().items
   edits.delete(rope!.id)
   edits.delete(tent!.id)
   await machine.clock.pass(1_000)

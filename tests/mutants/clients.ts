@@ -106,7 +106,7 @@ const GATES: readonly Mutant[] = [
   mutant(
     'the leader looks for repeated commands only among the applied ones',
     'ours',
-    gate('Math.max(this.#appended.get(session) ?? 0, this.#applier.lastSeq(session))', 'this.#applier.lastSeq(session)', '#last'),
+    gate('Math.max(this.#appended.get(session) ?? 0, this.#replica.lastSeq(session))', 'this.#replica.lastSeq(session)', '#last'),
   ),
   mutant(
     'the leader looks for repeated commands only among those it appended itself',
@@ -137,7 +137,7 @@ const GATES: readonly Mutant[] = [
     'the leader appends commands that no replica can apply',
     'ours',
     gate(
-      "    if (!this.#applier.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }\n",
+      "    if (!this.#replica.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }\n",
       '',
       '#judge',
     ),

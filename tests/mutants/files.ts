@@ -45,7 +45,7 @@ export const FILES = {
   oldCopies: 'shared/copies/old-copies.ts',
   goingBack: 'shared/copies/going-back.ts',
   orphans: 'shared/life/orphans.ts',
-  replicatedMachine: 'shared/host/replicated-machine.ts',
+  replicatedMachine: 'shared/host/hosted-replica.ts',
   shortage: 'shared/life/shortage.ts',
   list: 'shared/list/list.ts',
   machine: 'shared/list/machine.ts',

@@ -9,7 +9,7 @@ export const LENDING: readonly Mutant[] = [
   mutant(
     'the whole log is lent, not what is applied',
     'ours',
-    lending('const index = applier.lastApplied', 'const index = log.lastIndex', '#newest'),
+    lending('const index = replica.lastApplied', 'const index = log.lastIndex', '#newest'),
   ),
   mutant(
     'a node that is lent a copy stays in its old term',

@@ -66,7 +66,7 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'a replica that differs goes on',
     'ours',
-    host("return runner.stop({ why: 'disagrees', index: applier.stop.index })", 'void runner.stop', '#changed'),
+    host("return runner.stop({ why: 'disagrees', index: replica.stop.index })", 'void runner.stop', '#changed'),
   ),
   mutant(
     'the level is raised beyond what a learner can apply',

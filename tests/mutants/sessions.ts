@@ -95,14 +95,14 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'the leader appends commands of an expired session',
     'ours',
-    gate("if (this.#applier.isExpired(session)) return 'known'\n", '', '#judge'),
+    gate("if (this.#replica.isExpired(session)) return 'known'\n", '', '#judge'),
   ),
   mutant(
     'after a snapshot, expired sessions are not noticed',
     'ours',
     applying(
-      'proposals.restored(applier, clock.now())\n    proposals.expire(applier, clock.now())',
-      'proposals.restored(applier, clock.now())',
+      'proposals.restored(replica, clock.now())\n    proposals.expire(replica, clock.now())',
+      'proposals.restored(replica, clock.now())',
       'restore',
     ),
   ),
@@ -118,7 +118,7 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'commands of a session that expired before it was taken over wait for ever',
     'ours',
-    left('      this.#proposals.expire(this.#list, clock.now())\n', '', 'takeOver'),
+    left('      this.#proposals.expire(this.#replica, clock.now())\n', '', 'takeOver'),
   ),
   mutant(
     'an expired command that the list shows is said to be unknown',

@@ -175,7 +175,7 @@ const STATES: readonly Mutant[] = [
   mutant(
     'a client whose command arrived in a snapshot never gets its result',
     'ours',
-    applying('    proposals.restored(applier, clock.now())\n', '', 'restore'),
+    applying('    proposals.restored(replica, clock.now())\n', '', 'restore'),
   ),
   mutant(
     'a snapshot is taken however small the log is beside it',

@@ -1,7 +1,7 @@
 /** Logs for tests: commands of sessions as entries, and a state machine that adds numbers. */
 import type { Hashing } from '../../shared/replica/checksum.ts'
 import type { SessionLimits } from '../../shared/replica/sessions.ts'
-import type { Applied, CommandContext, Machine, ReplicaBody, ReplicaEntry } from '../../shared/replica/machine.ts'
+import type { Applied, CommandContext, StateMachine, ReplicaBody, ReplicaEntry } from '../../shared/replica/machine.ts'
 
 export function command(session: string, seq: number, bytes: readonly number[], settled = 0): ReplicaBody {
   return { type: 'command', command: { header: { session, seq, settled }, bytes: Uint8Array.from(bytes) } }
@@ -17,7 +17,7 @@ export const ENDLESS: SessionLimits = { from: 2, count: Infinity, idle: Infinity
 export const UNHASHED: Hashing = { every: Infinity, hash: () => new Uint8Array() }
 
 /** Each command is one byte, and its result is the sum so far. 255 is a command of a newer build. */
-export class Adder implements Machine<number> {
+export class Adder implements StateMachine<number> {
   sum = 0
   readonly seen: (CommandContext & { readonly level: number })[] = []
 

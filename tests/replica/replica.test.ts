@@ -3,7 +3,7 @@ import { describe, expect, expectTypeOf, test } from 'vitest'
 import type { CommandResult } from '../../shared/list/commands.ts'
 import { ListMachine } from '../../shared/list/machine.ts'
 import type { Entry } from '../../shared/raft/types.ts'
-import type { Machine, ReplicaEntry } from '../../shared/replica/machine.ts'
+import type { StateMachine, ReplicaEntry } from '../../shared/replica/machine.ts'
 import { Replica } from '../../shared/replica/replica.ts'
 import type { ReplicaLevels } from '../../shared/replica/replica.ts'
 import { Adder, command, ENDLESS, log, UNHASHED } from './log.ts'
@@ -264,5 +264,5 @@ describe('snapshots', () => {
 
 test('raft’s entries and the list fit as they are', () => {
   expectTypeOf<Entry>().toExtend<ReplicaEntry>()
-  expectTypeOf<ListMachine>().toExtend<Machine<CommandResult>>()
+  expectTypeOf<ListMachine>().toExtend<StateMachine<CommandResult>>()
 })

@@ -8,7 +8,7 @@ interface Talk {
   said: string[]
 }
 const RULES = { commands: { say: (state: Talk, word: string) => state.said.push(word) } }
-const said = (tab: RoomTab): readonly string[] => (tab.list.agreed as Talk).said
+const said = (tab: RoomTab): readonly string[] => (tab.replica.agreed as Talk).said
 
 async function two(): Promise<{ readonly rooms: Rooms; readonly tabs: readonly [RoomTab, RoomTab] }> {
   const rooms = await Rooms.begin({ said: [] }, RULES)

@@ -38,4 +38,4 @@ test.each(Array.from({ length: 6 }, (_, seed) => seed))('O1: seed %i', async (se
   expect(countOf(tabs[0]!)).toBeGreaterThanOrEqual(Math.max(...(answers as number[])))
 })
 
-const countOf = ({ list }: RoomTab): number => (list.agreed as Counter).count
+const countOf = ({ replica }: RoomTab): number => (replica.agreed as Counter).count

@@ -4,14 +4,14 @@ import { Lives } from '../../shared/copies/lives.ts'
 import { beginWith, storeFounder } from '../../shared/life/new-nodes.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
-import { replicaOf, RoomMachine } from '../../shared/room/machine.ts'
-import type { Rules } from '../../shared/room/machine.ts'
+import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
+import type { Rules } from '../../shared/room/room-replica.ts'
 import { packGiven } from '../../shared/room/payload.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { roomKind } from '../../shared/room/room-kind.ts'
 import { Machine, ROOM } from '../life/machine.ts'
 
-export type RoomTab = Lives<RoomAnswer, RoomMachine>
+export type RoomTab = Lives<RoomAnswer, RoomReplica>
 
 /** All browsers share one clock and one network. */
 export class Rooms {
@@ -26,7 +26,7 @@ export class Rooms {
 
   static async begin(start: object, rules: Omit<Rules, 'wall' | 'version'>): Promise<Rooms> {
     const rooms = new Rooms(rules)
-    const machine = new RoomMachine(replicaOf(1, REPLICA), rooms.rules(1))
+    const machine = new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
     machine.begin(plain(start, 'start'), 0)
     const options = { ...rooms.first.options('founding'), room: ROOM }
     const founded = await storeFounder(options, { cluster: '0'.repeat(32) }, (minting) => beginWith(options.disk, minting, machine))
@@ -41,9 +41,9 @@ export class Rooms {
   /** `skew`: by how much the clock of this tab's computer is ahead. */
   async tab(browser: Machine, name: string, { version = 1, skew = 0 } = {}): Promise<RoomTab> {
     const { clock, net } = this.first
-    const replica = replicaOf(version, REPLICA)
-    const options = { ...browser.options(name), replica, clock, transport: net.open(name), mintId: () => `${name}-${++this.#ids}` }
-    const opened = new Lives(options, roomKind(replica, this.rules(version, skew), name), { changed: () => {} }).begin()
+    const replication = replicationOf(version, REPLICA)
+    const options = { ...browser.options(name), replication, clock, transport: net.open(name), mintId: () => `${name}-${++this.#ids}` }
+    const opened = new Lives(options, roomKind(replication, this.rules(version, skew), name), { changed: () => {} }).begin()
     await this.pass(50)
     return opened
   }

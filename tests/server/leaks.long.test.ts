@@ -117,8 +117,8 @@ test('after ten thousand edits, memory and the folder of the keeper are as large
   const left = await leftBy(50, async () => {
     const texts = Array.from({ length: 100 }, (_, k) => `${k} `.padEnd(500, 'tent '))
     await Promise.all(texts.map((text) => tab.add(text)))
-    const { items } = tab.life.list.agreed.view()
-    await Promise.all(items.map(({ id }) => tab.life.submit(bytesOf({ type: 'delete', id }, tab.life.list.level))))
+    const { items } = tab.life.replica.agreed.view()
+    await Promise.all(items.map(({ id }) => tab.life.submit(bytesOf({ type: 'delete', id }, tab.life.replica.level))))
     sizes.push(readdirSync(folder, { recursive: true }).reduce((sum, name) => sum + statSync(join(folder, String(name))).size, 0))
   })
   expect(tab.items).toEqual([])

@@ -90,8 +90,8 @@ test('after a night of editing, disks and timers hold no more than after its fir
   }
   expect(world.violation).toBeNull()
   expect(cluster.pages.map(({ life }) => life!.proposals.count)).toEqual([0, 0, 0])
-  expect(new Set(cluster.pages.map(({ life }) => life!.list.lastApplied)).size).toBe(1)
-  expect(cluster.pages[0]!.life!.list.lastApplied).toBeGreaterThan(TIMES * EDITS_IN_A_ROW)
+  expect(new Set(cluster.pages.map(({ life }) => life!.replica.lastApplied)).size).toBe(1)
+  expect(cluster.pages[0]!.life!.replica.lastApplied).toBeGreaterThan(TIMES * EDITS_IN_A_ROW)
   const most = (what: keyof (typeof held)[0], some: typeof held): number => Math.max(...some.map((one) => one[what]))
   const [first, last] = [held.slice(0, TIMES / 4), held.slice(-TIMES / 4)]
   for (const what of ['bytes', 'records', 'planned'] as const) expect(most(what, last), what).toBeLessThanOrEqual(1.1 * most(what, first))

@@ -43,11 +43,11 @@ const terms = ({ pages }: Cluster): readonly number[] => pages.flatMap(({ nodes 
 
 /** From an edit until it is agreed in its tab, in virtual time. */
 async function agreedAfter(world: World, page: SimPage): Promise<number> {
-  const before = page.life!.list.lastApplied
+  const before = page.life!.replica.lastApplied
   const since = world.now
   page.deliver(() => page.life!.host.resting.use())
   page.deliver(() => void page.life!.submit(new Uint8Array(1)))
-  while (page.life!.proposals.count > 0 || page.life!.list.lastApplied === before) await world.run(world.now + 5)
+  while (page.life!.proposals.count > 0 || page.life!.replica.lastApplied === before) await world.run(world.now + 5)
   return world.now - since
 }
 

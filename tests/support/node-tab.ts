@@ -68,7 +68,7 @@ export class NodeBrowser {
         connect: (tab, keys) => meshInNode(tab, keys, { clock, introduceBy, isInServer: false, openChannel }),
         watch: () => () => {},
         settings: SETTINGS,
-        replica: REPLICA,
+        replication: REPLICA,
         build: 'test',
         device: 'phone',
         isSeen: () => sight.isSeen,
@@ -101,12 +101,12 @@ export class NodeTab {
 
   /** Its items, as the page would show them. */
   get items(): readonly string[] {
-    return this.life.list.agreed.view().items.map(({ text }) => text)
+    return this.life.replica.agreed.view().items.map(({ text }) => text)
   }
 
   /** Resolves once it is agreed. */
   add(text: string): Promise<CommandResult> {
-    return this.life.submit(bytesOf({ type: 'add', after: null, text }, this.life.list.level))
+    return this.life.submit(bytesOf({ type: 'add', after: null, text }, this.life.replica.level))
   }
 
   /** Resolves when this holds. Asked after each change. */

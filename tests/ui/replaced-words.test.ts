@@ -5,7 +5,7 @@
  */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { ReplacedWords } from '../../client/state/replaced-words.ts'
-import { ReplicatedList } from '../../shared/open-list/replicated-list.ts'
+import { ListReplica } from '../../shared/open-list/list-replica.ts'
 import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import type { Command } from '../../shared/list/commands.ts'
 import type { Entry } from '../../shared/raft/types.ts'
@@ -41,8 +41,8 @@ class Log {
   /** A page of this person that opens when the log is complete. */
   openedBy(person: string): ReplacedWords {
     const words = new ReplacedWords('room', person, () => false)
-    const list = new ReplicatedList({ ...REPLICA, levels: { min: 1, max: UNION_LEVEL } }, (applied) => words.heard(applied))
-    for (const entry of this.#entries) list.apply(entry)
+    const replica = new ListReplica({ ...REPLICA, levels: { min: 1, max: UNION_LEVEL } }, (applied) => words.heard(applied))
+    for (const entry of this.#entries) replica.apply(entry)
     return words
   }
 }

@@ -3,7 +3,7 @@ import { Lives } from '../../copies/lives.ts'
 import type { NodeId } from '../../host/ports.ts'
 import { beginWith, storeFounder } from '../../life/new-nodes.ts'
 import { plain } from '../../room/draft.ts'
-import { replicaOf, RoomMachine, type Rules } from '../../room/machine.ts'
+import { replicationOf, RoomReplica, type Rules } from '../../room/room-replica.ts'
 import { packGiven, type RoomAnswer } from '../../room/payload.ts'
 import { roomKind } from '../../room/room-kind.ts'
 import type { SimMachine } from '../machine.ts'
@@ -22,13 +22,13 @@ const WAITING_MAX = 20
 
 export class Hall extends Browsers {
   readonly answers = new Set<unknown>()
-  readonly #lives = new WeakMap<SimPage, Lives<RoomAnswer, RoomMachine>>()
+  readonly #lives = new WeakMap<SimPage, Lives<RoomAnswer, RoomReplica>>()
 
   async foundRoom(machine: SimMachine): Promise<void> {
     const seat = machine.newTab(null)
     const page = new SimPage(this, machine, seat)
     const { disk, clock } = page.options
-    const state = new RoomMachine(this.#replica, this.#rulesOf(page))
+    const state = new RoomReplica(this.#replication, this.#rulesOf(page))
     state.begin(START, Math.round(clock.wall()))
     this.world.answered()
     await storeFounder(page.options, { cluster: FIRST }, (minting) => beginWith(disk, minting, state))
@@ -45,13 +45,13 @@ export class Hall extends Browsers {
     })
   }
 
-  lifeOf(page: SimPage): Lives<RoomAnswer, RoomMachine> | null {
+  lifeOf(page: SimPage): Lives<RoomAnswer, RoomReplica> | null {
     return this.#lives.get(page) ?? null
   }
 
   /** What each page shows. */
   get counts(): readonly number[] {
-    return this.pages.map((page) => (this.lifeOf(page)?.list.agreed as Counter | undefined)?.count ?? 0)
+    return this.pages.map((page) => (this.lifeOf(page)?.replica.agreed as Counter | undefined)?.count ?? 0)
   }
 
   override stopped(page: SimPage, node: NodeId): void {
@@ -62,9 +62,9 @@ export class Hall extends Browsers {
   }
 
   protected override load(page: SimPage): void {
-    const replica = this.#replica
+    const replication = this.#replication
     page.load(
-      (changed) => new Lives({ ...page.options, replica }, roomKind(replica, this.#rulesOf(page), page.name), { changed }).begin(),
+      (changed) => new Lives({ ...page.options, replication }, roomKind(replication, this.#rulesOf(page), page.name), { changed }).begin(),
       (life) => this.#lives.set(page, life),
     )
   }
@@ -75,9 +75,9 @@ export class Hall extends Browsers {
     this.answers.add(answer)
   }
 
-  get #replica(): ReturnType<typeof replicaOf> {
+  get #replication(): ReturnType<typeof replicationOf> {
     const { checksumEvery, sessions } = this.profile
-    return replicaOf(1, { checksumEvery, sessions })
+    return replicationOf(1, { checksumEvery, sessions })
   }
 
   #rulesOf({ clock }: SimPage): Rules {

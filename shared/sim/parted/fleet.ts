@@ -2,7 +2,7 @@
 import type { NodeId } from '../../host/ports.ts'
 import { found } from '../../open-list/new-list.ts'
 import { conflictsIn } from '../../open-list/conflicts.ts'
-import type { AppliedCommand } from '../../open-list/replicated-list.ts'
+import type { AppliedCommand } from '../../open-list/list-replica.ts'
 import type { RaftNode } from '../../raft/node.ts'
 import { isMember } from '../../raft/quorum.ts'
 import type { ClusterId } from '../../wire/envelope.ts'

@@ -25,8 +25,8 @@ export function edit(fleet: Browsers, page: SimPage, dice: Dice, text: string): 
   page.deliver(() => {
     const { life } = page
     if (life === null || life.host.main === null) return
-    const { level } = life.list
-    const seen = overlay(level, life.list.agreed, underWay(life)).list
+    const { level } = life.replica
+    const seen = overlay(level, life.replica.agreed, underWay(life)).list
     const steps = stepsOf.get(page) ?? { undo: [], redo: [] }
     stepsOf.set(page, steps)
     const wish = dice.below(12)
@@ -39,11 +39,11 @@ export function edit(fleet: Browsers, page: SimPage, dice: Dice, text: string): 
 }
 
 function submit({ truth, world }: Browsers, page: SimPage, life: NonNullable<SimPage['life']>, command: Command): CommandId {
-  const { list, proposals } = life
+  const { replica, proposals } = life
   const id = commandId(proposals.session, proposals.nextSeq)
-  truth.given(id, command, { page: page.tab, list })
+  truth.given(id, command, { page: page.tab, replica })
   if (world.isTracing) world.trace(page.name, `gives ${id} ${JSON.stringify(command)}`)
-  void life.submit(packCommand(forLevel(list.level, { ...command, at: Math.floor(world.now / 60_000) })))
+  void life.submit(packCommand(forLevel(replica.level, { ...command, at: Math.floor(world.now / 60_000) })))
   return id
 }
 
@@ -75,8 +75,8 @@ export function decide(fleet: Browsers, page: SimPage, dice: Dice): void {
     const conflict = dice.pick(life.conflicts)
     fleet.truth.list([conflict])
     for (const wanted of dice.chance(0.5) ? conflict.use : []) {
-      const { list } = life
-      const item = wanted.type === 'edit' ? list.agreed.order.find(wanted.id)?.item : undefined
+      const { replica } = life
+      const item = wanted.type === 'edit' ? replica.agreed.order.find(wanted.id)?.item : undefined
       const newest = wanted.type !== 'edit' || item === undefined ? wanted : { ...wanted, revision: item.revision, was: item.text }
       submit(fleet, page, life, newest)
     }

@@ -2,7 +2,7 @@
 import type { Millis } from '../../host/ports.ts'
 import { ListLives } from '../../open-list/list-lives.ts'
 import { afterLog } from '../../life/kept-log.ts'
-import { ReplicatedList } from '../../open-list/replicated-list.ts'
+import { ListReplica } from '../../open-list/list-replica.ts'
 import { replay } from '../../wire/replay.ts'
 import { LEVELS, SESSIONS, UNION_LEVEL } from '../../limits.ts'
 import { configurationOf } from '../../raft/node.ts'
@@ -147,21 +147,21 @@ export async function demandReunion(fleet: Browsers): Promise<readonly string[]>
   const { machines, network, truth, world } = fleet
   // From here on nobody is lost.
   fleet.doomed = null
-  const replica = {
+  const replication = {
     levels: { min: LEVELS.min, max: LEVELS.max },
     checksumEvery: fleet.profile.checksumEvery,
     sessions: fleet.profile.sessions,
   }
   const isOpen = ({ isGuest, pages }: SimMachine): boolean => !isGuest || pages.length > 0
   const copies = machines.filter(isOpen).flatMap(({ storage }) =>
-    [...storage.journals.values()].flatMap((records): readonly ReplicatedList[] => {
+    [...storage.journals.values()].flatMap((records): readonly ListReplica[] => {
       const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))
       if (!read.ok) return []
       const { cluster, commitIndex, compaction, entries } = read.value
       // A leader with a copied or restored disk may never have had what nobody knows to be committed, and removes it.
       const kept = entries.filter(({ index }) => index <= commitIndex || !fleet.isLawless(cluster))
-      const list = afterLog(new ReplicatedList(replica), { snapshot: compaction?.snapshot ?? null, entries: kept })
-      return list === null || list.lastApplied === 0 ? [] : [list]
+      const replica = afterLog(new ListReplica(replication), { snapshot: compaction?.snapshot ?? null, entries: kept })
+      return replica === null || replica.lastApplied === 0 ? [] : [replica]
     }),
   )
   const survivors = truth.survivors(copies)
@@ -188,14 +188,14 @@ export async function demandReunion(fleet: Browsers): Promise<readonly string[]>
   }
   if (world.violation !== null || fleet.isSpoiled) return survivors
   for (const machine of machines) fleet.hearListed(machine)
-  const problem = copies.length === 0 ? null : truth.problemWith(fleet.pages[0]!.life!.list, survivors)
+  const problem = copies.length === 0 ? null : truth.problemWith(fleet.pages[0]!.life!.replica, survivors)
   if (problem !== null) world.fail('what was agreed is there, once, or listed', problem)
   return survivors
 }
 
 function areTogether({ machines, pages }: Browsers): boolean {
   const clusters = new Set(pages.map(({ life }) => life?.host.cluster))
-  const applied = new Set(pages.map(({ life }) => life?.list.lastApplied))
+  const applied = new Set(pages.map(({ life }) => life?.replica.lastApplied))
   const leaders = pages.flatMap(({ nodes }) => nodes).filter(({ role }) => role.name === 'leader')
   const isCalm = pages.every(({ life }) => life !== null && life.proposals.count === 0)
   const hasOld = machines.some(({ storage }) =>
@@ -219,7 +219,7 @@ export function picture({ machines }: Browsers): string {
               .voters.map((voter) => voter.node)
               .join()}`,
         )
-        return `  ${name} ${life?.phase.at} in ${life?.host.cluster} level ${life?.list.level} at ${life?.list.time.toString(36)} pending ${waiting(life)} leader ${life?.status.leader} ${states.join('; ')}`
+        return `  ${name} ${life?.phase.at} in ${life?.host.cluster} level ${life?.replica.level} at ${life?.replica.time.toString(36)} pending ${waiting(life)} leader ${life?.status.leader} ${states.join('; ')}`
       }),
     ])
     .join('\n')
@@ -227,5 +227,5 @@ export function picture({ machines }: Browsers): string {
 
 function waiting(life: SimPage['life']): string {
   const pending = life?.proposals.pending() ?? []
-  return pending.map(({ session, seq }) => `${session}.${seq} after ${life?.list.lastSeq(session)}`).join()
+  return pending.map(({ session, seq }) => `${session}.${seq} after ${life?.replica.lastSeq(session)}`).join()
 }

@@ -65,7 +65,7 @@ export class Sights {
     const lacks = this.#lacks.get(page) ?? new Map<ItemId, Millis>()
     this.#known.set(storage, known)
     this.#lacks.set(page, lacks)
-    const shown = life.list.agreed.view().items
+    const shown = life.replica.agreed.view().items
     for (const { id, text } of shown) if (!known.has(id)) known.set(id, { text, since: world.now })
     const ids = new Set(shown.map(({ id }) => id))
     for (const [id, { text, since }] of known) {
@@ -79,9 +79,9 @@ export class Sights {
   /** The page shows its copy as the list. */
   #hasArrived(page: SimPage, life: ListLives): boolean {
     const copy = ownCopy(life)
-    const isWhole = copy !== null && copy.isMember && copy.committedElsewhere > 0 && life.list.lastApplied >= copy.committedElsewhere
-    if (life.list.lastApplied > 0 && (life.hadStored || isWhole)) this.#arrived.add(page)
+    const isWhole = copy !== null && copy.isMember && copy.committedElsewhere > 0 && life.replica.lastApplied >= copy.committedElsewhere
+    if (life.replica.lastApplied > 0 && (life.hadStored || isWhole)) this.#arrived.add(page)
     // A page of an older build cannot read all of a newer list, and asks its user to reload.
-    return this.#arrived.has(page) && life.phase.at === 'here' && life.list.stop === null
+    return this.#arrived.has(page) && life.phase.at === 'here' && life.replica.stop === null
   }
 }

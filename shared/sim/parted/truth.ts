@@ -1,5 +1,5 @@
 /** What people saw agreed, wherever it was, and what must have become of it once all are back together. */
-import type { AppliedCommand, ReplicatedList } from '../../open-list/replicated-list.ts'
+import type { AppliedCommand, ListReplica } from '../../open-list/list-replica.ts'
 import type { Conflict } from '../../open-list/unseen.ts'
 import { commandId, sessionOf } from '../../list/commands.ts'
 import type { Command, ItemId } from '../../list/commands.ts'
@@ -62,8 +62,8 @@ export class Truth {
   }
 
   /** Those of them that one of these copies has. If all who had one are lost, its number may have been filled. */
-  survivors(copies: readonly ReplicatedList[]): readonly string[] {
-    const isIn = (id: string, command: Command, copy: ReplicatedList): boolean => {
+  survivors(copies: readonly ListReplica[]): readonly string[] {
+    const isIn = (id: string, command: Command, copy: ListReplica): boolean => {
       const [session, seq] = sessionOf(id)!
       const isFilled = copy.resultOf(session, seq)?.ok === false || (command.type === 'add' && copy.agreed.order.find(id) === null)
       return copy.lastSeq(session) >= seq && !isFilled
@@ -72,39 +72,40 @@ export class Truth {
   }
 
   /** Describes what is wrong with the united list. Null if nothing is. */
-  problemWith(list: ReplicatedList, survivors: readonly string[]): string | null {
-    const texts = list.agreed.view().items.map(({ text }) => text)
+  problemWith(replica: ListReplica, survivors: readonly string[]): string | null {
+    const texts = replica.agreed.view().items.map(({ text }) => text)
     const twice = texts.find((text, at) => texts.indexOf(text) !== at)
     if (twice !== undefined) return `"${twice}" is there twice`
     for (const id of survivors) {
       const [session, seq] = sessionOf(id)!
-      if (list.lastSeq(session) < seq && !list.isExpired(session)) return `${id} was shown as agreed and never seen again`
+      if (replica.lastSeq(session) < seq && !replica.isExpired(session)) return `${id} was shown as agreed and never seen again`
       const command = this.#shown.get(id)!
-      if (command.type === 'add' && !this.#isAccountedFor(id, command.text, list)) return `${id} ("${command.text}") was agreed and is gone`
-      if (command.type === 'edit' && !this.#hasWords(id, command, list))
+      if (command.type === 'add' && !this.#isAccountedFor(id, command.text, replica))
+        return `${id} ("${command.text}") was agreed and is gone`
+      if (command.type === 'edit' && !this.#hasWords(id, command, replica))
         return `${id} changed ${command.id} to "${command.text}", which is gone`
     }
     const sure = new Set(survivors)
     const isListed = (item: ItemId | null): boolean =>
       item === null ? this.#isNameListed : [this.#listed, this.#listedTakes].some((listed) => listed.has(item))
-    return this.#values.problemWith(list, (id) => sure.has(id), isListed)
+    return this.#values.problemWith(replica, (id) => sure.has(id), isListed)
   }
 
-  #isAccountedFor(id: ItemId, text: string, list: ReplicatedList): boolean {
-    const slot = list.agreed.order.find(id)
+  #isAccountedFor(id: ItemId, text: string, replica: ListReplica): boolean {
+    const slot = replica.agreed.order.find(id)
     // An item that is listed as missing has its last words there.
     const texts = [text, ...[...this.#edits.values()].flatMap((edit) => (edit.id === id ? edit.text : []))]
     return (slot !== null && !slot.deleted) || this.#deleted.has(id) || this.#listed.has(id) || texts.some((one) => this.#listed.has(one))
   }
 
   /** The words are there, in the item's history, or listed, or somebody replaced them by others for which that is so. */
-  #hasWords(id: string, { id: item, text }: Edit, list: ReplicatedList, asked = new Set<string>()): boolean {
+  #hasWords(id: string, { id: item, text }: Edit, replica: ListReplica, asked = new Set<string>()): boolean {
     asked.add(id)
-    const slot = list.agreed.order.find(item)
+    const slot = replica.agreed.order.find(item)
     const isThere = slot !== null && !slot.deleted && slot.item.text.includes(text)
-    const isRemembered = list.agreed.past?.of(item).some(({ was }) => was?.includes(text)) === true
+    const isRemembered = replica.agreed.past?.of(item).some(({ was }) => was?.includes(text)) === true
     if (isThere || isRemembered || this.#listed.has(text) || this.#deleted.has(item)) return true
     const later = [id, text].flatMap((one) => [...(this.#replacedBy.get(one) ?? [])])
-    return later.some((one) => !asked.has(one) && this.#hasWords(one, this.#edits.get(one)!, list, asked))
+    return later.some((one) => !asked.has(one) && this.#hasWords(one, this.#edits.get(one)!, replica, asked))
   }
 }

@@ -1,7 +1,7 @@
-/** The list as the state machine of one tab. */
+/** The replica of a list in one tab. It also tells the page what was applied. */
 import type { PendingCommand } from '../host/proposals.ts'
-import { ReplicatedMachine } from '../host/replicated-machine.ts'
-import type { AppliedEntry, ReplicaSettings } from '../host/replicated-machine.ts'
+import { HostedReplica } from '../host/hosted-replica.ts'
+import type { AppliedEntry, ReplicaSettings } from '../host/hosted-replica.ts'
 import { commandId, forLevel, itemsOf, sessionOf } from '../list/commands.ts'
 import type { Command, CommandId, CommandResult, ItemId } from '../list/commands.ts'
 import type { Item, List } from '../list/list.ts'
@@ -36,7 +36,7 @@ export interface United {
   readonly changes: readonly CommandId[]
 }
 
-export class ReplicatedList extends ReplicatedMachine<CommandResult> {
+export class ListReplica extends HostedReplica<CommandResult> {
   readonly #applied: ((applied: AppliedCommand) => void) | undefined
   readonly #united: ((united: United) => void) | undefined
   /** Unions whose last part has not arrived, by session. */
@@ -102,7 +102,7 @@ export class ReplicatedList extends ReplicatedMachine<CommandResult> {
     return parsed.ok ? parsed.value : null
   }
 
-  override apply(entry: Entry, batch?: Batch): (AppliedEntry<CommandResult> & { readonly isUnion: boolean }) | null {
+  override apply(entry: Entry, batch?: Batch): AppliedEntry<CommandResult> | null {
     const before = this.#applied === undefined ? null : this.#itemUnder(entry)
     const outcome = super.apply(entry, batch)
     if (outcome === null || entry.body.type !== 'command') return null

@@ -1,14 +1,13 @@
 /** A replica of any state machine as a host needs it: its snapshots are bytes, and it judges commands before they are in the log. */
 import type { Entry, Index, Levels } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
-import type { Machine } from '../replica/machine.ts'
+import type { StateMachine } from '../replica/machine.ts'
 import { Replica } from '../replica/replica.ts'
 import type { SessionLimits } from '../replica/sessions.ts'
 import { checksum } from '../wire/hash.ts'
 import { pack } from '../wire/msgpack.ts'
 import { packState, unpackState } from '../wire/snapshot.ts'
-import type { Applier } from './applier.ts'
-import type { PendingCommand } from './proposals.ts'
+import type { Millis } from './ports.ts'
 
 /** These must be the same for all members of a cluster. */
 export interface ReplicaSettings {
@@ -20,6 +19,24 @@ export interface ReplicaSettings {
   readonly sessions: SessionLimits
 }
 
+export interface PendingCommand {
+  readonly session: string
+  readonly seq: number
+  readonly bytes: Uint8Array
+  /** When it was submitted, by the wall clock. After a reload, when it was taken up again. */
+  readonly since: Millis
+}
+
+/** A state machine whose leader completes each command before it enters the log. `S` is a state, which never changes. */
+export interface Completing<S> {
+  /** The state after everything that was applied here. */
+  applied(): S
+  /** The state after this command of the log. */
+  follow(state: S, bytes: Uint8Array): S
+  /** Must not throw: the next leader would, too. */
+  complete(state: S, bytes: Uint8Array): { readonly state: S; readonly bytes: Uint8Array }
+}
+
 export interface AppliedEntry<R> {
   readonly session: string
   readonly seq: number
@@ -27,20 +44,27 @@ export interface AppliedEntry<R> {
   readonly result: R
   /** The command came a second time. Nothing was applied, and this is the first result. */
   readonly isRepeated: boolean
+  /** The command is a union, which may bring in commands of other sessions. */
+  readonly isUnion?: boolean
 }
 
 /** The outcome of a command whose session was forgotten, if the state machine cannot tell whether it was applied. */
 export const UNKNOWN = Symbol('not known whether it was applied')
 
-export class ReplicatedMachine<R> extends Replica<R> implements Applier {
-  constructor(machine: Machine<R>, { levels, checksumEvery, sessions }: ReplicaSettings) {
+export class HostedReplica<R> extends Replica<R> {
+  /** If the leader completes commands, those that are not valid wait for another leader. */
+  declare readonly completing?: Completing<unknown>
+
+  constructor(machine: StateMachine<R>, { levels, checksumEvery, sessions }: ReplicaSettings) {
     super(machine, levels, { every: checksumEvery, hash: (snapshot) => checksum(pack(snapshot)) }, sessions)
   }
 
+  /** The outcome of a waiting command whose session has expired. Only the state can show whether it was applied. */
   decide(_command: PendingCommand): unknown {
     return UNKNOWN
   }
 
+  /** True if the command can be applied at the level in force. */
   isValid(_bytes: Uint8Array): boolean {
     return true
   }
@@ -50,23 +74,24 @@ export class ReplicatedMachine<R> extends Replica<R> implements Applier {
     return null
   }
 
+  /** True if the command builds on another one that was not applied here yet. */
   isEarly(_command: PendingCommand): boolean {
     return false
   }
 
-  /** Null once the state machine has stopped. */
+  /** The state after all applied entries. Null once the replica has stopped. */
   override snapshot(): Uint8Array | null {
     this.compare()
     return this.stop === null ? packState(super.snapshot()) : null
   }
 
-  /** Commands that the snapshot contains are not reported one by one. */
+  /** Returns false, and changes nothing, if the bytes are no snapshot. Its commands are not reported one by one. */
   override restore(bytes: Uint8Array): boolean {
     const unpacked = unpackState(bytes)
     return unpacked.ok && super.restore(unpacked.value)
   }
 
-  /** Null for an entry that no client waits for. */
+  /** Applies the next committed entry. Null if no client waits for it. */
   apply(entry: Entry, batch?: Batch): AppliedEntry<R> | null {
     const outcome = this.applyEntry(entry, batch)
     if (outcome.type !== 'applied' && outcome.type !== 'repeated') return null

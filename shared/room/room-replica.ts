@@ -2,11 +2,11 @@
  * The state of a room. The leader runs each command once and writes into the log what it changed; all others take that over. So commands may
  * use clocks and random numbers, and tabs of an older version follow newer rules.
  */
-import type { Completing } from '../host/applier.ts'
+import type { Completing } from '../host/hosted-replica.ts'
 import type { Millis } from '../host/ports.ts'
-import { ReplicatedMachine, type ReplicaSettings } from '../host/replicated-machine.ts'
+import { HostedReplica, type ReplicaSettings } from '../host/hosted-replica.ts'
 import { LIMITS } from '../limits.ts'
-import type { Applied, Machine } from '../replica/machine.ts'
+import type { Applied, StateMachine } from '../replica/machine.ts'
 import { packState } from '../wire/snapshot.ts'
 import { edit, isBranch, isFrozenWithin, TOO_DEEP, type Edited } from './draft.ts'
 import { compare, fits, patched, type Patch } from './patch.ts'
@@ -42,12 +42,12 @@ const LOST: RoomAnswer = [1, 'Nobody knows whether this command was run: this br
 const levelOf = (version: number): number => 2 + version
 
 /** The same in all tabs of a room, except for the newest level, which follows from the version of the app. */
-export function replicaOf(version: number, { sessions, ...others }: Omit<ReplicaSettings, 'levels'>): ReplicaSettings {
+export function replicationOf(version: number, { sessions, ...others }: Omit<ReplicaSettings, 'levels'>): ReplicaSettings {
   return { ...others, levels: { min: 1, max: levelOf(version) }, sessions: { ...sessions, from: 1 } }
 }
 
-export class RoomMachine extends ReplicatedMachine<RoomAnswer> {
-  readonly completing: Completing<Kept>
+export class RoomReplica extends HostedReplica<RoomAnswer> {
+  override readonly completing: Completing<Kept>
   readonly #machine: KeptState
   readonly #rules: Rules
   /** By how much the room's time is ahead of this computer's clock. */
@@ -66,7 +66,7 @@ export class RoomMachine extends ReplicatedMachine<RoomAnswer> {
     }
   }
 
-  /** Makes this the state machine of a new room. `start` is plain. */
+  /** Makes this the replica of a new room. `start` is plain. */
   begin(start: unknown, time: Millis): void {
     const replica = { version: 1, lastApplied: 1, level: this.levels.max, time, sessions: [], forgottenAt: null }
     this.restore(packState({ ...replica, machine: [start, 0, this.#rules.version] }))
@@ -163,7 +163,7 @@ const tooMuch = (bytes: number): string =>
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error)).toWellFormed().slice(0, 1_000)
 
 /** The part that is the same in all versions of all apps: it takes over what a leader has written. */
-class KeptState implements Machine<RoomAnswer> {
+class KeptState implements StateMachine<RoomAnswer> {
   kept = NOTHING
   /** What is known of commands that this tab has completed and not applied yet. */
   readonly #ahead = new WeakMap<Uint8Array, { readonly from: Kept; readonly to: Kept }>()
