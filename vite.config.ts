@@ -79,10 +79,8 @@ export default defineConfig({
           // "At all": on a busy machine everything takes its time.
           testTimeout: 60_000,
           hookTimeout: 60_000,
-          include: [
-            'tests/*.test.ts',
-            'tests/{bench,package,raft,scenes,mutants,calibration,fuzz,replica,list,wire,host,life,room,recording,mesh,server,contract,lab,ui}/**/*.test.ts',
-          ],
+          // Everything that no other project has, so that the tests of a new folder cannot be forgotten.
+          include: ['tests/**/*.test.ts', '!tests/{sim,spec,explore,e2e,machines,soak}/**'],
         },
       },
       { extends: true, test: { name: 'sim', root: '.', include: ['tests/{sim,spec,explore}/**/*.test.ts'], testTimeout: 600_000 } },

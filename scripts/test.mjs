@@ -23,7 +23,10 @@ const LIMIT_MS = 30 * 60_000
  * The tests of these folders keep no state, so they share loaded modules. Loading takes longer than most of the tests. None depends on a
  * real clock, so they can also have a low priority.
  */
-const PURE = 'raft scenes replica list wire host life recording mutants mesh lab ui/text ui/bring-in fuzz calibration'.split(' ')
+const PURE = [
+  ...'raft replica list wire host life copies open-list recording mesh tab state lab ui/text ui/bring-in'.split(' '),
+  ...'scenes mutants fuzz calibration'.split(' '),
+]
 /** For them and for the simulated worlds, which keep no state either. */
 const SHARING = ['--no-isolate']
 /** How many simulated worlds (tests/sim/swarm.ts) and damaged inputs of each kind (tests/fuzz/rounds.ts) are tried. */

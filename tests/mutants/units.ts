@@ -8,7 +8,7 @@ import { planting } from './plant.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 /** In this order, after the folder of the mistake itself. */
-const FOLDERS = ['raft', 'scenes', 'replica', 'list', 'wire', 'host', 'life', 'mesh']
+const FOLDERS = ['raft', 'scenes', 'replica', 'list', 'wire', 'host', 'life', 'copies', 'open-list', 'state', 'tab', 'mesh']
 /** Left out: tests that read SPEC.md, measure time, or are only about keys. */
 const LEFT_OUT = ['raft/spec.test.ts', 'list/speed.test.ts', 'wire/keys.test.ts']
 /** For mistakes in the server: its own tests have real sockets. */

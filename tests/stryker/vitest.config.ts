@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config'
 import { BaseSequencer } from 'vitest/node'
 import type { TestSpecification } from 'vitest/node'
 
-const FOLDERS = ['raft', 'scenes', 'replica', 'life', 'host', 'list']
+const FOLDERS = ['raft', 'scenes', 'replica', 'life', 'copies', 'open-list', 'state', 'tab', 'host', 'list']
 const SLOW = ['raft/walk', 'raft/autopilot-life', 'raft/cost', 'raft/log', 'raft/notes', 'replica/agreement', 'scenes/scenes']
 
 /** The first failure ends a run, so the nearest tests come first and slow ones last. */

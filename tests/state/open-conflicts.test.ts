@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import type { Edits } from '../../client/state/edits.ts'
+import { GoingOnState } from '../../client/state/going-on.ts'
+import type { ListLives } from '../../shared/open-list/list-lives.ts'
+import { unseen } from '../../shared/open-list/unseen.ts'
+import { add, Copy } from '../life/replicas.ts'
+
+const SCENE = { fleet: { tabs: [] }, missing: [], unledSince: null, hasList: true, agreedAt: null, now: 0, wall: 0 }
+
+test('G9: words that met a deletion are still to be decided after somebody restored the item', () => {
+  const [laptop, phone] = [new Copy(), new Copy()]
+  for (const copy of [laptop, phone]) copy.give('t0_ada', 1, add('milk'))
+  phone.give('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, text: 'soy milk' })
+  laptop.give('t0_chi', 1, { type: 'delete', id: 't0_ada.1' })
+  const conflicts = unseen(phone.replica, laptop.replica, 0).conflicts
+  const life = { conflicts, replica: laptop.replica, canGoOn: false, isMoving: false } as unknown as ListLives
+  const shown = () => new GoingOnState(life, {} as Edits, () => 0).view({ ...SCENE, status: { leader: 'a' } } as never)?.conflicts
+  expect(shown()).toMatchObject([{ is: 'gone', had: 'soy milk' }])
+  laptop.give('t0_chi', 2, { type: 'restore', id: 't0_ada.1' })
+  expect(shown()).toMatchObject([{ is: 'text', had: 'soy milk' }])
+  laptop.give('t0_chi', 3, { type: 'edit', id: 't0_ada.1', revision: 1, text: 'soy milk' })
+  expect(shown()).toEqual([])
+})

@@ -1,0 +1,66 @@
+/** One toast at a time, for as long as it is true. */
+import { expect, test } from 'vitest'
+import { Edits } from '../../client/state/edits.ts'
+import { ListLives } from '../../shared/open-list/list-lives.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
+import { Machine } from '../life/machine.ts'
+
+async function open(...texts: readonly string[]) {
+  const machine = await Machine.withList()
+  const life = await ListLives.open(machine.options('t1'), () => {})
+  const edits = new Edits(life)
+  await machine.clock.pass(3_000)
+  edits.add(
+    null,
+    texts.map((text) => ({ text, done: false })),
+  )
+  await machine.clock.pass(500)
+  const shown = () => edits.toasts.map((toast) => (toast.is === 'deleted' ? toast.text : toast.is))
+  const idOf = (text: string) => edits.look().overlay.items.find((item) => item.text === text)!.id
+  return { machine, life, edits, shown, idOf }
+}
+
+test('a newer one takes the place of an older one for good', async () => {
+  const { edits, shown, idOf } = await open('Milk', 'Bread')
+  edits.delete(idOf('Milk'))
+  edits.delete(idOf('Bread'))
+  expect(shown()).toEqual(['Bread'])
+  edits.undo(null)
+  expect(shown()).toEqual(['undone'])
+  edits.dismissToast(edits.toasts[0]!.id)
+  expect(shown()).toEqual([])
+})
+
+test('it goes when what it says is no longer true', async () => {
+  const { machine, life, edits, shown, idOf } = await open('Milk')
+  const id = idOf('Milk')
+  edits.delete(id)
+  await machine.clock.pass(500)
+  expect(shown()).toEqual(['Milk'])
+  void life.submit(packCommand({ type: 'restore', id }))
+  await machine.clock.pass(500)
+  expect(shown()).toEqual([])
+  edits.undo(null)
+  edits.undo(null)
+  edits.undo(null)
+  expect(shown()).toEqual(['nothing-to-undo'])
+  edits.add(null, [{ text: 'Eggs', done: false }])
+  expect(shown()).toEqual([])
+})
+
+test('all done items are unticked or deleted in one step, which is taken back in one', async () => {
+  const { edits, shown } = await open('Milk', 'Bread', 'Eggs', 'Rice')
+  const items = () => edits.look().overlay.items.map(({ text, done }) => (done ? `✓${text}` : text))
+  for (const { id, text } of edits.look().overlay.items) if (text !== 'Eggs') edits.do({ type: 'check', id, done: true }, 'check')
+  edits.allDone('delete-done')
+  expect(items()).toEqual(['Eggs'])
+  expect(shown()).toEqual(['deleted-done'])
+  edits.allDone('untick-done')
+  edits.undo(edits.toasts[0]!.id)
+  expect(items()).toEqual(['✓Milk', '✓Bread', 'Eggs', '✓Rice'])
+  edits.allDone('untick-done')
+  expect(items()).toEqual(['Milk', 'Bread', 'Eggs', 'Rice'])
+  expect(shown()).toEqual(['unticked'])
+  edits.undo(null)
+  expect(items()).toEqual(['✓Milk', '✓Bread', 'Eggs', '✓Rice'])
+})
