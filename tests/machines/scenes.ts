@@ -106,6 +106,8 @@ export const machineScenes: readonly MachineScene[] = [
       wires.unplug('a')
       await b.add('Tent')
       await untilAgreed(scene, b, 'Tent')
+      // If both voters were gone within a second, the server would have to wait for one of them.
+      await scene.until('the server votes alone', async () => (await b.status())!.voters.length === 1)
       await b.close()
       const c = await scene.open('c', 'c3', b.link)
       await c.row('Tent').waitFor()
