@@ -40,7 +40,7 @@ export async function copyLeft(
 }
 
 /**
- * The list of that copy, for a page that opens in another cluster. Null if `here` has everything: then the copy is only older, and what was
+ * The replica of that copy, for a page that opens in another cluster. Null if `here` has everything: then the copy is only older, and what was
  * agreed since would be missing on the page for as long as nobody leads.
  */
 export async function replicaLeft<R, M extends HostedReplica<R>>(

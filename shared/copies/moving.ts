@@ -32,7 +32,7 @@ export class Moving<R, M extends HostedReplica<R>> implements Unreported {
   }
 
   /**
-   * `list`: what people have seen until now. Commands under way are held back, because they may build on edits that the other cluster
+   * `replica`: what people have seen until now. Commands under way are held back, because they may build on edits that the other cluster
    * does not have yet.
    */
   begin(replica: M, to: Life<R, M>, copies: { areIn(): Promise<void> }): void {

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { startChromium } from '../support/browser.ts'
 import { p50 } from './figures.ts'
 import type { Figures } from './figures.ts'
-import { foundList, pause } from './tabs.ts'
+import { closeTabs, foundList, leaderFirst, pause } from './tabs.ts'
 
 declare global {
   interface Window {
@@ -21,6 +21,8 @@ const LATEST_MS = 120_000
 const EDITS = 8
 const EDIT_EVERY_MS = 1_500
 const SEEN_WITHIN_MS = 20_000
+/** The leader removes a tab five seconds after its farewell. */
+const REMOVED_WITHIN_MS = 10_000
 
 type Coming = 'in_turn' | 'at_once'
 
@@ -51,6 +53,7 @@ async function classOf(size: number, coming: Coming, base: string): Promise<Figu
     const terms = await founder.evaluate(() => window.flotilla.status()!.term)
     const edits = await editAndLook(pages)
     const termsAfter = await founder.evaluate(() => window.flotilla.status()!.term)
+    const afterLeaving = await leave(pages)
     const name = `class_${size}_${coming}`
     return {
       [`${name}_there_ms_p50`]: Math.round(p50(waited)),
@@ -62,6 +65,7 @@ async function classOf(size: number, coming: Coming, base: string): Promise<Figu
       [`${name}_seen_ms_max`]: Math.round(Math.max(...edits.seen)),
       [`${name}_elections`]: terms - firstTerm,
       [`${name}_elections_later`]: termsAfter - terms,
+      [`${name}_elections_leaving`]: afterLeaving - termsAfter,
     }
   } finally {
     await Promise.all(machines.map((machine) => machine.discard()))
@@ -147,4 +151,13 @@ async function editAndLook(pages: readonly Page[]): Promise<Edits> {
     return id === '' || all.includes(null) ? SEEN_WITHIN_MS : Math.max(...all.map((at) => at! - start))
   })
   return { agreed: made.map(({ took }) => took), seen }
+}
+
+/** Every second tab closes at once, but not the leader's. Returns the term once their nodes are removed and the next edit is agreed. */
+async function leave(pages: readonly Page[]): Promise<number> {
+  const [leader, ...others] = await leaderFirst(pages)
+  await closeTabs(others.filter((_, k) => k % 2 === 0))
+  await pause(REMOVED_WITHIN_MS)
+  await Promise.race([leader!.evaluate(() => window.flotilla.add('Goodbye')), pause(LATEST_MS)])
+  return leader!.evaluate(() => window.flotilla.status()!.term)
 }
