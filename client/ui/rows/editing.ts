@@ -32,10 +32,10 @@ export function followed(editing: Editing, shown: readonly Item[], items: readon
   if (editing.what === 'item') {
     const item = items.find(({ id }) => id === editing.id)
     if (item === undefined) return editing
-    // The own words, sent while the page was hidden, have a revision only now.
     // Nothing was typed yet, so the field shows the new text.
     if (editing.text === editing.from && item.text !== editing.from)
       return { ...editing, text: item.text, from: item.text, revision: item.revision }
+    // Own words that were sent while the page was hidden get their revision only now.
     const isOwn = item.text === editing.from || item.text === editing.sent || item.text === clean(editing.text)
     return isOwn && item.revision !== editing.revision ? { ...editing, from: item.text, revision: item.revision } : editing
   }

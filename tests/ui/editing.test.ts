@@ -1,0 +1,28 @@
+/** What happens to the text in a row's field while the list changes. */
+import { expect, test } from 'vitest'
+import { followed, type Editing } from '../../client/ui/rows/editing.ts'
+import type { Item } from '../../client/ui/view.ts'
+
+const item = (id: string, text: string, revision = 1): Item => ({ id, text, revision, done: false, standing: { is: 'agreed' } })
+const typed = (text: string): Editing => ({ what: 'item', id: 'a', from: 'Milk', revision: 1, text, caret: text.length })
+const SHOWN = [item('a', 'Milk'), item('b', 'Tea'), item('c', 'Jam')]
+
+test('typed text stays when somebody else changes or deletes the item, and so does the revision that its writer saw', () => {
+  expect(followed(typed('Milk, 2 l'), SHOWN, [item('a', 'Oat milk', 2)])).toEqual(typed('Milk, 2 l'))
+  expect(followed(typed('Milk, 2 l'), SHOWN, [])).toEqual(typed('Milk, 2 l'))
+})
+
+test('a field in which nothing is typed yet shows the new text', () => {
+  expect(followed(typed('Milk'), SHOWN, [item('a', 'Oat milk', 2)])).toMatchObject({ text: 'Oat milk', from: 'Oat milk', revision: 2 })
+})
+
+test('own words that were sent meanwhile become the text on which the edit builds', () => {
+  const editing = { ...typed('Milk, 2 l'), sent: 'Milk, 2' }
+  expect(followed(editing, SHOWN, [item('a', 'Milk, 2', 2)])).toMatchObject({ text: 'Milk, 2 l', from: 'Milk, 2', revision: 2 })
+})
+
+test('a new line stays in its place when the items above it are deleted', () => {
+  const draft: Editing = { what: 'draft', after: 'c', from: '', text: 'Salt', caret: 4 }
+  expect(followed(draft, SHOWN, SHOWN.slice(0, 1))).toEqual({ ...draft, after: 'a' })
+  expect(followed(draft, SHOWN, [])).toEqual({ ...draft, after: null })
+})
