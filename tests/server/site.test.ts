@@ -36,6 +36,12 @@ describe('The page and its health', () => {
     expect(again.status).toBe(304)
   })
 
+  test('an idle connection is kept longer than the ten minutes of load balancers', async () => {
+    const { port } = await start({}, { dist: await dist() })
+    const { headers } = await fetch(`http://localhost:${port}/`)
+    expect(Number(/timeout=(\d+)/.exec(headers.get('keep-alive') ?? '')?.[1])).toBeGreaterThan(600)
+  })
+
   test('a tag belongs to one encoding, and is recognised among others and after a proxy marked it as weak', async () => {
     const { port } = await start({}, { dist: await dist() })
     const ask = (accept: string, tag = '') =>
