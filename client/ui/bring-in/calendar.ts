@@ -16,7 +16,7 @@ const LINE = /^([\w-]+)((?:;[^=:]+=(?:"[^"]*"|[^":;])*)*):(.*)$/
 /** 3.8.4.4: `isOneTime`: it is only one time of a task that repeats. */
 type CalendarTask = Task & { readonly isOneTime: boolean }
 
-/** One list for each calendar that has tasks. */
+/** One list for each calendar that has tasks. None if the file is cut off. */
 export function listsInCalendar(text: string): readonly FoundList[] {
   const lists: { name: string; tasks: CalendarTask[] }[] = []
   const open: string[] = []
@@ -34,6 +34,7 @@ export function listsInCalendar(text: string): readonly FoundList[] {
     } else if (within === 'VCALENDAR/VTODO') task.push(line)
     else if (within === 'VCALENDAR' && /^(?:X-WR-CALNAME|NAME)$/.test(name)) lists.at(-1)!.name = cleanLine(unescaped(value))
   }
+  if (open.length > 0) return []
   return lists.flatMap(({ name, tasks }) => {
     const whole = new Set(tasks.flatMap(({ id, isOneTime }) => (isOneTime ? [] : [id])))
     const once = tasks.filter(({ id, isOneTime }) => !isOneTime || !whole.has(id))

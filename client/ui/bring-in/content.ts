@@ -11,8 +11,8 @@ import { listsInRows } from './exported-rows.ts'
 import { nameIn } from './file-names.ts'
 import { asLines, type Found, type FoundList } from './found.ts'
 import { formatOf, type TextFormat } from './known-format.ts'
-import { listsInMarkdown } from './markdown.ts'
-import { listsInMarkup, rowsInPage } from './markup.ts'
+import { hasBoxes, listsInMarkdown } from './markdown.ts'
+import { listsInPage, listsInXml, rowsInPage } from './markup.ts'
 import { listsInRecords } from './records.ts'
 import { rowsOf, tableOf, withText, type Table } from './table.ts'
 import { outlineIn, withBoxes } from './task-texts.ts'
@@ -61,6 +61,9 @@ export function listsIn(file: string, text: string): readonly ListCopy[] {
 }
 
 function readText(file: string, written: string): Lists | Exclude<FileContent, { is: 'lines' }> {
+  // Saved copies come first, because their items may look like anything.
+  const copies = MARKDOWN_NAME.test(file) ? null : copiesIn(written.replace(FENCE, '$1'))
+  if (copies !== null) return { is: 'lists', lists: copies.map(({ name, items }) => ({ name, lines: asLines(items) })) }
   const text = withBoxes(file, written.replace(FENCE, '$1'))
   const format = formatOf(file, text)
   const page = format === 'HTML' ? rowsInPage(text) : null
@@ -71,7 +74,8 @@ function readText(file: string, written: string): Lists | Exclude<FileContent, {
   const outline = outlineIn(file, text)
   if (outline !== null) return { is: 'lists', lists: listsInMarkdown(outline) }
   const isTable = TABLE_NAME.test(file) || page !== null
-  const rows = page !== null ? withText(page) : !isTable && isChat(text) ? null : rowsOf(text, isTable)
+  const isLines = !isTable && (isChat(text) || (MARKDOWN_NAME.test(file) && hasBoxes(text)))
+  const rows = page !== null ? withText(page) : isLines ? null : rowsOf(text, isTable)
   const exported = rows === null ? null : listsInRows(rows)
   if (exported !== null) return { is: 'lists', lists: exported }
   const table = rows === null ? null : tableOf(rows)
@@ -83,13 +87,12 @@ function readText(file: string, written: string): Lists | Exclude<FileContent, {
 function listsInFormat(format: TextFormat, text: string): readonly FoundList[] {
   if (format === 'JSON') return listsInRecords(text)
   if (format === 'iCalendar') return listsInCalendar(text)
-  return format === 'HTML' || format === 'XML' ? listsInMarkup(text) : []
+  if (format === 'HTML') return listsInPage(text)
+  return format === 'XML' ? listsInXml(text) : []
 }
 
 function listsInLines(written: string): readonly FoundList[] {
   const text = withoutDeleted(written)
-  const copies = copiesIn(text)
-  if (copies !== null) return copies.map(({ name, items }) => ({ name, lines: asLines(items) }))
   // A line above others is their name if only these have boxes, or if it ends in a colon and only these have marks.
   const [first = '', ...others] = linesIn(text)
     .map(cleanLine)

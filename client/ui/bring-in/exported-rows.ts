@@ -1,7 +1,7 @@
 /** Reads the tables that list programs export. Their columns say more than which text is an item. */
 import type { FoundList } from './found.ts'
 import { withoutFormatting } from './markdown.ts'
-import { byList, fieldsOf, keyOf } from './records.ts'
+import { byListName, fieldsOf, keyOf } from './records.ts'
 
 /** The cells by the names of their columns. */
 type Row = Readonly<Record<string, string>>
@@ -29,12 +29,7 @@ export function listsInRows(rows: readonly (readonly string[])[]): readonly Foun
     .slice(at + 1)
     .map((row): Row => Object.fromEntries(names[at]!.map((name, column) => [name, row[column] ?? ''])))
     .filter(isTask)
-  const lists = new Set(tasks.map(({ listname, list }) => listname ?? list ?? ''))
-  lists.delete('')
-  return byList(
-    Array.from(lists, (name) => fieldsOf({ id: name, name })),
-    tasks.map((task) => fieldsOf({ ...task, ...partsOf(task) })),
-  ).filter(({ lines }) => lines.length > 0)
+  return byListName(tasks.map((task) => fieldsOf({ ...task, ...partsOf(task) }))).filter(({ lines }) => lines.length > 0)
 }
 
 /** Todoist also has rows for settings and comments. Its sections are lines as they are. */

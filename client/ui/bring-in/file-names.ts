@@ -1,8 +1,8 @@
 /** What list programs say with the names of their files. */
 
 const LIST = /\.(?:json|html?|csv|tsv|txt|md|markdown|ics|enex|opml|zip)$/i
-/** What systems, Google and Notion add. */
-const BESIDE = /(?:^|\/)(?:__MACOSX\/|\.|archive_browser\.html$|index\.html$|Labels\.txt$)/
+/** What systems, Google and Notion add. Google names its first page in the user's language. */
+const BESIDE = /(?:^|\/)(?:__MACOSX\/|\.|archive_browser\.html$|Takeout\/[^/]*\.html$|index\.html$|Labels\.txt$)/
 
 /** Of the files in an archive or a folder. `path`: with the folders in it. */
 export function mayHaveLists(path: string): boolean {

@@ -33,10 +33,17 @@ export function textOf(
   if (wide !== null) return { ok: true, text: new TextDecoder(wide).decode(bytes) }
   if (bytes.subarray(0, 4_096).includes(0)) return { ok: false, why: 'unreadable' }
   try {
-    return { ok: true, text: new TextDecoder('utf-8', { fatal: true }).decode(bytes) }
+    return { ok: true, text: new TextDecoder('utf-8', { fatal: true }).decode(joined(bytes)) }
   } catch {
     return { ok: true, text: new TextDecoder(olderEncodingOf(bytes, languages)).decode(bytes) }
   }
+}
+
+/** Calendars fold long lines after a number of bytes, also within a letter (RFC 5545, 3.1). */
+function joined(bytes: Uint8Array): Uint8Array {
+  if (!/^BEGIN:VCALENDAR/i.test(new TextDecoder().decode(bytes.subarray(0, 20)))) return bytes
+  const isFold = (at: number): boolean => bytes[at] === 10 && (bytes[at + 1] === 32 || bytes[at + 1] === 9)
+  return bytes.filter((byte, at) => !(isFold(at) || isFold(at - 1) || (byte === 13 && isFold(at + 1))))
 }
 
 /** UTF-16 without a byte order mark: in most texts, every second byte of many characters is zero. */

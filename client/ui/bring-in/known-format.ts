@@ -10,6 +10,10 @@ const JSON_START = /^\s*(?:\{\s*["}]|\[\s*(?:[{[]\s*["{[]|\]\s*$|"(?:[^"\\]|\\.)
 /** A line of YAML with a name and a value. */
 const FIELD = /^\s*[\w-]+:\s+\S/m
 const MARKUP_START = /^\s*<(?:[?!]|[a-z][\w:.-]*[\s/>])/i
+const DECLARED = /^\s*<(?:\?xml|!doctype|html)\b/i
+/** A whole page, or a part that begins with an element of HTML. */
+const PAGE =
+  /<(?:!doctype )?html\b|^\s*<(?:!--|(?:head|body|meta|style|title|main|article|section|div|span|form|label|input|table|[uod]l|li|h\d|p|a|b|i)[\s/>])/i
 
 /** Null: people may have written it. */
 export function formatOf(file: string, text: string): TextFormat | null {
@@ -18,13 +22,11 @@ export function formatOf(file: string, text: string): TextFormat | null {
   if (/^\s*\{\\rtf/.test(start)) return 'RTF'
   const component = /^\s*BEGIN:(V[A-Z]+)\s/i.exec(start)?.[1]?.toUpperCase()
   if (component !== undefined) return component === 'VCARD' ? 'vCard' : 'iCalendar'
-  if (MARKUP_START.test(start) && />\s*$/.test(start) && /<\/\w|\/>/.test(start)) return isPage(start) ? 'HTML' : 'XML'
+  const isMarkup = DECLARED.test(start) || (MARKUP_START.test(start) && />\s*$/.test(start) && /<\/\w|\/>/.test(start))
+  if (isMarkup) return PAGE.test(start) ? 'HTML' : 'XML'
   if (/\.ya?ml$/i.test(file) && FIELD.test(start)) return 'YAML'
   return CODE.test(file) || looksLikeCode(start) ? 'code' : null
 }
-
-const isPage = (text: string): boolean =>
-  /<html\b/i.test(text) || !/^\s*<(?:\?xml|!doctype|svg|opml|en-export|plist|rss|feed)\b/i.test(text)
 
 /** Most lines end as statements do, and blocks are opened and closed. */
 function looksLikeCode(text: string): boolean {

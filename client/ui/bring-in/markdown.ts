@@ -1,5 +1,6 @@
 /** Reads lists in Markdown, as notes and documents are saved. */
 import { linesIn } from '../text/clean.ts'
+import { readMark } from '../text/marks.ts'
 import { itemsOf } from '../text/pasted.ts'
 import type { Found, FoundList } from './found.ts'
 
@@ -7,17 +8,21 @@ import type { Found, FoundList } from './found.ts'
 const UNDERLINED = /^(?![-*+>#|\s]|\d+[.)])(.+)\r?\n(?:(=+)|-+)[ \t]*$/gm
 const HEADING = /^ {0,3}(#{1,6})\s+(?=\S)/
 const ENTRY = /^\s*(?:[-*+]|\d+[.)])\s/
+const CODE = /^(```|~~~)[^\n]*\n([^]*?)^\1/gm
+const COMMENT = /^<!--[^]*?-->/gm
 /** A line drawn between parts. */
 const RULE = /^\s*([-*_])(?:\s*\1){2,}\s*$/
 /** Markdown protects characters with a backslash. */
 const PROTECTED = /\\([!-/:-@[-`{-~])/g
 /** Some programs save the properties of a note above its text. */
-const PROPERTIES = /^\ufeff?---[ \t]*\r?\n(?:[^\n]*\n)*?---[ \t]*(?:\r?\n|$)/
+const PROPERTIES = /^\ufeff?---[ \t]*\r?\n(?!- )(?:[^\n]*\n)*?---[ \t]*(?:\r?\n|$)/
 /** Logseq writes the state of a task before its words, and properties below them. */
 const STATE = /^(\s*- )(?:(DONE)|TODO|DOING|LATER|NOW) (?=\S)/gm
 const PROPERTY = /^\s+[\w-]+:: .*$/gm
 /** Stands for a line break within an item while the lines are read. */
 const BREAK = '\ue000'
+/** Before lines of code, so that they are no headings or entries. Cleaning removes it. */
+const UNSEEN = '\u2060'
 /** Protected characters stand from here on while the formatting is removed. */
 const ASIDE = 0xe100
 const SIGNS: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' }
@@ -52,6 +57,9 @@ export function listsInMarkdown(text: string): readonly FoundList[] {
   }))
 }
 
+export const hasBoxes = (text: string): boolean => linesIn(text).some(hasBox)
+const hasBox = (line: string): boolean => typeof readMark(line.trim())?.done === 'boolean'
+
 /** The words of a line. Links to other pages keep their address. */
 export function withoutFormatting(text: string): string {
   const aside = text.replaceAll(PROTECTED, (_, character: string) => String.fromCharCode(ASIDE + character.charCodeAt(0)))
@@ -68,6 +76,8 @@ function linkOf(words: string, address: string): string {
 export function listsInLines(text: string): readonly FoundList[] {
   const whole = text
     .replace(PROPERTIES, '')
+    .replaceAll(COMMENT, '')
+    .replaceAll(CODE, (_, _fence, code: string) => code.replaceAll(/^[ \t]*(?=\S)/gm, UNSEEN))
     .replaceAll(PROPERTY, '')
     .replaceAll(STATE, (_, mark: string, done?: string) => `${mark}[${done === undefined ? ' ' : 'x'}] `)
     .replaceAll(UNDERLINED, (_, words: string, isFirst = '') => `${isFirst === '' ? '##' : '#'} ${words}`)
@@ -99,7 +109,7 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
   for (const line of lines) {
     const last = parts.at(-1)
     const heading = HEADING.exec(line)
-    const is = heading !== null ? 'heading' : !hasEntries || ENTRY.test(line) ? 'entries' : 'words'
+    const is = heading !== null ? 'heading' : !hasEntries || ENTRY.test(line) || (/^\S/.test(line) && hasBox(line)) ? 'entries' : 'words'
     // An indented line below an entry goes on it.
     if (is === 'words' && last?.is === 'entries' && /^\s{2,}\S/.test(line)) last.lines.push(last.lines.pop()! + BREAK + line.trim())
     else if (is !== 'heading' && last?.is === is) last.lines.push(line)

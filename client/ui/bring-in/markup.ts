@@ -3,14 +3,14 @@
  * no script runs and nothing is loaded.
  */
 import { clean, cleanLine } from '../text/clean.ts'
+import { STRUCK } from '../text/ticked.ts'
 import { asLines, type FoundList } from './found.ts'
 import { listsInLines } from './markdown.ts'
 
-export function listsInMarkup(text: string): readonly FoundList[] {
+export function listsInXml(text: string): readonly FoundList[] {
   const start = text.slice(0, 2_000)
   if (/<en-export\b/i.test(start)) return [...parsed(text, 'text/xml').querySelectorAll('note')].map(listInNote)
-  if (/<opml\b/i.test(start)) return [listInOutline(parsed(text, 'text/xml'))]
-  return /^\s*<(?:\?xml|!doctype (?!html))/i.test(start) && !/<html\b/i.test(start) ? [] : listsInPage(parsed(text, 'text/html'))
+  return /<opml\b/i.test(start) ? [listInOutline(parsed(text, 'text/xml'))] : []
 }
 
 /**
@@ -25,9 +25,11 @@ export function rowsInPage(text: string): readonly (readonly string[])[] | null 
   const lengthOf = (one: Element): number => one.textContent.replaceAll(/\s/g, '').length
   const table = [...page.querySelectorAll('table')].toSorted((a, b) => lengthOf(b) - lengthOf(a))[0]
   if (table === undefined || lengthOf(table) * 2 < lengthOf(page.body)) return null
-  const rows = [...table.rows].map((row) => [...row.cells].map((cell) => clean(cell.textContent)))
+  const rows = [...table.rows].map((row) => [...row.cells].map((cell) => clean(cell.textContent) || boxIn(cell)))
   return rows.some((row) => row.length > 1) ? rows : null
 }
+
+const boxIn = (cell: Element): string => (cell.querySelector(BOX) === null ? '' : cell.querySelector(TICKED) === null ? '☐' : '☑')
 
 const parsed = (text: string, type: DOMParserSupportedType): Document => new DOMParser().parseFromString(text, type)
 
@@ -37,7 +39,7 @@ function listInNote(note: Element): FoundList {
   const tasks = [...note.querySelectorAll(':scope > task')].map((task) => {
     return { text: clean(textOf(task, 'title')), done: textOf(task, 'taskStatus') === 'completed' }
   })
-  const written = listsInPage(parsed(textOf(note, 'content'), 'text/html')).flatMap(({ lines }) => lines)
+  const written = listsInPage(textOf(note, 'content')).flatMap(({ lines }) => lines)
   return { name: cleanLine(textOf(note, 'title')), lines: [...written, ...asLines(tasks.filter(({ text }) => text !== ''))] }
 }
 
@@ -55,7 +57,8 @@ function listInOutline(outline: Document): FoundList {
 /** What a page says about a note, beside its text: Google Keep's date, labels and pictures, and the properties of a page of Notion. */
 const ABOUT = '.note > .heading, .note > .chips, .note > .attachments, .note > .annotations, table.properties'
 
-function listsInPage(page: Document): readonly FoundList[] {
+export function listsInPage(text: string): readonly FoundList[] {
+  const page = parsed(text, 'text/html')
   page.querySelectorAll(ABOUT).forEach((about) => about.remove())
   const title = page.querySelector('.title, h1')
   const name = cleanLine((title ?? page.querySelector('title'))?.textContent ?? '')
@@ -68,6 +71,9 @@ const BLOCK = /^(?:address|article|blockquote|d[dlt]|div|figure|footer|form|h[1-
 const SKIPPED = /^(?:head|script|style|svg|template|title)$/
 const TICKED = '.checkbox-on, [checked]:not([checked=false]), [aria-checked=true], [style*="--en-checked:true"], [data-checked=true]'
 const BOX = 'input[type=checkbox], en-todo, .checkbox, [role=checkbox], [style*="--en-checked"], [data-checked]'
+
+/** A whole line is crossed out. */
+const isStruck = (one: Element): boolean => one.matches(STRUCK) && one.textContent.trim() === one.closest('li, p, div')?.textContent.trim()
 
 /** An entry without words. */
 const MARK = /^\s*-(?: \[[ x]\])?\s*$/
@@ -92,6 +98,7 @@ function asMarkdown(body: Element): string {
     else if (isBlock) breakLine()
     if (/^h[1-6]$/.test(node.localName)) add(`${'#'.repeat(Number(node.localName[1]))} `)
     if (node.matches(BOX)) addBox(node.matches(TICKED))
+    else if (isStruck(node) && /^\s*-?\s*$/.test(lines.at(-1)!)) add('☑ ')
     node.childNodes.forEach(write)
     if (isBlock) breakLine()
   }

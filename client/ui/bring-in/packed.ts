@@ -1,5 +1,6 @@
 /** Opens files that contain others: archives, as list programs export them, and the workbooks and documents of office programs. */
 import { unzipSync, type Unzipped } from 'fflate'
+import { readMark } from '../text/marks.ts'
 import { mayHaveLists, withoutTwins } from './file-names.ts'
 import { FILE_BYTES, textOf, type Unread } from './file-text.ts'
 
@@ -85,9 +86,17 @@ function documentIn(file: string, bytes: Uint8Array): readonly FileText[] | Unre
   const document = unpacked(bytes, (name) => name === DOCUMENT)?.[DOCUMENT]
   if (document === undefined) return 'too-large'
   const page = new DOMParser().parseFromString(new TextDecoder().decode(document), 'text/xml')
-  const lines = [...page.getElementsByTagName('w:p')].map((paragraph) => {
-    const parts = [...paragraph.querySelectorAll('*')].filter(({ nodeName }) => /^w:(?:t|tab|br)$/.test(nodeName))
-    return parts.map(({ nodeName, textContent }) => (nodeName === 'w:t' ? textContent : ' ')).join('')
-  })
-  return [{ file, text: lines.join('\n') }]
+  // A box may have a cell of its own, before that of its words.
+  const text = [...page.getElementsByTagName('w:p')].map(wordsOf).join('\n')
+  return [{ file, text: text.replaceAll(/^([☐☑☒])\n(?![☐☑☒])/gm, '$1 ') }]
+}
+
+/** A paragraph that is crossed out is ticked. */
+function wordsOf(paragraph: Element): string {
+  const parts = [...paragraph.querySelectorAll('*')].filter(({ nodeName }) => /^w:(?:t|tab|br)$/.test(nodeName))
+  const words = parts.map(({ nodeName, textContent }) => (nodeName === 'w:t' ? textContent : nodeName === 'w:br' ? '\n' : ' ')).join('')
+  const isStruck = ({ parentElement: run }: Element): boolean =>
+    [...(run?.getElementsByTagName('w:strike') ?? [])].some((strike) => !/^(?:0|false|off)$/.test(strike.getAttribute('w:val') ?? ''))
+  const written = parts.filter(({ textContent }) => textContent.trim() !== '')
+  return written.length > 0 && written.every(isStruck) && readMark(words.trim())?.isSure !== true ? `☑ ${words}` : words
 }

@@ -4,28 +4,14 @@
  */
 import { clean, cleanLine } from '../text/clean.ts'
 import { itemsOf } from '../text/pasted.ts'
+import { namesTicks, TICKED } from '../text/tick-words.ts'
 import { asLines, inOrder, type FoundList, type Task } from './found.ts'
 
-/** By their names, of which only small letters remain. */
+/** By their names, of which only small letters and symbols remain. */
 export type Fields = ReadonlyMap<string, unknown>
 
 const TEXT = ['text', 'title', 'content', 'cardname', 'name', 'summary', 'displayname', 'subject', 'task', 'item', 'todo', 'description']
 const NAME = ['title', 'name', 'displayname']
-const DONE = [
-  'done',
-  'isdone',
-  'checked',
-  'ischecked',
-  'completed',
-  'iscompleted',
-  'complete',
-  'duecomplete',
-  'completedat',
-  'status',
-  'state',
-]
-/** Some programs save the time when a task was done. */
-const SAYS_DONE = /^(?:true|yes|[12]|done|completed?|checked|closed|\d{4}-\d\d-\d\d.*)$/i
 /** `closed`: archived, on a board. */
 const GONE = ['deleted', 'isdeleted', 'istrashed', 'trashed', 'closed', 'archived', 'canceled']
 const ID = ['id', 'taskid', 'globaltaskid', 'cardid']
@@ -34,7 +20,7 @@ const PLACE = ['position', 'pos', 'childorder', 'itemorder', 'order']
 const REPEATS = ['repeat', 'recurrence', 'repeating', 'isrecurring', 'taskrecurrenceid']
 const LIST = ['idlist', 'listname', 'listid', 'projectid', 'categoryid', 'list']
 const LISTS = ['lists', 'tasklists', 'projects', 'categories', 'category']
-const TASKS = ['items', 'listcontent', 'tasks', 'task', 'todos', 'cards', 'reminders', 'messages', 'value', 'results', 'data']
+const TASKS = ['items', 'listcontent', 'tasks', 'task', 'todos', 'cards', 'reminders', 'value', 'results', 'data']
 /** Parts of a task that are saved within it. */
 const STEPS = ['subtasks', 'checklistitems', 'checklist', 'steps', 'children', 'items']
 const WRAPPERS = ['data', 'models', 'attributes']
@@ -47,7 +33,7 @@ export function listsInRecords(json: string): readonly FoundList[] {
     const lists = listsOf(fieldsOf(value))
     const named = Object.entries(value as object)
     // Lists by their names.
-    return lists.length > 0 || !named.every(([, list]) => Array.isArray(list))
+    return lists.some(({ lines }) => lines.length > 0) || !named.every(([, list]) => Array.isArray(list))
       ? lists
       : named.flatMap(([name, list]) => listsAmong(list as unknown[], name))
   } catch {
@@ -55,7 +41,7 @@ export function listsInRecords(json: string): readonly FoundList[] {
   }
 }
 
-export const keyOf = (name: string): string => name.toLowerCase().replaceAll(/[^a-z]/g, '')
+export const keyOf = (name: string): string => name.toLowerCase().replaceAll(/\(.*\)|[^\p{L}\p{So}]/gu, '')
 
 export function fieldsOf(value: unknown): Fields {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return new Map()
@@ -64,26 +50,47 @@ export function fieldsOf(value: unknown): Fields {
 }
 
 function listsOf(fields: Fields): readonly FoundList[] {
-  const [name, note] = [cleanLine(wordsIn(fields, NAME)), fields.get('textcontent')]
+  const [name, texts] = [cleanLine(wordsIn(fields, NAME)), textsIn(fields)]
   const [lists, tasks] = [arrayIn(fields, LISTS), arrayIn(fields, TASKS)]
   if (isGone(fields)) return []
+  if (texts !== null) return [{ name, lines: asLines(texts.flatMap(itemsOf)) }]
   if (lists !== null && tasks !== null) return byList(lists.map(fieldsOf), [...tasks.map(fieldsOf), ...partsIn(fields)])
-  if (lists !== null || tasks !== null) return listsAmong(lists ?? tasks ?? [], name)
-  return typeof note === 'string' ? [{ name, lines: asLines(itemsOf(note)) }] : []
+  return listsAmong(lists ?? tasks ?? [], name)
+}
+
+/** Of a note of Google Keep, whose `tasks` are its reminders, and of a chat. Null if it is neither. */
+function textsIn(fields: Fields): readonly string[] | null {
+  const note = fields.get('textcontent')
+  if (typeof note === 'string' && !fields.has('listcontent')) return [note]
+  return arrayIn(fields, ['messages'])?.map((message) => wordsIn(fieldsOf(message), ['text', 'content'])) ?? null
 }
 
 /** `name`: that of the list that the tasks among them make. */
 function listsAmong(values: readonly unknown[], name = ''): readonly FoundList[] {
   const all = values.map((value) => (typeof value === 'string' ? new Map([['text', value]]) : fieldsOf(value)))
-  const hasState = (fields: Fields): boolean => DONE.some((field) => fields.has(field))
-  const lists = all.filter((fields) => (arrayIn(fields, TASKS) !== null || fields.has('textcontent')) && !hasState(fields))
+  const hasState = (fields: Fields): boolean => statesIn(fields).length > 0
+  const lists = all.filter((fields) => isList(fields) && !hasState(fields))
   // Beside lists, a record without a state is an empty list.
   const tasks = lists.length === 0 ? all : all.filter(hasState)
-  return [{ name, lines: asLines(inOrder(tasks.flatMap(tasksOf))) }, ...lists.flatMap(listsOf)]
+  return [...byListName(tasks).map((list) => ({ ...list, name: list.name || name })), ...lists.flatMap(listsOf)]
+}
+
+/** Google Tasks saves an empty list without `items`. */
+const isList = (fields: Fields): boolean =>
+  arrayIn(fields, TASKS) !== null || textsIn(fields) !== null || /^tasks#task(?:s|List)$/.test(String(fields.get('kind')))
+
+/** Tasks that may have the name of their list. */
+export function byListName(records: readonly Fields[]): readonly FoundList[] {
+  const nameOf = (fields: Fields): string => idIn(fields, ['listname', 'list'])
+  const names = new Set(records.map(nameOf).filter((name) => name !== ''))
+  return byList(
+    Array.from(names, (name) => fieldsOf({ id: name, name })),
+    records.map((fields) => new Map([...fields, ['idlist', nameOf(fields)]])),
+  )
 }
 
 /** Lists and tasks that are saved beside each other. */
-export function byList(lists: readonly Fields[], records: readonly Fields[]): readonly FoundList[] {
+function byList(lists: readonly Fields[], records: readonly Fields[]): readonly FoundList[] {
   const among = new Map<string, Task[]>([['', []], ...lists.map((list): [string, Task[]] => [idIn(list, ID), []])])
   const listOf = new Map<string, string>()
   for (const task of inOrder(records.flatMap(tasksOf))) {
@@ -98,14 +105,15 @@ export function byList(lists: readonly Fields[], records: readonly Fields[]): re
 
 /** Parts of tasks that are saved beside these: those of Wunderlist name their task, those of Trello are in checklists. */
 function partsIn(fields: Fields): readonly Fields[] {
-  const under = (parent: unknown, parts: readonly unknown[]): readonly Fields[] =>
-    parts.map((part) => new Map([...fieldsOf(part), ['parent', parent], ['id', '']]))
+  const all = (name: string, within = fields): readonly Fields[] =>
+    (arrayIn(within, [name]) ?? []).map(fieldsOf).toSorted((a, b) => Number(idIn(a, PLACE)) - Number(idIn(b, PLACE)))
+  // Each checklist counts its own places, so they are sorted here.
+  const under = (parent: unknown, part: Fields): Fields => new Map([...part, ['parent', parent], ['id', ''], ['pos', '']])
+  const gone = new Set((arrayIn(fields, TASKS) ?? []).map(fieldsOf).flatMap((task) => (isGone(task) ? [idIn(task, ID)] : [])))
   return [
-    ...(arrayIn(fields, ['subtasks']) ?? []).flatMap((part) => under(fieldsOf(part).get('taskid'), [part])),
-    ...(arrayIn(fields, ['checklists']) ?? [])
-      .map(fieldsOf)
-      .flatMap((checklist) => under(checklist.get('idcard'), arrayIn(checklist, ['checkitems']) ?? [])),
-  ]
+    ...all('subtasks').map((part) => under(part.get('taskid'), part)),
+    ...all('checklists').flatMap((checklist) => all('checkitems', checklist).map((part) => under(checklist.get('idcard'), part))),
+  ].filter((part) => !gone.has(idIn(part, PARENT)))
 }
 
 /** The task, followed by the parts that are saved within it. */
@@ -119,11 +127,17 @@ function tasksOf(fields: Fields): readonly Task[] {
     list: idIn(fields, LIST),
     place: place === '' ? null : Number.isNaN(Number(place)) ? place : Number(place),
     text,
-    done: DONE.some((name) => SAYS_DONE.test(String(fields.get(name)))),
+    // TickTick gives 2 to what is done.
+    done: statesIn(fields).some((state) => TICKED.test(state)) || Number(fields.get('status')) === 2,
     repeats: REPEATS.some((name) => !/^(?:|0|false|null|undefined|none)$/i.test(String(fields.get(name)))),
   }
   const steps = (arrayIn(fields, STEPS) ?? []).flatMap((step) => tasksOf(fieldsOf(step)))
   return [task, ...steps.map((step) => (step.parent === '' ? { ...step, parent: task.id } : step))]
+}
+
+/** `duecomplete`: the tick of a card of Trello. */
+function statesIn(fields: Fields): readonly string[] {
+  return [...fields].flatMap(([name, state]) => (namesTicks(name) || name === 'duecomplete' ? [String(state)] : []))
 }
 
 /** TickTick gives -1 to what somebody gave up. */

@@ -1,7 +1,7 @@
 /** Reads a table as spreadsheets save it, and guesses which column has the items and which has the ticks. */
 import Papa from 'papaparse'
 import { clean, cleanLine } from '../text/clean.ts'
-import { DONE_COLUMN, OPEN, TICKED } from '../text/tick-words.ts'
+import { DONE_COLUMN, namesTicks, OPEN, OPEN_STATE, TICKED, ticksIn } from '../text/tick-words.ts'
 import { IN_AND_OUT } from '../words/in-and-out.ts'
 import type { Found } from './found.ts'
 
@@ -21,6 +21,8 @@ export interface Table {
 const SAYS_SEPARATOR = /^\ufeff?sep=(.)(?:\r\n?|\n)/i
 const ITEM =
   /^(?:items?|name|titles?|tasks?|to-?dos?|texts?|what|products?|things?|content|description|(?:card|task|item) name|subject|summary|articles?|artikel|aufgaben?|titel|betreff|produkte?|bezeichnung|was|text|nombre|asunto|tareas?|art[ií]culos?|producto|t[ií]tulo|nom|t[âa]ches?|titre|objet|produit|quoi|attività|tarefas?|taa?k|taken|zadani[ea]|úkol|uppgift|opgave|oppgave|задач[аи]|名前|項目|品名|商品|品目|タスク|内容|名称|任务|商品名|العنصر|الاسم|المهمة)$/iu
+/** Beside another column of items, these have a person or a note. The second is the less likely one. */
+const VAGUE = [/^(?:name|nombre|nom|名前|الاسم)$/iu, /^(?:description|content|内容)$/iu]
 /** Amounts, prices, dates and times. */
 const NUMBER = /^[\s\p{Sc}+\-−~]*[\d٠-٩][\d٠-٩\s.,:/'’-]*(?:\s*(?:[\p{Sc}%°]|[a-z]{1,3}\.?))?$/iu
 const SEPARATORS = ['\t', ';', '|', ',']
@@ -30,6 +32,8 @@ const ROWS_ABOVE = 10
 const HEADER_ROWS = 2
 /** What a list has before its words. */
 const MARK = /^(?:[^\p{L}\p{Nd}\s]{1,3}|[o§·]|\p{Nd}+[.)])$/u
+/** An item, whatever words it has. */
+const ENTRY = /^\s*(?:[-*•☐☑☒]|\[[ xX]\]) /
 /** Markdown has a line below the names. */
 const RULE = /^:?-{2,}:?$/
 /** For a single column, whose cells may still be in quotes. */
@@ -53,7 +57,10 @@ export function withText(rows: readonly (readonly string[])[]): readonly (readon
 
 /** Two names of columns in one line: a table, whatever its file is called. */
 function hasNames(text: string): boolean {
-  const lines = text.split('\n', ROWS_ABOVE).map((line) => line.replace(/^\ufeff/, ''))
+  const lines = text
+    .split('\n', ROWS_ABOVE)
+    .map((line) => line.replace(/^\ufeff/, ''))
+    .filter((line) => !ENTRY.test(line))
   return SEPARATORS.some((one) => lines.some((line) => areNames(line.split(one).map((cell) => cell.trim().replace(/^"(.*)"$/, '$1')))))
 }
 
@@ -80,6 +87,8 @@ function separatorIn(text: string, candidates: readonly string[]): string | null
   for (const one of candidates) {
     const tried = rowsIn(text, one, ROWS_TRIED)
     const names = tried.slice(0, ROWS_ABOVE).findIndex(areNames)
+    // Rows that were typed may lack their empty cells.
+    if (names === 0 && tried.length > 1) return one
     // A small table may have more lines above it than rows.
     const rows = names < tried.length - 1 ? tried.slice(Math.max(names, 0)) : tried
     const widths = rows.map((row) => row.length)
@@ -100,11 +109,16 @@ export function tableOf(rows: readonly (readonly string[])[]): Table | null {
   const called = (column: number): string => name(column) || IN_AND_OUT.columnNumber(column + 1)
   const all = Array.from({ length: width }, (_, column) => column).filter((column) => cells(column).length > 0)
   const boxes = all.filter((column) => mayTick(name(column), cells(column)))
-  const done = boxes.find((column) => ticks(name(column), cells(column))) ?? null
+  const tickOf = new Map(boxes.map((column) => [column, ticksIn(name(column), cells(column))]))
+  const isTicked = (column: number, cell = ''): boolean => tickOf.get(column)!.test(cell)
+  const ticking = boxes.filter((column) => ticks(name(column), cells(column)))
+  const done = ticking.find((column) => cells(column).some((cell) => isTicked(column, cell))) ?? ticking[0] ?? null
   const shown = all.filter((column) => column !== done)
   if (shown.length === 0) return null
   const isWords = (column: number): boolean => cells(column).filter((cell) => !NUMBER.test(cell)).length * 2 > cells(column).length
-  const likely = shown.find((column) => ITEM.test(name(column))) ?? shown.find(isWords) ?? shown[0]!
+  const vagueness = (column: number): number => VAGUE.findIndex((vague) => vague.test(name(column)))
+  const named = shown.filter((column) => ITEM.test(name(column))).toSorted((a, b) => vagueness(a) - vagueness(b))
+  const likely = named[0] ?? shown.find(isWords) ?? shown[0]!
   const likelyBoxes = done === null ? null : boxes.indexOf(done)
   return {
     columns: shown.map(called),
@@ -117,7 +131,7 @@ export function tableOf(rows: readonly (readonly string[])[]): Table | null {
         // A title above the table stands in its first column.
         const title = heading && line < names ? (row.find((cell) => cell !== '') ?? '') : ''
         const text = row[shown[at]!] || title.replace(/^#+ /, '')
-        return text === '' ? [] : [{ text, done: !heading && from !== null && TICKED.test(row[boxes[from]!] ?? ''), heading }]
+        return text === '' ? [] : [{ text, done: !heading && from !== null && isTicked(boxes[from]!, row[boxes[from]!]), heading }]
       }),
   }
 }
@@ -126,9 +140,10 @@ export function tableOf(rows: readonly (readonly string[])[]): Table | null {
 function headerIn(rows: readonly (readonly string[])[]): number {
   const wide = rows.findIndex((row) => row.filter((cell) => cell !== '').length > 1)
   const hasNumber = (row: readonly string[]): boolean => row.some((cell) => NUMBER.test(cell))
-  // A word that is there again below is a state, not the name of the states.
+  // A word that is there again below, or above its opposite, is a state, not the name of the states.
   const isState = (cell: string, column: number): boolean =>
-    rows.filter((row) => row[column]?.toLowerCase() === cell.toLowerCase()).length > 1
+    rows.filter((row) => row[column]?.toLowerCase() === cell.toLowerCase()).length > 1 ||
+    (TICKED.test(cell) && rows.some((row) => OPEN_STATE.test(row[column] ?? '')))
   const isNamed = (row: readonly string[]): boolean =>
     row.length > 1 && row.some((cell, column) => ITEM.test(cell) || (DONE_COLUMN.test(cell) && !isState(cell, column)))
   // Names of groups of columns may be above it.
@@ -149,11 +164,14 @@ const isBox = (cell: string): boolean => TICKED.test(cell) || OPEN.test(cell)
 
 /** Some columns of states have more words than those for done and open. In a column with another name, a date says something else. */
 function mayTick(name: string, cells: readonly string[]): boolean {
-  if (!DONE_COLUMN.test(name)) return cells.every((cell) => isBox(cell) && !/\d./.test(cell))
-  return cells.some(isBox) && !cells.some((cell) => NUMBER.test(cell) && !isBox(cell))
+  if (!namesTicks(name)) return cells.every((cell) => isBox(cell) && !/\d./.test(cell))
+  // One other number may be the sum below the ticks.
+  return (
+    cells.some(isBox) && !cells.some((cell, at) => NUMBER.test(cell) && !isBox(cell) && (at < cells.length - 1 || NUMBER.test(cells[0]!)))
+  )
 }
 
 /** A column with another name says something else. Without a name, a column of 0 and 1 has amounts. */
 function ticks(name: string, cells: readonly string[]): boolean {
-  return name === '' ? cells.every((cell) => !/[\d-]/.test(cell)) : DONE_COLUMN.test(name)
+  return name === '' ? cells.every((cell) => !/[\d-]/.test(cell)) : namesTicks(name)
 }

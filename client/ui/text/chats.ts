@@ -3,7 +3,7 @@
 const TIME = String.raw`\p{Nd}{1,2}(?:[:.]|\sh\s)\p{Nd}{2}(?:[:.]\p{Nd}{2})?`
 const POINT = String.raw`[\u200e\u200f]?[./-]\s?`
 /** "12/20/26, 6:04 PM - ", "20.12.26, 18:04 - ": WhatsApp on Android. */
-const DATED = String.raw`\p{Nd}{1,4}${POINT}\p{Nd}{1,2}${POINT}\p{Nd}{1,4}[.,،]*\s[^\-–:]{0,12}${TIME}[^\-–:]{0,12}\s[\-–]\s`
+const DATED = String.raw`\u200f?\p{Nd}{1,4}${POINT}\p{Nd}{1,2}${POINT}\p{Nd}{1,4}[.,،]*\s[^\-–:]{0,12}${TIME}[^\-–:]{0,12}\s[\-–]\s`
 /** "[20.12.26, 18:04:11] ": WhatsApp on iPhones, and messages that were copied. */
 const BRACKETS = String.raw`\[[^\]]*${TIME}[^\]]*\]\s`
 const SENDER = String.raw`[^:\t]{1,60}:\s`
@@ -30,8 +30,8 @@ const ENCRYPTED = /^.{50,}[.。।]$/u
 const SAVED = new RegExp(String.raw`^[^:：\p{Nd}]{3,40}[:：].*\p{Nd}{4}.*\s${TIME}`, 'u')
 /** These have a line for each day. */
 const DAY = /^(?:-{5,}\s.*|(?:\p{L}+,\s)?\d{1,4}[./-]\d{1,2}[./-]\d{1,4}(?:\s?\(?\p{L}+\)?)?|\d{4}[年년]\s?\d+[月월]\s?\d+[日일].{0,8})$/u
-/** "<Media omitted>", "[Photo]", "IMG-20261220-WA0001.jpg (file attached)" */
-const PICTURE = /^\u200e?(?:<[^<>]+>|\[\p{L}[^[\]]+\]|.+\.[a-z][a-z\d]{2,4} \([^()]+\))$/iu
+/** "<Media omitted>", "[Photo]", "IMG-20261220-WA0001.jpg (file attached)", and "null" for what WhatsApp cannot export. */
+const PICTURE = /^\u200e?(?:null|<[^<>]+>|\[\p{L}[^[\]]+\]|.+\.[a-z][a-z\d]{2,4} \([^()]+\))$/iu
 /** "<This message was edited>" */
 const EDITED = /\s\u200e?<[^<>]+\s[^<>]+>$/
 

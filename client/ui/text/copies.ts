@@ -2,8 +2,8 @@
 import type { NewItem } from '../view.ts'
 import { linesIn } from './clean.ts'
 
-/** Markdown would read these as formatting. */
-const FORMATTING = /[\\`*_[\]<>#|~]|&(?=#?\w+;)/g
+/** Markdown would read these as formatting, and Logseq "name:: " as a property. */
+const FORMATTING = /[\\`*_[\]<>#|~]|&(?=#?\w+;)|:(?=: )/g
 /** At the start of a line, these begin a list, a heading or a quote. */
 const BEGINS = /^(\s*)([-+=>]|\d+(?=[.)]))/
 

@@ -5,7 +5,7 @@
 import { clean } from './clean.ts'
 
 const SAYS_SO = /checked|line-through|<(?:s|del|strike)\b/i
-const STRUCK = 's, del, strike, [style*=line-through]'
+export const STRUCK = 's, del, strike, [style*=line-through]'
 
 /** The texts that are ticked in this markup. The markup is only parsed: no script runs and nothing is loaded. */
 export function tickedIn(html: string): ReadonlySet<string> {

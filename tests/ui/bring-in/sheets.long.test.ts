@@ -46,6 +46,9 @@ const SHEET = `<meta charset="utf-8"><div class="ritz grid-container"><table cla
   <th class="column-headers-background">A</th><th class="column-headers-background">B</th></tr></thead><tbody>
   <tr><th class="row-headers-background">1</th><td>Item</td><td>Done</td></tr>
   <tr><th class="row-headers-background">2</th><td>Kite</td><td>TRUE</td></tr></tbody></table></div>`
+/** A database of Notion, and a form. */
+const BOXES = `<table><tr><th>Name</th><th>Done</th></tr><tr><td>Kite</td><td><div class="checkbox checkbox-on"></div></td></tr>
+  <tr><td>Sail</td><td><input type="checkbox"></td></tr><tr><td>Oar</td><td><input type="checkbox" checked></td></tr></table>`
 const OUTLINE = `<?xml version="1.0"?><opml version="2.0"><head><title>Trip</title></head><body>
   <outline text="Boat"><outline text="Kite" _complete="true"/><outline text="Sail &amp;amp; rope"/></outline></body></opml>`
 
@@ -59,13 +62,24 @@ test('markup of other programs gives its items with their ticks', async () => {
     ['note.html', NOTE, ['Kite', 'Sail & rope, 2 * 3 * 4']],
     ['trip.xls', TABLE, ['(Item)', '✓Kite', 'Sail\nwhite']],
     ['trip.htm', SHEET, ['(Item)', '✓Kite']],
+    ['boxes.html', BOXES, ['(Name)', '✓Kite', 'Sail', '✓Oar']],
+    ['lines.html', '<p><del>Kite</del></p><p>Sail</p>', ['✓Kite', 'Sail']],
+    ['struck.html', '<!doctype html><ul><li><s>Kite</s><li><s>Red</s> sail</ul>Oar', ['✓Kite', 'Red sail', '(Oar)']],
   ] as const) {
     await handOver(page, 'drop', text, name)
     expect(await preview(page), name).toEqual(lines)
     await page.keyboard.press('Escape')
     await page.getByRole('dialog').waitFor({ state: 'detached' })
   }
-  await handOver(page, 'drop', '<?xml version="1.0"?><plist version="1.0"><dict><key>a</key></dict></plist>', 'a.plist')
+})
+
+test.each([
+  '<?xml version="1.0"?><plist version="1.0"><dict><key>a</key></dict></plist>',
+  '<?xml version="1.0"?>\n<tasks>\n<task>Ki',
+  '<tasks><task><id>1</id><title>Kite</title></task></tasks>',
+])('other markup is refused by name: %j', async (text) => {
+  const page = await openPage('state=list')
+  await handOver(page, 'drop', text, 'tasks.xml')
   await page.getByRole('alert').getByText('This is XML, and no list was found in it.').waitFor()
 })
 
@@ -74,10 +88,16 @@ test('an archive and a document of Word are opened', async () => {
   const zip = (files: Readonly<Record<string, string>>) =>
     Array.from(zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)]))))
   const line = (...words: readonly string[]) => `<w:p><w:r>${words.map((one) => `<w:t>${one}</w:t>`).join('</w:r><w:r>')}</w:r></w:p>`
-  const word = `<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body>${line('☒ Ki', 'te')}${line('☐ Sail')}</w:body></w:document>`
+  const word = (body: string) =>
+    zip({ '[Content_Types].xml': '<Types/>', 'word/document.xml': `<w:document xmlns:w="w"><w:body>${body}</w:body></w:document>` })
+  const row = (...cells: readonly string[]) => `<w:tr>${cells.map((cell) => `<w:tc>${line(cell)}</w:tc>`).join('')}</w:tr>`
+  const struck = (is: string, words: string) => `<w:p><w:r><w:rPr><w:strike w:val="${is}"/></w:rPr><w:t>${words}</w:t></w:r></w:p>`
   for (const [name, bytes] of [
     ['takeout.zip', zip({ 'Keep/Trip.json': '{"title":"Trip","listContent":[{"text":"Kite","isChecked":true},{"text":"Sail"}]}' })],
-    ['trip.docx', zip({ '[Content_Types].xml': '<Types/>', 'word/document.xml': word })],
+    ['trip.docx', word(line('☒ Ki', 'te') + line('☐ Sail'))],
+    ['table.docx', word(`<w:tbl>${row('☒', 'Kite')}${row('☐', 'Sail')}</w:tbl>`)],
+    ['breaks.docx', word('<w:p><w:r><w:t>☒ Kite</w:t><w:br/><w:t>☐ Sail</w:t></w:r></w:p>')],
+    ['struck.docx', word(struck('1', 'Kite') + struck('0', 'Sail'))],
   ] as const) {
     await handOverAll(page, 'drop', '', { [name]: bytes })
     expect(await preview(page), name).toEqual(['✓Kite', 'Sail'])

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { contentOf } from '../../../client/ui/bring-in/content.ts'
+import { contentOf, listsIn } from '../../../client/ui/bring-in/content.ts'
 import { asJson, asMarkdown } from '../../../client/ui/text/copies.ts'
 import { asMessage } from '../../../client/ui/text/message.ts'
+import { asText } from '../../../client/ui/text/saved-copy.ts'
 
 const ITEMS = [
   { text: 'Tent, *the big one*', done: false },
@@ -28,6 +29,25 @@ describe('copies for other programs', () => {
       '# \\# Trip\n\n- [ ] Tent, \\*the big one\\*\n- [x] \\- 5 °C bag\n- [ ] 1\\. not a number\n',
     )
     expect(read('a.md', asMarkdown('Trip', ITEMS))).toEqual(ITEMS)
+  })
+
+  test.each(['Tasks, items, status', 'a; name; done', 'Kim: This message was deleted'])(
+    'the item %j comes back from every copy',
+    (text) => {
+      const items = [true, false, false].map((done) => ({ text, done }))
+      const copies = { 'a.txt': asText, 'a.md': asMarkdown, 'a.json': asJson, '': asMessage }
+      for (const [file, write] of Object.entries(copies))
+        expect(listsIn(file, write('Trip', items)), file).toEqual([{ name: 'Trip', items }])
+    },
+  )
+
+  test('a line that looks like a property of Logseq comes back from Markdown', () => {
+    const items = [{ text: 'Rename\nstd:: names', done: false }]
+    expect(read('a.md', asMarkdown('Trip', items))).toEqual(items)
+  })
+
+  test.each(['x 2026-01-01 Trip', '["Trip"]', '* TODO Trip'])('a saved list called %j is no file of another program', (name) => {
+    expect(listsIn('a.txt', asText(name, ITEMS))).toEqual([{ name, items: ITEMS }])
   })
 
   test.each(['@home', '=SUM(A1)', '+1', '-5 °C'])('in a message, the name %s is no formula for a spreadsheet', (name) => {
