@@ -5,10 +5,12 @@
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Durable } from '../../shared/raft/node.ts'
 import { start } from '../../shared/raft/node.ts'
+import type { Save } from '../../shared/raft/saves.ts'
 import type { Input } from '../../shared/raft/step.ts'
-import { step } from '../../shared/raft/step.ts'
 import type { Entry, Millis, NodeId, Term } from '../../shared/raft/types.ts'
-import { live, livedBy, store, takeReady, type Life as Server } from '../support/cluster-life.ts'
+import { Agenda } from '../../shared/sim/agenda.ts'
+import { serverOf, type SceneServer } from '../support/cluster-life.ts'
+import { appendEntries } from '../support/cluster-messages.ts'
 import { SETTINGS, configuration, drawnEntry } from '../support/cluster-picture.ts'
 
 /** Computed for each message and save from a random number in [0, 1). */
@@ -38,10 +40,6 @@ export interface Outcome {
   readonly firstTermWon: boolean
 }
 
-type Happening =
-  | { readonly at: Millis; readonly type: 'message'; readonly message: Message }
-  | { readonly at: Millis; readonly type: 'saved'; readonly id: NodeId }
-
 /** The term of the leader that crashes. */
 const TERM: Term = 1
 const EVENTS_MAX = 1_000_000
@@ -59,9 +57,9 @@ export function elect(world: World, dice: () => number, { firstTermOnly = false 
 class Election {
   readonly #world: World
   readonly #dice: () => number
-  readonly #servers = new Map<NodeId, Server>()
-  /** The latest event comes first. */
-  readonly #agenda: Happening[] = []
+  /** None of them crashes, so each has a core. */
+  readonly #servers = new Map<NodeId, SceneServer>()
+  readonly #agenda = new Agenda()
   #now: Millis = 0
   #firstLeader: Term | null = null
   /** The highest term. Once it exceeds the first term with a candidate, that term is over. */
@@ -78,27 +76,23 @@ class Election {
     for (const [k, id] of others.slice(failed).entries()) {
       const entries = logOf(ids, world.logsDiffer ? 1 + k : 1)
       const durable: Durable = { currentTerm: TERM, votedFor: leader, entries, commitIndex: 1 }
-      const node = start(id, durable, settings, { now: 0, random: 0 })
-      this.#servers.set(id, livedBy(node, null))
-      this.#act(id, { type: 'message', message: heartbeat(leader, id, entries.at(-1)!) })
+      this.#servers.set(id, serverOf(start(id, durable, settings, { now: 0, random: 0 })))
+      // The last heartbeat reaches all servers at the same time. Their answers are lost, because the leader has crashed.
+      const heartbeat = { from: leader, to: id, term: TERM, prevLogIndex: entries.length, prevLogTerm: TERM, leaderCommit: 1 }
+      this.#act(id, { type: 'message', message: appendEntries(heartbeat) })
     }
-    // The answers go to the leader, which has crashed.
-    this.#agenda.length = 0
   }
 
   next(): void {
     const soonest = this.#soonest()
-    const happening = this.#agenda.at(-1)
-    if (happening === undefined || soonest.wake < happening.at) {
+    const planned = this.#agenda.peek()
+    if (planned === null || soonest.wake < planned.at) {
       this.#now = soonest.wake
-      return this.#act(soonest.node.id, { type: 'wake' })
+      return this.#act(soonest.id, { type: 'wake' })
     }
-    this.#agenda.pop()
-    this.#now = happening.at
-    if (happening.type === 'saved') return this.#saved(happening.id)
-    const { message } = happening
-    this.#act(message.to, { type: 'message', message })
-    if (message.type === 'AppendEntries' && message.term >= this.#server(message.to).node.currentTerm) this.#heard.add(message.to)
+    this.#agenda.take()
+    this.#now = planned.at
+    planned.run?.()
   }
 
   /** Null while it is undecided. */
@@ -110,45 +104,43 @@ class Election {
 
   #act(id: NodeId, input: Input): void {
     const server = this.#server(id)
-    const { node, output } = step(server.node, [input], { now: this.#now, random: this.#dice() })
-    if (node.role.name === 'leader' && server.node.role.name !== 'leader') {
+    const before = server.core!
+    const { output, leaving } = server.step([input], { now: this.#now, random: this.#dice() })
+    const node = server.core!
+    if (node.role.name === 'leader' && before.role.name !== 'leader') {
       this.#firstLeader ??= node.currentTerm
       this.#heard.clear()
     }
     this.#highest = Math.max(this.#highest, node.currentTerm)
-    live(server, node, output)
-    for (const message of takeReady(server)) this.#send(message)
-    if (output.save === null) return
+    for (const message of leaving) this.#send(message)
+    const { save } = output
+    if (save === null) return
     const took = this.#world.save(this.#dice())
-    if (took === 0) this.#saved(id)
-    else this.#plan({ at: this.#now + took, type: 'saved', id })
+    if (took === 0) this.#saved(id, save)
+    else this.#agenda.add(this.#now + took, () => this.#saved(id, save))
   }
 
-  #saved(id: NodeId): void {
-    const server = this.#server(id)
-    store(server)
-    for (const message of takeReady(server)) this.#send(message)
-    this.#act(id, { type: 'saved', number: server.lastSaved })
+  #saved(id: NodeId, save: Save): void {
+    for (const message of this.#server(id).finish(save) ?? []) this.#send(message)
+    this.#act(id, { type: 'saved', number: save.number })
   }
 
   #send(message: Message): void {
-    if (this.#servers.has(message.to)) this.#plan({ at: this.#now + this.#world.latency(this.#dice()), type: 'message', message })
+    if (this.#servers.has(message.to)) this.#agenda.add(this.#now + this.#world.latency(this.#dice()), () => this.#receive(message))
   }
 
-  /** Events of the same time run in the order of planning. */
-  #plan(happening: Happening): void {
-    let at = this.#agenda.length
-    while (at > 0 && this.#agenda[at - 1]!.at <= happening.at) at--
-    this.#agenda.splice(at, 0, happening)
+  #receive(message: Message): void {
+    this.#act(message.to, { type: 'message', message })
+    if (message.type === 'AppendEntries' && message.term >= this.#server(message.to).core!.currentTerm) this.#heard.add(message.to)
   }
 
-  #soonest(): Server {
-    let soonest: Server | null = null
+  #soonest(): SceneServer {
+    let soonest: SceneServer | null = null
     for (const server of this.#servers.values()) if (soonest === null || server.wake < soonest.wake) soonest = server
     return soonest!
   }
 
-  #server(id: NodeId): Server {
+  #server(id: NodeId): SceneServer {
     return this.#servers.get(id)!
   }
 }
@@ -157,10 +149,4 @@ class Election {
 function logOf(ids: readonly NodeId[], length: number): readonly Entry[] {
   const first: Entry = { index: 1, term: TERM, time: 0, body: { type: 'configuration', configuration: configuration(ids) } }
   return [first, ...Array.from({ length: length - 1 }, (_, k) => drawnEntry(2 + k, TERM))]
-}
-
-/** The last heartbeat, which reaches all servers at the same time. */
-function heartbeat(from: NodeId, to: NodeId, { index, term }: Entry): Message {
-  const empty = { entries: [], leaderCommit: 1, sentAt: 0, matches: [], pace: 0, quiet: false }
-  return { type: 'AppendEntries', from, to, term: TERM, prevLogIndex: index, prevLogTerm: term, ...empty }
 }

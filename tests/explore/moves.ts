@@ -1,4 +1,7 @@
-/** The possible moves in a small world, and their results. The steps are those of the real core; the explorer does the rest. */
+/**
+ * The possible moves in a small world, and their results. The steps are those of the real core. `BareServer` does not run them, because it
+ * changes in place: here thousands of states share one immutable `Place`, and a journal with late writes is read by the product's code.
+ */
 import { farewells } from '../../shared/raft/farewell.ts'
 import { configurationIndex, mayCampaign, start } from '../../shared/raft/node.ts'
 import type { RaftNode, Role, Settings } from '../../shared/raft/node.ts'
@@ -7,6 +10,7 @@ import { step } from '../../shared/raft/step.ts'
 import type { Input, Outgoing } from '../../shared/raft/step.ts'
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Command, Configuration, Entry, Millis, NodeId } from '../../shared/raft/types.ts'
+import { memberOf } from '../../shared/sim/bare/cluster.ts'
 import { ROOMY } from '../support/settings.ts'
 import { add, birth, hinted, isHintDue, open } from './journal.ts'
 import type { Journal } from './journal.ts'
@@ -287,10 +291,8 @@ export class Moves {
   }
 }
 
-export const member = (node: NodeId) => ({ node, machine: node, levels: { min: 1, max: 1 }, votes: true })
-
 const configuration = (voters: readonly NodeId[], learners: readonly NodeId[] = []): Configuration => {
-  return { voters: voters.map(member), learners: learners.map(member) }
+  return { voters: voters.map(memberOf), learners: learners.map(memberOf) }
 }
 
 const command = (seq: number): Command => ({ header: { session: 's', seq, settled: 0 }, bytes: new Uint8Array() })

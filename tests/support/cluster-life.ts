@@ -1,35 +1,26 @@
-/** One node of a cluster with its disk: what is stored, what is being stored, and what waits for that. */
+/** One node of a scene: a bare server whose state machine is a list of texts, and what its clients were told. */
 import { farewells } from '../../shared/raft/farewell.ts'
-import type { Farewell, Message, ReadId } from '../../shared/raft/messages.ts'
+import type { Farewell, ReadId } from '../../shared/raft/messages.ts'
 import type { RaftNode, Settings } from '../../shared/raft/node.ts'
 import { start } from '../../shared/raft/node.ts'
-import type { Save } from '../../shared/raft/saves.ts'
-import type { Outgoing, Output } from '../../shared/raft/step.ts'
 import type { RefusedProposal } from '../../shared/raft/turn.ts'
-import type { Configuration, Entry, Index, Millis, Moment, NodeId, SaveNumber, Snapshot } from '../../shared/raft/types.ts'
-import { BareDisk } from '../../shared/sim/bare/disk.ts'
+import type { Configuration, Entry, Index, Millis, Moment, NodeId, Snapshot } from '../../shared/raft/types.ts'
+import { BareServer } from '../../shared/sim/bare/server.ts'
 import { configuration, draw, parse } from './cluster-picture.ts'
 import { NOTHING_DURABLE } from './settings.ts'
 
+export type SceneServer = BareServer<AppliedTexts>
+
 export interface Life {
+  readonly server: SceneServer
   /** The configuration before the log begins. Null for a node that is no member. */
   readonly initial: Configuration | null
-  node: RaftNode
-  isDown: boolean
+  /** What the disk has, as a node. It is shown while the server is down. */
+  stored: RaftNode
   isSlow: boolean
-  starts: number
-  readonly disk: BareDisk
-  /** The one save in flight. */
-  save: Save | null
-  lastSaved: SaveNumber
-  held: Outgoing[]
-  /** The state that the state machine took from a snapshot. The applied entries follow. */
-  restored: readonly string[]
-  applied: Entry[]
   refused: RefusedProposal[]
   /** Own reads: the index that must be applied, or null if nobody could serve them. */
   reads: Map<ReadId, Index | null>
-  wake: Millis
 }
 
 export interface Options {
@@ -54,115 +45,78 @@ export function lifeOf(id: NodeId, settings: Settings, initial: Configuration | 
   return livedBy(withInitial(start(id, NOTHING_DURABLE, settings, moment), initial), initial)
 }
 
-/** Takes over the result of a step. The cluster carries out the save. */
-export function live(life: Life, node: RaftNode, output: Output): void {
-  life.node = node
-  life.wake = output.wake
-  if (output.save !== null && life.save !== null) throw new Error(`${node.id} issued save ${output.save.number} while one is in flight`)
-  life.save ??= output.save
-  if (output.restore !== null) Object.assign(life, { restored: textsIn(output.restore), applied: [] })
-  life.applied.push(...output.apply)
-  life.refused.push(...output.refused)
-  life.held.push(...output.send)
-  for (const read of output.unanswered) life.reads.set(read, null)
-  for (const { id, index } of output.answer) life.reads.set(id, index)
-}
-
 /** Everything that is drawn is also durable. */
 export function drawnLife(line: string, voters: readonly NodeId[]): Life {
-  return { ...livedBy(draw(line, voters), configuration(voters)), isDown: parse(line).role === 'down' }
+  const life = livedBy(draw(line, voters), configuration(voters))
+  if (parse(line).role === 'down') life.server.crash()
+  return life
 }
 
-/** Completes the save in flight. */
-export function store(life: Life): void {
-  life.disk.add(life.disk.number + 1, life.save!)
-  life.lastSaved = life.save!.number
-  life.save = null
+/** A running server that has all of this node on its disk. */
+export function serverOf(node: RaftNode): SceneServer {
+  const { id, currentTerm: term, votedFor, log, commitIndex, role } = node
+  const first = { number: 0, term, votedFor, commitIndex, from: 1, entries: log.slice(1), compaction: null }
+  const server = new BareServer(id, first, (snapshot) => new AppliedTexts(snapshot))
+  server.core = node
+  server.wake = role.name === 'leader' ? role.heartbeatDue : role.deadline
+  return server
 }
 
-/** Returns the messages that may be sent now. */
-export function takeReady(life: Life): readonly Message[] {
-  const isReady = ({ after }: Outgoing): boolean => after === null || after <= life.lastSaved
-  const ready = life.held.filter(isReady)
-  life.held = life.held.filter((outgoing) => !isReady(outgoing))
-  return ready.map(({ message }) => message)
-}
+export const nodeOf = ({ server, stored }: Life): RaftNode => server.core ?? stored
 
-/** Loses everything that was not on the disk. Until the restart, `node` shows what the disk has. */
-export function crash(life: Life, moment: Moment): void {
-  Object.assign(life, { isDown: true, save: null, held: [], node: fromDisk(life, moment) })
+/** `landed`: the write under way reaches the disk. */
+export function crash(life: Life, landed: boolean, moment: Moment): void {
+  const { server, stored, initial } = life
+  if (landed && server.writing !== null) server.store(server.writing)
+  server.crash()
+  life.stored = withInitial(start(server.id, server.durable, stored.settings, moment), initial)
 }
 
 export function restart(life: Life, moment: Moment): void {
-  const node = fromDisk(life, moment)
-  Object.assign(life, {
-    node,
-    isDown: false,
-    starts: life.starts + 1,
-    lastSaved: 0,
-    restored: node.snapshot === null ? [] : textsIn(node.snapshot),
-    applied: [],
-    refused: [],
-    reads: new Map(),
-    wake: moment.now,
-  })
+  life.server.core = withInitial(life.server.start(life.stored.settings, moment), life.initial)
+  life.refused = []
+  life.reads = new Map()
 }
 
 /** The farewells of a tab's nodes when it closes, as far as they fit into frames of this many characters. */
 export function farewellsOf(lives: readonly Life[], moment: Moment, bytes: number): readonly Farewell[] {
-  const leavers = lives.map(({ node, starts }) => ({ node: node.id, incarnation: starts }))
-  return lives.flatMap(({ node }) => farewells(node, leavers, moment, (farewell) => JSON.stringify(farewell).length <= bytes))
-}
-
-export function newestLeader(nodes: readonly RaftNode[]): NodeId | null {
-  const leaders = nodes.filter((node) => node.role.name === 'leader')
-  return leaders.toSorted((a, b) => b.currentTerm - a.currentTerm)[0]?.id ?? null
+  const leavers = lives.map(({ server }) => ({ node: server.id, incarnation: server.starts }))
+  return lives.flatMap((life) => farewells(nodeOf(life), leavers, moment, (farewell) => JSON.stringify(farewell).length <= bytes))
 }
 
 /** If the election timeout has passed by now, pretend that a longer one had been drawn. */
-export function postpone(life: Life, now: Millis): void {
-  const { role } = life.node
-  if (role.name === 'leader' || role.deadline > now) return
-  life.wake = now + LATER_MS
-  life.node = { ...life.node, role: { ...role, deadline: life.wake } }
-}
-
-/** The texts of all applied commands, applied singly or in a snapshot. The state machine is a list of texts. */
-export function textsOf({ restored, applied }: Life): readonly string[] {
-  return [...restored, ...applied.flatMap(({ body }) => (body.type === 'command' ? [new TextDecoder().decode(body.command.bytes)] : []))]
-}
-
-export function stateOf(life: Life): Uint8Array {
-  return new TextEncoder().encode(textsOf(life).join('\n'))
-}
-
-function textsIn({ bytes }: Snapshot): readonly string[] {
-  return bytes.length === 0 ? [] : new TextDecoder().decode(bytes).split('\n')
+export function postpone({ server }: Life, now: Millis): void {
+  const { core } = server
+  if (core === null || core.role.name === 'leader' || core.role.deadline > now) return
+  server.wake = now + LATER_MS
+  server.core = { ...core, role: { ...core.role, deadline: server.wake } }
 }
 
 const LATER_MS = 100
+const DECODER = new TextDecoder()
 
-/** All that the node has is also on its disk. */
-export function livedBy(node: RaftNode, initial: Configuration | null): Life {
-  const { currentTerm, votedFor, log, commitIndex, role } = node
-  const disk = new BareDisk()
-  disk.add(1, { number: 0, term: currentTerm, votedFor, commitIndex, from: 1, entries: log.slice(1), compaction: null })
-  const wake = role.name === 'leader' ? role.heartbeatDue : role.deadline
-  const nothing = {
-    starts: 0,
-    save: null,
-    lastSaved: 0,
-    held: [],
-    restored: [],
-    applied: [],
-    refused: [],
-    reads: new Map<ReadId, Index | null>(),
+class AppliedTexts {
+  /** The texts of all applied commands, applied singly or in a snapshot. */
+  readonly texts: string[]
+  /** Those that were applied singly. */
+  readonly entries: Entry[] = []
+
+  constructor(snapshot: Snapshot | null) {
+    this.texts = snapshot === null || snapshot.bytes.length === 0 ? [] : DECODER.decode(snapshot.bytes).split('\n')
   }
-  return { ...nothing, initial, node, disk, wake, isDown: false, isSlow: false }
+
+  apply(entry: Entry): void {
+    this.entries.push(entry)
+    if (entry.body.type === 'command') this.texts.push(DECODER.decode(entry.body.command.bytes))
+  }
+
+  get bytes(): Uint8Array {
+    return new TextEncoder().encode(this.texts.join('\n'))
+  }
 }
 
-function fromDisk({ node: { id, settings }, disk, initial }: Life, moment: Moment): RaftNode {
-  return withInitial(start(id, disk.durable, settings, moment), initial)
+function livedBy(node: RaftNode, initial: Configuration | null): Life {
+  return { server: serverOf(node), initial, stored: node, isSlow: false, refused: [], reads: new Map() }
 }
 
 function withInitial(node: RaftNode, initial: Configuration | null): RaftNode {

@@ -6,12 +6,11 @@ import type { Message } from '../../shared/raft/messages.ts'
 import { configurationIndex, type RaftNode } from '../../shared/raft/node.ts'
 import type { Save } from '../../shared/raft/saves.ts'
 import type { Input } from '../../shared/raft/step.ts'
-import { step } from '../../shared/raft/step.ts'
 import type { RefusedProposal } from '../../shared/raft/turn.ts'
 import type { Command, Entry, Index, Millis, Moment, NodeId } from '../../shared/raft/types.ts'
 import { Laws } from './cluster-laws.ts'
 import * as lives from './cluster-life.ts'
-import type { Leaving, Life, Options } from './cluster-life.ts'
+import type { Leaving, Life, Options, SceneServer } from './cluster-life.ts'
 import { Network } from './cluster-network.ts'
 import type { Filter } from './cluster-network.ts'
 import { SETTINGS, configuration, parse, pictureOf } from './cluster-picture.ts'
@@ -57,8 +56,8 @@ export class Cluster {
     const cluster = new Cluster(1)
     const voters = drawn.map((line) => parse(line).id)
     for (const life of drawn.map((line) => lives.drawnLife(line, voters))) {
-      cluster.#lives.set(life.node.id, life)
-      cluster.#laws.seen(life.node)
+      cluster.#lives.set(life.server.id, life)
+      cluster.#laws.seen(life.stored)
     }
     return cluster
   }
@@ -68,38 +67,39 @@ export class Cluster {
   }
 
   get picture(): string {
-    return pictureOf([...this.#lives.values()])
+    return pictureOf(this.ids.map((id) => ({ node: this.node(id), isDown: this.isDown(id) })))
   }
 
   /** The leader of the newest term. Null if there is none. */
   get leader(): NodeId | null {
-    return lives.newestLeader(this.#living())
+    const leaders = this.#living().filter(({ role }) => role.name === 'leader')
+    return leaders.toSorted((a, b) => b.currentTerm - a.currentTerm)[0]?.id ?? null
   }
 
   node(id: NodeId): RaftNode {
-    return this.#life(id).node
+    return lives.nodeOf(this.#life(id))
   }
 
   isDown(id: NodeId): boolean {
-    return this.#life(id).isDown
+    return this.#server(id).core === null
   }
 
   /** The save under way on a slow disk. */
   saving(id: NodeId): Save | null {
-    return this.#life(id).save
+    return this.#server(id).writing?.save ?? null
   }
 
   /** The texts of the applied commands, in order. */
   applied(id: NodeId): readonly string[] {
-    return lives.textsOf(this.#life(id))
+    return [...this.#server(id).machine.texts]
   }
 
   snapshot(id: NodeId): this {
-    return this.act(id, { type: 'snapshot', index: this.node(id).handedOut, bytes: lives.stateOf(this.#life(id)) })
+    return this.act(id, { type: 'snapshot', index: this.node(id).handedOut, bytes: this.#server(id).machine.bytes })
   }
 
   appliedEntries(id: NodeId): readonly Entry[] {
-    return this.#life(id).applied
+    return this.#server(id).machine.entries
   }
 
   refused(id: NodeId): readonly RefusedProposal[] {
@@ -116,16 +116,21 @@ export class Cluster {
   }
 
   act(id: NodeId, ...inputs: readonly Input[]): this {
-    const life = this.#life(id)
-    if (life.isDown) throw new Error(`${id} is down`)
-    const before = life.node
-    const { node, output } = step(before, inputs, this.#moment())
-    lives.live(life, node, output)
+    const { server, refused, reads, isSlow } = this.#life(id)
+    const { core: before, writing } = server
+    if (before === null) throw new Error(`${id} is down`)
+    const { output, leaving } = server.step(inputs, this.#moment())
+    if (output.save !== null && writing !== null) throw new Error(`${id} issued save ${output.save.number} while one is in flight`)
     if (output.save !== null) this.saves.push({ id, save: output.save })
-    this.#release(life)
+    server.apply(output)
+    refused.push(...output.refused)
+    for (const read of output.unanswered) reads.set(read, null)
+    for (const answer of output.answer) reads.set(answer.id, answer.index)
+    this.#send(leaving)
+    const node = this.node(id)
     this.#laws.read(id, inputs, output.answer)
-    this.#laws.stepped(before, node, life.starts, this.#living(), (of) => this.#lives.get(of)?.disk.durable ?? NOTHING_DURABLE)
-    if (life.save !== null && !life.isSlow) return this.saved(id)
+    this.#laws.stepped(before, node, server.starts, this.#living(), (of) => this.#lives.get(of)?.server.durable ?? NOTHING_DURABLE)
+    if (server.writing !== null && !isSlow) return this.saved(id)
     return node.lastApplied < node.handedOut ? this.act(id, { type: 'applied', index: node.handedOut }) : this
   }
 
@@ -134,7 +139,7 @@ export class Cluster {
     const { role } = this.node(id)
     if (role.name === 'leader') throw new Error(`${id} leads`)
     this.now = Math.max(this.now, role.deadline)
-    for (const life of this.#lives.values()) if (life.node.id !== id) lives.postpone(life, this.now)
+    for (const life of this.#lives.values()) if (life.server.id !== id) lives.postpone(life, this.now)
     return this.act(id, { type: 'wake' })
   }
 
@@ -175,10 +180,11 @@ export class Cluster {
     this.settle()
     for (let count = 0; ; count++) {
       if (count > WAKES_MAX) throw new Error('somebody wants to be woken all the time')
-      const next = [...this.#lives.values()].filter((life) => !life.isDown).toSorted((a, b) => a.wake - b.wake)[0]
+      const running = this.ids.map((id) => this.#server(id)).filter(({ core }) => core !== null)
+      const next = running.toSorted((a, b) => a.wake - b.wake)[0]
       if (next === undefined || next.wake > end) break
       this.now = Math.max(this.now, next.wake)
-      this.act(next.node.id, { type: 'wake' }).settle()
+      this.act(next.id, { type: 'wake' }).settle()
     }
     this.now = end
     return this
@@ -213,8 +219,7 @@ export class Cluster {
 
   /** Delivers this message whatever the state of the network. A node that is down does not receive it. */
   receive(message: Message): this {
-    const life = this.#lives.get(message.to)
-    return life === undefined || life.isDown ? this : this.act(message.to, { type: 'message', message })
+    return this.#lives.get(message.to)?.server.core ? this.act(message.to, { type: 'message', message }) : this
   }
 
   /** From now on, messages pass only within a group. Messages under way between groups are lost. */
@@ -235,28 +240,22 @@ export class Cluster {
   }
 
   fast(...ids: readonly NodeId[]): this {
-    for (const id of ids) {
-      this.#life(id).isSlow = false
-      if (this.#life(id).save !== null) this.saved(id)
-    }
+    for (const id of ids) this.#life(id).isSlow = false
+    for (const id of ids) if (this.saving(id) !== null) this.saved(id)
     return this
   }
 
-  /** The save in flight is durable. */
+  /** The save in flight is durable. All messages that waited for it leave, also those of an older term, which the host would drop. */
   saved(id: NodeId): this {
-    const life = this.#life(id)
-    if (life.save === null) throw new Error(`${id} saves nothing`)
-    const { number } = life.save
-    lives.store(life)
-    this.#release(life)
-    return this.act(id, { type: 'saved', number })
+    const save = this.saving(id)
+    if (save === null) throw new Error(`${id} saves nothing`)
+    this.#send(this.#server(id).finish(save) ?? [])
+    return this.act(id, { type: 'saved', number: save.number })
   }
 
   /** Stops the node, which loses what was not saved. With `landed`, the save under way has reached the disk, but the node was not told. */
   crash(id: NodeId, { landed = false } = {}): this {
-    const life = this.#life(id)
-    if (landed && life.save !== null) lives.store(life)
-    lives.crash(life, this.#moment())
+    lives.crash(this.#life(id), landed, this.#moment())
     return this
   }
 
@@ -264,7 +263,7 @@ export class Cluster {
   leave(id: NodeId, { with: mates = [], bytes = Infinity, landed = false }: Leaving = {}): this {
     const all = [id, ...mates].map((node) => this.#life(node))
     for (const farewell of lives.farewellsOf(all, this.#moment(), bytes)) this.network.send(farewell)
-    for (const { node } of all) this.crash(node.id, { landed })
+    for (const { server } of all) this.crash(server.id, { landed })
     return this
   }
 
@@ -273,8 +272,8 @@ export class Cluster {
     return this
   }
 
-  #release(life: Life): void {
-    for (const message of lives.takeReady(life)) {
+  #send(messages: readonly Message[]): void {
+    for (const message of messages) {
       this.#laws.left(message)
       this.network.send(message)
     }
@@ -285,7 +284,11 @@ export class Cluster {
   }
 
   #living(): readonly RaftNode[] {
-    return [...this.#lives.values()].filter((life) => !life.isDown).map((life) => life.node)
+    return [...this.#lives.values()].map(({ server }) => server.core).filter((core) => core !== null)
+  }
+
+  #server(id: NodeId): SceneServer {
+    return this.#life(id).server
   }
 
   #life(id: NodeId): Life {

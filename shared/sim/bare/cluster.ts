@@ -7,8 +7,8 @@ import type { Dice } from '../dice.ts'
 import { Laws } from '../laws.ts'
 import type { World } from '../world.ts'
 import type { BareProfile } from './profile.ts'
-import { Server } from './server.ts'
-import type { ServerOwner } from './server.ts'
+import { TimedServer } from './timed-server.ts'
+import type { ServerOwner } from './timed-server.ts'
 
 const NO_BYTES = new Uint8Array()
 
@@ -16,11 +16,11 @@ export class BareCluster implements ServerOwner {
   readonly world: World
   readonly laws: Laws
   readonly dice: Dice
-  readonly servers: readonly Server[]
+  readonly servers: readonly TimedServer[]
   profile: BareProfile
   /** Links that are cut, as `from>to`. */
   readonly cuts = new Set<string>()
-  readonly #byId: ReadonlyMap<NodeId, Server>
+  readonly #byId: ReadonlyMap<NodeId, TimedServer>
   /** When the newest frame of each link arrives. A data channel keeps the order. */
   readonly #lastAt = new Map<string, Millis>()
   /** Commands that clients proposed. Some were refused. */
@@ -44,17 +44,17 @@ export class BareCluster implements ServerOwner {
     const ids = Array.from({ length: profile.servers }, (_, k) => `s${k + 1}`)
     const configuration = { voters: ids.slice(0, profile.voters).map(memberOf), learners: [] }
     const founding: Entry = { index: 1, term: 0, time: 0, body: { type: 'configuration', configuration } }
-    this.servers = ids.map((id, k) => new Server(this, id, k < profile.voters ? founding : null))
+    this.servers = ids.map((id, k) => new TimedServer(this, id, k < profile.voters ? founding : null))
     this.#byId = new Map(this.servers.map((server) => [server.id, server]))
     for (const server of this.servers) server.start()
   }
 
-  get leaders(): readonly Server[] {
+  get leaders(): readonly TimedServer[] {
     return this.servers.filter(({ core }) => core?.role.name === 'leader')
   }
 
   /** Proposes one to three new commands at a server, whatever its role. */
-  propose(server: Server): string | null {
+  propose(server: TimedServer): string | null {
     if (!server.isUp) return null
     const commands = Array.from({ length: 1 + this.dice.below(3) }, () => {
       const session = `c${++this.#commands}`
@@ -69,7 +69,7 @@ export class BareCluster implements ServerOwner {
     return this.#committed.has(session)
   }
 
-  read(server: Server): void {
+  read(server: TimedServer): void {
     if (!server.isUp) return
     const id = ++this.#reads
     this.#asked.set(`${server.id} ${id}`, this.laws.lastCommitted)
@@ -93,7 +93,7 @@ export class BareCluster implements ServerOwner {
     }
   }
 
-  told({ id }: Server, { refused, answer }: Pick<Output, 'refused' | 'answer' | 'unanswered'>): void {
+  told({ id }: TimedServer, { refused, answer }: Pick<Output, 'refused' | 'answer' | 'unanswered'>): void {
     if (!this.#areRepeated) for (const { session } of refused) this.#refuse(session)
     for (const { id: read, index } of answer) {
       this.answered++

@@ -15,7 +15,7 @@ export class BareMachine {
     this.#print = print
   }
 
-  static from(snapshot: Snapshot | null): BareMachine {
+  static from(this: void, snapshot: Snapshot | null): BareMachine {
     return snapshot === null ? new BareMachine(0, 0) : new BareMachine(snapshot.index, new DataView(snapshot.bytes.buffer).getUint32(0))
   }
 

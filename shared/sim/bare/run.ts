@@ -11,7 +11,7 @@ import type { Trace } from '../world.ts'
 import type { Millis } from '../../host/ports.ts'
 import { BareCluster } from './cluster.ts'
 import { drawBareProfile } from './profile.ts'
-import type { Server } from './server.ts'
+import type { TimedServer } from './timed-server.ts'
 import { Trouble } from './trouble.ts'
 
 /** How many turns run with faults, and how many in all. */
@@ -44,11 +44,12 @@ export async function runBareSeed({ seed, trace = null }: { readonly seed: numbe
 }
 
 /** With these servers up and the others down, something new must be committed. */
-async function demandProgress(cluster: BareCluster, up: readonly Server[]): Promise<void> {
+async function demandProgress(cluster: BareCluster, up: readonly TimedServer[]): Promise<void> {
   const { world, laws, profile } = cluster
   // Without pre-vote there is no stickiness, and a removed node that does not know of its removal would disturb the others for ever
   // (dissertation 4.2.3).
-  const isUp = (server: Server): boolean => up.includes(server) && (profile.settings.preVote || isMember(laws.configuration, server.id))
+  const isUp = (server: TimedServer): boolean =>
+    up.includes(server) && (profile.settings.preVote || isMember(laws.configuration, server.id))
   for (const server of cluster.servers) {
     if (isUp(server)) server.start()
     else server.crash()
@@ -66,7 +67,7 @@ async function demandProgress(cluster: BareCluster, up: readonly Server[]): Prom
 }
 
 /** A random set of servers that holds a majority of the voters in every configuration that may be in force. */
-function enoughOf({ servers, laws, dice }: BareCluster): readonly Server[] {
+function enoughOf({ servers, laws, dice }: BareCluster): readonly TimedServer[] {
   const stored = servers.flatMap(({ durable, core }) => [
     ...configurationsIn(durable.entries, durable.compaction?.snapshot),
     ...(core?.configurations ?? []),
@@ -74,7 +75,7 @@ function enoughOf({ servers, laws, dice }: BareCluster): readonly Server[] {
   const committed = stored.filter(({ configuration }) => configuration === laws.configuration)
   const since = Math.max(0, ...committed.map(({ index }) => index))
   const mayBe = [laws.configuration, ...stored.filter(({ index }) => index > since).map(({ configuration }) => configuration)]
-  const enough: Server[] = []
+  const enough: TimedServer[] = []
   for (const server of servers.map((one) => ({ one, at: dice.next() })).toSorted((a, b) => a.at - b.at)) {
     enough.push(server.one)
     if (mayBe.every((configuration) => isQuorum(configuration, (id) => enough.some((one) => one.id === id)))) break
@@ -100,7 +101,7 @@ async function waitFor({ world, servers }: BareCluster, what: string, isSo: () =
   }
 }
 
-function describe({ id, core }: Server): string {
+function describe({ id, core }: TimedServer): string {
   if (core === null) return `${id} is down`
   const { voters, learners } = configurationOf(core)
   const members = [voters, learners].map((some) => some.map(({ node }) => node).join()).join(' / ')

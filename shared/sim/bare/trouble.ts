@@ -6,7 +6,7 @@ import { isMember, membersOf, without } from '../../raft/quorum.ts'
 import type { Configuration } from '../../raft/types.ts'
 import { memberOf } from './cluster.ts'
 import type { BareCluster } from './cluster.ts'
-import type { Server } from './server.ts'
+import type { TimedServer } from './timed-server.ts'
 
 const KINDS = [
   'crash',
@@ -110,20 +110,20 @@ export class Trouble {
     }
   }
 
-  #end(who: Server, how: 'crash' | 'leave'): void {
+  #end(who: TimedServer, how: 'crash' | 'leave'): void {
     who[how]()
     if (this.#cluster.dice.chance(0.5)) this.#rumour(who, true)
     this.#cluster.world.after(this.#some([5, 300, 3_000]), () => who.start())
   }
 
   /** Tells all others that a server is gone, soon or after it is back. It need not be true. */
-  #rumour(who: Server, isCertain: boolean): void {
+  #rumour(who: TimedServer, isCertain: boolean): void {
     for (const server of this.#cluster.servers) {
       this.#cluster.world.after(this.#some([1, 20, 300]), () => server.deliver({ type: 'gone', nodes: [who.id], isCertain }))
     }
   }
 
-  #cut(some: readonly Server[], others: readonly Server[], isBothWays: boolean): void {
+  #cut(some: readonly TimedServer[], others: readonly TimedServer[], isBothWays: boolean): void {
     const { cuts, world } = this.#cluster
     const links = some.flatMap(({ id: a }) => others.flatMap(({ id: b }) => (isBothWays ? [`${a}>${b}`, `${b}>${a}`] : [`${a}>${b}`])))
     for (const link of links) cuts.add(link)
@@ -139,7 +139,7 @@ export class Trouble {
     this.#cluster.world.after(this.#some([5, 300, 8_000]), () => awake.forEach((server) => server.deliver({ type: 'rouse' })))
   }
 
-  #transfer(to: Server): void {
+  #transfer(to: TimedServer): void {
     const leader = this.#cluster.leaders[0]
     if (leader === undefined) return
     this.#cluster.world.trace(leader.name, `hands over to ${to.id}`)
@@ -168,7 +168,7 @@ export class Trouble {
     return without(inForce, dice.pick(membersOf(inForce)).node)
   }
 
-  #anybody(): Server {
+  #anybody(): TimedServer {
     return this.#cluster.dice.pick(this.#cluster.servers)
   }
 

@@ -4,11 +4,11 @@ import type { TabSeen } from '../../../shared/host/members.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import type { Configuration, Millis, NodeId } from '../../../shared/raft/types.ts'
-import { member } from '../moves.ts'
+import { memberOf } from '../../../shared/sim/bare/cluster.ts'
 import { committedConfiguration } from '../state.ts'
 import type { Move, Place, State, World } from '../state.ts'
 
-const tab = (...hosted: readonly NodeId[]): TabSeen => ({ main: member(hosted[0]!), hosted, since: 0, late: false })
+const tab = (...hosted: readonly NodeId[]): TabSeen => ({ main: memberOf(hosted[0]!), hosted, since: 0, late: false })
 
 const advised =
   (tabs: readonly TabSeen[]) =>
