@@ -7,14 +7,14 @@ const NEVER_WAKES = { patches: [inFile('election')('if (node.rests) return rouse
 export const REST_RULES: readonly BrokenRule[] = [
   {
     ...NEVER_WAKES,
-    rule: 'whoever misses its leader during a rest wakes',
+    rule: 'a node that misses its leader at rest wakes',
     world: 'a cluster at rest',
     law: /cannot go on/,
     moves: 1,
   },
   {
     ...NEVER_WAKES,
-    rule: 'whoever rests without a leader asks again',
+    rule: 'a node that rests without a leader asks again',
     world: 'two voters at rest without a leader',
     law: /wedged for good/,
     moves: 3,

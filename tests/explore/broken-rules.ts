@@ -75,7 +75,7 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
     moves: 9,
   },
   {
-    rule: 'who was asked to lead needs votes like any other',
+    rule: 'the target of a transfer needs votes like any candidate',
     world: 'a leader hands over',
     patches: [
       raft(
