@@ -1,5 +1,5 @@
 /** A room as an app uses it: runs commands, and tells listeners what changed. */
-import { isLed } from '../../shared/host/pilot.ts'
+import { isLed } from '../../shared/host/hosted-nodes.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { edit, plain, Unfit } from '../../shared/room/draft.ts'

@@ -1,6 +1,6 @@
 /** What a page sees of its room. Whatever did not change stays the same object, so a view need not draw it again. */
 import type { Host } from '../../shared/host/host.ts'
-import { isLed } from '../../shared/host/pilot.ts'
+import { isLed } from '../../shared/host/hosted-nodes.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { Proposals } from '../../shared/host/proposals.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'

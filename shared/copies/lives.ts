@@ -3,7 +3,7 @@
  * meet unite in one cluster, and what was agreed elsewhere is added.
  */
 import type { Host } from '../host/host.ts'
-import { isLed } from '../host/pilot.ts'
+import { isLed } from '../host/hosted-nodes.ts'
 import type { Millis, NodeId, TabId } from '../host/ports.ts'
 import type { Proposals, Submitted } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
@@ -213,24 +213,33 @@ export class Lives<R, M extends HostedReplica<R>> {
     void this.#copies.look()
   }
 
+  /** Decides whether the tab stays in its cluster, founds another, moves to one that has a leader, or goes back. */
   #look(now: Millis): void {
-    const { main, cluster, routes, hosted } = this.host
-    // It goes on with its log, and then the two clusters unite.
+    const { main, cluster, hosted } = this.host
+    // G10: it goes on with its log, and then the two clusters unite.
     if (hosted.some(({ isContradicted }) => isContradicted)) return void this.#found()
-    const { level } = this.#life.replica
-    if (level !== this.#level) this.host.announce()
-    this.#level = level
+    this.#announceLevel()
     refuseOlder(this.host, now)
     const led = this.#led.look(ledPeers(this.host), now)
     this.#unled.look(isLed(main), now)
     const unledFor = this.#unled.lasts
-    const isAdmitted = main !== null && isMember(configurationOf(main), main.id)
     if (this.#asked !== null && (unledFor === 0 || now - this.#asked.at >= ASKED_MS)) this.#asked = null
-    if (this.#canFound && routes.peers.some(({ hello }) => hello.asks === this.#options.tab)) return void this.goOn()
-    const next = whereTo({ cluster, unledFor, isAdmitted }, led)
+    if (this.#isAskedToFound) return void this.goOn()
+    const next = whereTo({ cluster, unledFor, isAdmitted: main !== null && isMember(configurationOf(main), main.id) }, led)
     if (next !== null) return this.#move(next)
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)
     if (unledFor >= UNLED_MS && !isVoting && !this.#led.isFresh(cluster, now) && this.#options.locks !== null) void this.#goBack()
+  }
+
+  #announceLevel(): void {
+    const { level } = this.#life.replica
+    if (level !== this.#level) this.host.announce()
+    this.#level = level
+  }
+
+  /** Somebody decided to go on in a tab that has no copy, and this one has. */
+  get #isAskedToFound(): boolean {
+    return this.#canFound && this.host.routes.peers.some(({ hello }) => hello.asks === this.#options.tab)
   }
 
   /** The leader of this cluster disappeared before this tab could vote in it. */

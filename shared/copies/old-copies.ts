@@ -3,7 +3,7 @@
  * the list (`Kind.bring`). Then they are deleted.
  */
 import type { Millis, NodeId } from '../host/ports.ts'
-import { isLed } from '../host/pilot.ts'
+import { isLed } from '../host/hosted-nodes.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import { UNION_LEVEL } from '../limits.ts'

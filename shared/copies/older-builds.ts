@@ -1,6 +1,6 @@
 /** Tabs of older builds that cannot read this list any more. Refused, they ask their users to reload. */
 import type { Host } from '../host/host.ts'
-import { isLed } from '../host/pilot.ts'
+import { isLed } from '../host/hosted-nodes.ts'
 import type { Millis } from '../host/ports.ts'
 import type { PeerTab } from '../host/routes.ts'
 import { configurationOf } from '../raft/node.ts'

@@ -18,9 +18,10 @@ import { Lending } from './lending.ts'
 import { LogMarks } from './log-marks.ts'
 import type { HostEvents, HostOptions } from './options.ts'
 import type { Journal, Millis, NodeId, TabId } from './ports.ts'
-import { isAtRest, isLed, makesWay, Pilot, place, tabsSeen, unneeded } from './pilot.ts'
+import { isLed, looksSame, makesWay, place, unneeded } from './hosted-nodes.ts'
+import { Pilot, tabsSeen } from './pilot.ts'
 import { ownHello, whyRefused } from './own-hello.ts'
-import { Proposing } from './proposing.ts'
+import { CommandSender } from './command-sender.ts'
 import { Reads } from './reads.ts'
 import { Reports } from './reports.ts'
 import { Resting } from './resting.ts'
@@ -52,7 +53,7 @@ export class Host {
   readonly #applying: Applying
   readonly #pilot: Pilot
   readonly #marks = new LogMarks()
-  readonly #proposing: Proposing
+  readonly #sender: CommandSender
   readonly #suspects: CopiedProfiles
   #cluster: ClusterId | null
   #main: NodeId | null = null
@@ -72,7 +73,7 @@ export class Host {
     this.resting = new Resting(this, () => this.#deliverToAll({ type: 'rouse' }))
     this.#pilot = new Pilot(options.clock, this.resting.ticks, () => (this.#hasLeft ? undefined : this.sayAgain(true)))
     this.reads = new Reads(options.clock, () => options.replica.lastApplied)
-    this.#proposing = new Proposing(this)
+    this.#sender = new CommandSender(this)
     this.#gate = new Gate(options.replica)
     options.transport.listen({
       up: (tab, hello) => this.#hello(tab, hello, true),
@@ -117,7 +118,7 @@ export class Host {
     this.#main ??= saved.node
     const isMain = this.#main === saved.node
     if (isMain && saved.compaction !== null) this.#applying.restore(saved.compaction.snapshot)
-    const refused = (refusal: RefusedProposal): void => this.#proposing.refused(refusal)
+    const refused = (refusal: RefusedProposal): void => this.#sender.refused(refusal)
     const runner = new Runner(saved, journal, settings, clock, {
       admit: (node, inputs) => this.#gate.pass(node, inputs, refused, (message) => this.#send([message])),
       send: (messages) => this.#send(messages),
@@ -144,7 +145,7 @@ export class Host {
   /** Sends waiting commands and reads to the leader, if there is one. Called after every submit and every read. */
   propose(): void {
     const runner = this.#main === null ? undefined : this.#runners.get(this.#main)
-    if (runner !== undefined) this.#proposing.send(runner)
+    if (runner !== undefined) this.#sender.send(runner)
   }
 
   call(person: HostOptions['person']): void {
@@ -270,7 +271,7 @@ export class Host {
     if (isMain) this.propose()
     for (const node of unneeded(after, this.#main, this.#runners.keys())) this.#events.removed(node)
     this.options.transport.vote?.(this.hosted.some((node) => isVoter(configurationOf(node), node.id)))
-    if (isAtRest(before, after)) return
+    if (looksSame(before, after)) return
     if (isMain && isLed(before) !== isLed(after) && this.#say().led !== undefined) this.reports.ledChanged()
     this.reports.soon()
     this.#events.changed()

@@ -6,7 +6,7 @@ import { isVoter } from '../raft/quorum.ts'
 import type { Index } from '../raft/types.ts'
 import { decodeBorrow, encodeLend, type Borrow, type Lend } from '../wire/lending.ts'
 import type { InnerHost } from './inner-host.ts'
-import { isLed } from './pilot.ts'
+import { isLed } from './hosted-nodes.ts'
 import type { Millis, TabId } from './ports.ts'
 
 /** The most pieces that one tab gets in a second. */

@@ -1,14 +1,12 @@
 /** Calls the autopilot with what the other tabs reported, about twice in each heartbeat interval. */
 import { autopilot, handOver } from './autopilot.ts'
 import type { Advice, Surroundings, TabSeen } from './members.ts'
-import { isRemoved } from '../raft/membership.ts'
 import type { Farewell } from '../raft/messages.ts'
-import { configurationOf, leaderOf } from '../raft/node.ts'
+import { configurationOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
 import { leastPace } from '../raft/pace.ts'
 import type { Index } from '../raft/types.ts'
 import type { Hello } from '../wire/hello.ts'
-import type { Replayed } from '../wire/replay.ts'
 import { LIMITS, TIMES } from '../limits.ts'
 import type { Clock, Millis, NodeId } from './ports.ts'
 import { Punctuality, STAYS_LATE } from './punctuality.ts'
@@ -103,39 +101,4 @@ function tabSeen({ hosted, machine, levels, votes, late, seen, activity, device 
     isUsed: activity === 'active',
     isKeeper: device === 'server' && seen === true,
   }
-}
-
-/** Nodes other than the main one that are no longer members: by their own log, or by that of a leader in this tab. */
-export function unneeded(node: RaftNode, main: NodeId | null, hosted: Iterable<NodeId>): readonly NodeId[] {
-  const leads = node.role.name === 'leader' && node.log.termAt(node.commitIndex) === node.currentTerm
-  return [...hosted].filter((other) => other !== main && (other === node.id || leads) && isRemoved(node, other))
-}
-
-/** True if the main node has an empty log and the other one does not. */
-export function makesWay(main: RaftNode | null, { entries, compaction }: Pick<Replayed, 'entries' | 'compaction'>): boolean {
-  return main !== null && main.log.lastIndex === 0 && (entries.length > 0 || compaction !== null)
-}
-
-/** Adds a node. The main node goes before all others, because HELLO names it first and the leader admits that one. */
-export function place<R>(running: Map<NodeId, R>, node: NodeId, runner: R, isMain: boolean): void {
-  const others = isMain ? [...running] : []
-  if (isMain) running.clear()
-  running.set(node, runner)
-  for (const [other, one] of others) running.set(other, one)
-}
-
-/** True if nothing visible changed in this turn. Most heartbeats are of that kind. */
-export function isAtRest(before: RaftNode, after: RaftNode): boolean {
-  return (
-    before.log === after.log &&
-    before.commitIndex === after.commitIndex &&
-    after.commitIndex === after.log.lastIndex &&
-    before.currentTerm === after.currentTerm &&
-    before.role.name === after.role.name &&
-    leaderOf(before) === leaderOf(after)
-  )
-}
-
-export function isLed(node: RaftNode | null): boolean {
-  return node !== null && leaderOf(node) !== null
 }

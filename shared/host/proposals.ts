@@ -32,7 +32,6 @@ export interface CommandStore {
   drop(session: string): void
 }
 
-// The results come from the state machine that these commands are for, so they are of type R.
 /** Called with the outcome of each own command, including those of sessions taken over. */
 export type Settled<R> = (command: PendingCommand, result: R) => void
 
@@ -57,7 +56,7 @@ export class Proposals<R> {
   constructor(session: string, store: CommandStore, skip: Uint8Array, settled: Settled<R> = () => {}, reworded: Reworded = () => null) {
     this.#reworded = reworded
     this.#store = store
-    this.#settled = settled as Settled<unknown>
+    this.#settled = settled as Settled<unknown> // Results come from the replica that these commands are for, so they are of type R.
     this.#skip = skip
     this.#own = lineOf(session)
     this.#owners.add(ownerOf(session))

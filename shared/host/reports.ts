@@ -5,7 +5,7 @@ import type { RaftNode } from '../raft/node.ts'
 import { decodeReport, encodeReport } from '../wire/report.ts'
 import type { NodeReport } from '../wire/report.ts'
 import type { InnerHost } from './inner-host.ts'
-import { isLed } from './pilot.ts'
+import { isLed } from './hosted-nodes.ts'
 import type { Millis, TabId } from './ports.ts'
 import type { Watching } from './watching.ts'
 

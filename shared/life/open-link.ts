@@ -32,6 +32,7 @@ export interface OpenLink<T, L> {
   leave(this: void): void
 }
 
+/** `begin` opens what is stored. For lists and rooms it calls `Lives.begin` (`copies/lives.ts`). */
 export async function openLink<T extends Transport & { close(): void }, L extends Living>(
   { secret, ports, newTab, connect, watch, ...about }: Opening<T>,
   begin: (options: LifeOptions, mesh: T) => Promise<L>,

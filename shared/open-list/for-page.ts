@@ -1,7 +1,7 @@
 /** What a page asks of an open list. The answers are plain facts, so the page knows nothing of the nodes and links behind them. */
 import type { TheirCaret } from '../host/carets.ts'
 import type { Lent } from '../host/borrowing.ts'
-import { isLed } from '../host/pilot.ts'
+import { isLed } from '../host/hosted-nodes.ts'
 import type { NodeId, TabId } from '../host/ports.ts'
 import { commandId } from '../list/commands.ts'
 import type { CommandId } from '../list/commands.ts'

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { Pilot, unneeded } from '../../shared/host/pilot.ts'
+import { unneeded } from '../../shared/host/hosted-nodes.ts'
+import { Pilot } from '../../shared/host/pilot.ts'
 import { Routes } from '../../shared/host/routes.ts'
 import { newProgress } from '../../shared/raft/election.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'

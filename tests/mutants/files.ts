@@ -16,6 +16,7 @@ export const FILES = {
   farewellFrames: 'shared/host/farewell-frames.ts',
   gate: 'shared/host/gate.ts',
   host: 'shared/host/host.ts',
+  hostedNodes: 'shared/host/hosted-nodes.ts',
   lending: 'shared/host/lending.ts',
   marks: 'shared/host/log-marks.ts',
   pilot: 'shared/host/pilot.ts',

@@ -41,6 +41,6 @@ export const LONG_LIVED: readonly Mutant[] = [
   mutant(
     'a newcomer that reads of members before it takes itself for removed',
     'ours',
-    inFile('pilot')('other !== main && (other === node.id || leads)', '(other === node.id || leads)', 'unneeded'),
+    inFile('hostedNodes')('other !== main && (other === node.id || leads)', '(other === node.id || leads)', 'unneeded'),
   ),
 ]

@@ -10,13 +10,13 @@ import type { Runner } from './runner.ts'
 /** By then, a tab that came from another cluster of the list has brought in what it has. Others may be away for a month. */
 const BRINGS_MS: Millis = 20_000
 
-type ProposingHost = Pick<InnerHost, 'cluster' | 'options' | 'routes'> & { readonly reads: Reads }
+type SendingHost = Pick<InnerHost, 'cluster' | 'options' | 'routes'> & { readonly reads: Reads }
 
-export class Proposing {
-  readonly #host: ProposingHost
+export class CommandSender {
+  readonly #host: SendingHost
   #cancelResend: (() => void) | null = null
 
-  constructor(host: ProposingHost) {
+  constructor(host: SendingHost) {
     this.#host = host
   }
 

@@ -1,0 +1,41 @@
+/** What a host asks about its own nodes: which is the main one, which are not needed, and whether they have a leader. */
+import { isRemoved } from '../raft/membership.ts'
+import { leaderOf, type RaftNode } from '../raft/node.ts'
+import type { Replayed } from '../wire/replay.ts'
+import type { NodeId } from './ports.ts'
+
+/** Nodes other than the main one that are no longer members: by their own log, or by that of a leader in this tab. */
+export function unneeded(node: RaftNode, main: NodeId | null, hosted: Iterable<NodeId>): readonly NodeId[] {
+  const leads = node.role.name === 'leader' && node.log.termAt(node.commitIndex) === node.currentTerm
+  return [...hosted].filter((other) => other !== main && (other === node.id || leads) && isRemoved(node, other))
+}
+
+/** True if the main node has an empty log and the other one does not. */
+export function makesWay(main: RaftNode | null, { entries, compaction }: Pick<Replayed, 'entries' | 'compaction'>): boolean {
+  return main !== null && main.log.lastIndex === 0 && (entries.length > 0 || compaction !== null)
+}
+
+/** Adds a node. The main node goes before all others, because HELLO names it first and the leader admits that one. */
+export function place<R>(running: Map<NodeId, R>, node: NodeId, runner: R, isMain: boolean): void {
+  const others = isMain ? [...running] : []
+  if (isMain) running.clear()
+  running.set(node, runner)
+  for (const [other, one] of others) running.set(other, one)
+}
+
+/** True if nothing visible changed in this turn. Most heartbeats are of that kind. */
+export function looksSame(before: RaftNode, after: RaftNode): boolean {
+  return (
+    before.log === after.log &&
+    before.commitIndex === after.commitIndex &&
+    after.commitIndex === after.log.lastIndex &&
+    before.currentTerm === after.currentTerm &&
+    before.role.name === after.role.name &&
+    leaderOf(before) === leaderOf(after)
+  )
+}
+
+/** True if there is a node, and it leads or knows who does. */
+export function isLed(node: RaftNode | null): boolean {
+  return node !== null && leaderOf(node) !== null
+}
