@@ -24,7 +24,13 @@ export function statusIn({ life: { status }, faults }: Pick<Open, 'life' | 'faul
 export function fleetOf(open: Open, status: Status, people: People, me: Known): Fleet {
   const { tab, voters, learners, leader, hosted } = status
   const company = companyOf(open.life)
-  const boats = boatsOf(people, [status.id, ...company.tabs.map(({ nodes }) => nodes[0])])
+  const { boats } = people
+  const inCluster = company.tabs.filter(({ isInCluster, nodes }) => isInCluster && nodes.length > 0)
+  const linked = [...hosted, ...company.tabs.flatMap(({ nodes }) => nodes)]
+  const away = voters.filter((node) => !linked.includes(node))
+  boats.follow(open.life)
+  for (const { id, nodes, person } of inCluster) boats.note(nodes[0] ?? id, person.id)
+  for (const node of away) boats.note(node, people.ofNode(node).id)
   const isVoter = (nodes: readonly string[]): boolean => nodes.some((node) => voters.includes(node))
   const own: Tab = {
     id: tab,
@@ -42,34 +48,26 @@ export function fleetOf(open: Open, status: Status, people: People, me: Known): 
     term: status.term,
     log: status.id === null ? null : { lastIndex: status.lastIndex, commitIndex: status.commitIndex },
   }
-  const peers = company.tabs
-    .filter(({ isInCluster, nodes }) => isInCluster && nodes.length > 0)
-    .map(({ id, person, device, nodes, reports }): Tab => {
-      const report = reports.find(({ role }) => role === 'leader') ?? reports.find(({ node }) => node === nodes[0])
-      return {
-        id,
-        code: codeOf(nodes[0] ?? id),
-        person: people.person(person),
-        boat: boats.of(nodes[0] ?? id, people.person(person)),
-        device,
-        me: false,
-        mine: person.id === me.id,
-        lastHere: null,
-        role: leader !== null && nodes.includes(leader) ? 'leader' : roleOf(report),
-        voter: isVoter(nodes),
-        reach: open.faults?.cut.includes(id) === true ? 'lost' : 'up',
-        way: open.wayTo(id),
-        term: report?.term ?? null,
-        log: report === undefined ? null : { lastIndex: report.logLength, commitIndex: report.commitIndex },
-      }
-    })
-  const linked = [...hosted, ...company.tabs.flatMap(({ nodes }) => nodes)]
-  const lost = lostTabs(
-    voters.filter((node) => !linked.includes(node)),
-    people,
-    me,
-  )
-  const tabs = [own, ...peers.toSorted((a, b) => (a.id < b.id ? -1 : 1)), ...lost]
+  const peers = inCluster.map(({ id, person, device, nodes, reports }): Tab => {
+    const report = reports.find(({ role }) => role === 'leader') ?? reports.find(({ node }) => node === nodes[0])
+    return {
+      id,
+      code: codeOf(nodes[0] ?? id),
+      person: people.person(person),
+      boat: boats.of(nodes[0] ?? id, people.person(person)),
+      device,
+      me: false,
+      mine: person.id === me.id,
+      lastHere: null,
+      role: leader !== null && nodes.includes(leader) ? 'leader' : roleOf(report),
+      voter: isVoter(nodes),
+      reach: open.faults?.cut.includes(id) === true ? 'lost' : 'up',
+      way: open.wayTo(id),
+      term: report?.term ?? null,
+      log: report === undefined ? null : { lastIndex: report.logLength, commitIndex: report.commitIndex },
+    }
+  })
+  const tabs = [own, ...peers.toSorted((a, b) => (a.id < b.id ? -1 : 1)), ...lostTabs(away, people, me)]
   return {
     tabs,
     boatOf: (node, person) => boats.of(node, person),
@@ -81,12 +79,6 @@ export function fleetOf(open: Open, status: Status, people: People, me: Known): 
     rests: isResting(open.life),
     mood: moodOf(status, voters.length + learners.length === 1 && peers.length === 0),
   }
-}
-
-/** `here`: the main nodes. They get their numbers in the order in which they became members, so these are the same in every tab. */
-function boatsOf(people: People, here: readonly (string | null | undefined)[]): People['boats'] {
-  for (const { node, person } of people.members) if (here.includes(node)) people.boats.of(node, people.person(person))
-  return people.boats
 }
 
 function codeOf(id: string): string {

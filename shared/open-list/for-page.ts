@@ -9,7 +9,7 @@ import type { Person } from '../life/ports.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isMember, isQuorum, membersOf } from '../raft/quorum.ts'
 import { matchesOf } from '../raft/replication.ts'
-import type { Index } from '../raft/types.ts'
+import type { Index, Member, Millis } from '../raft/types.ts'
 import type { Caret } from '../wire/editing.ts'
 import type { Device } from '../wire/hello.ts'
 import type { Voter } from '../wire/lending.ts'
@@ -90,6 +90,35 @@ export function membersIn({ host }: Hosting): readonly ListMember[] {
     isHere: machine === options.machine,
     told: toldOf(node),
   }))
+}
+
+/** The members from this log time on. */
+export interface Membership {
+  readonly members: readonly Member[]
+  readonly time: Millis
+}
+
+/** How far the log of a node was read. */
+export interface LogMark {
+  readonly node: NodeId
+  readonly index: Index
+}
+
+/** The committed changes of the members after a mark, and the next mark. `isAnew`: this is another log, so they are from its beginning. */
+export function membershipsAfter(
+  { host: { main } }: Hosting,
+  mark: LogMark | null,
+): { readonly changes: readonly Membership[]; readonly isAnew: boolean; readonly mark: LogMark | null } {
+  if (main === null) return { changes: [], isAnew: false, mark }
+  const { id: node, log, snapshot, commitIndex } = main
+  const read = mark?.node === node ? mark.index : 0
+  const changes: Membership[] = []
+  const placed = snapshot?.configuration
+  if (placed !== undefined && placed.index > read && placed.index <= log.base.index)
+    changes.push({ members: membersOf(placed.configuration), time: log.base.time })
+  for (const { body, time } of log.slice(read + 1, commitIndex))
+    if (body.type === 'configuration') changes.push({ members: membersOf(body.configuration), time })
+  return { changes, isAnew: mark?.node !== node, mark: { node, index: Math.max(read, commitIndex) } }
 }
 
 /** This tab's own copy of the list. */

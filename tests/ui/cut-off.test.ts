@@ -13,6 +13,7 @@ function header(cut: readonly string[], voters = NODES): string {
   const peers = NODES.slice(1)
   const host = {
     options: { device: null, votes: true, machine: 'a' },
+    main: null,
     hosted: [{ id: 'a', role: { name: 'leader' } }],
     routes: { peers: peers.map((tab) => ({ tab, hello: hello(tab) })) },
     reports: { of: () => [] },
