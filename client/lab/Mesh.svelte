@@ -6,9 +6,10 @@
   import { namesOf } from '../../shared/recording/names.ts'
   import type { Picture, Sailor } from '../../shared/recording/types.ts'
   import Said from '../ui/parts/Said.svelte'
+  import { isCrowd, placesInCrowd, radiusInCrowd, sidesInCrowd } from './crowd.ts'
   import { huesHere, keepersHere } from './flags.ts'
   import { sidesOf } from './labels.ts'
-  import { boatRadius, partsOf, placesOf, reefOf, type Place } from './layout.ts'
+  import { boatRadius, partsOf, placesOf, reefOf, type Place, type Space } from './layout.ts'
   import MeshNode from './MeshNode.svelte'
   import Messages from './Messages.svelte'
   import Reef from './Reef.svelte'
@@ -33,7 +34,6 @@
   let width = $state(0)
   let height = $state(0)
   let room = $derived({ width, height })
-  let radius = $derived(boatRadius(room))
   let nameOf = $derived(namesOf(crew, SAYS))
   const huesOf = huesHere()
   const isKeeper = keepersHere()
@@ -41,15 +41,30 @@
   // The picture changes with every frame, but the layout only with a partition. As text, it stays the same value.
   let layout = $derived(JSON.stringify([picture.nodes.map(({ id }) => id), partsOf(picture)]))
   let parts = $derived<readonly (readonly NodeId[])[]>(JSON.parse(layout)[1])
+  let crowded = $derived(isCrowd(picture.nodes.length))
   let places = $derived(
-    placesOf(
-      JSON.parse(layout)[0].map((id: NodeId) => ({ id })),
-      parts,
-      room,
-    ),
+    crowded
+      ? placesInCrowd(parts, room)
+      : placesOf(
+          JSON.parse(layout)[0].map((id: NodeId) => ({ id })),
+          parts,
+          room,
+        ),
   )
   let goal = $derived(Object.fromEntries(places))
-  let sides = $derived(sidesOf(places, parts.length > 1, room))
+  let radius = $derived(crowded ? radiusInCrowd(places, room) : boatRadius(room))
+  const sizes = $state<Record<NodeId, Space>>({})
+  let notable = $derived(
+    JSON.stringify(picture.nodes.filter(({ id, role, state }) => id === own || (role === 'leader' && state === 'up')).map(({ id }) => id)),
+  )
+  let isParted = $derived(parts.length > 1)
+  let sides = $derived(
+    crowded
+      ? sidesInCrowd({ places, radius, sizes, notable: JSON.parse(notable), isParted }, room)
+      : sidesOf(places, isParted, room, sizes),
+  )
+  /** The lines between all boats of a crowd would hide those that say something. */
+  let ways = $derived(waysOf(picture).filter(({ is }) => !crowded || is === 'live' || is === 'asks' || (is === 'cut' && !isParted)))
 
   const sailing = new Tween<Readonly<Record<NodeId, Place>>>({}, { easing: cubicOut, interpolate: sail })
   let seen = { layout: '', width: 0 }
@@ -75,8 +90,8 @@
   <span {id} hidden><Said words={outline(picture, nameOf)} /></span>
   {#if width > 0}
     <svg viewBox="0 0 {width} {height}" aria-hidden="true">
-      {#if parts.length > 1}<Reef {room} reef={reefOf(room)} />{/if}
-      {#each waysOf(picture) as { from, to, is } (`${from} ${to}`)}
+      {#if isParted}<Reef {room} reef={reefOf(room)} />{/if}
+      {#each ways as { from, to, is } (`${from} ${to}`)}
         {@const a = placeOf(from)}
         {@const b = placeOf(to)}
         <line class="way {is}" x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
@@ -94,7 +109,9 @@
         hue={hues.get(node.id) ?? 'slate'}
         isKeeper={isKeeper(node.id)}
         place={placeOf(node.id)}
-        side={sides.get(node.id) ?? { at: 'below', lean: 0 }}
+        side={sides.get(node.id) ?? null}
+        {crowded}
+        onsize={(size) => (sizes[node.id] = size)}
         {moving}
         chosen={chosen?.has(node.id) ?? null}
         onchoose={() => onchoose(node.id)}

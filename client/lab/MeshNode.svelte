@@ -5,6 +5,7 @@
   import Boat from '../ui/cluster/Boat.svelte'
   import Said from '../ui/parts/Said.svelte'
   import type { Hue } from '../ui/view.ts'
+  import { NEAR_PX } from './crowd.ts'
   import { GAP_PX, type Side } from './labels.ts'
   import { isNarrow, type Place, type Space } from './layout.ts'
   import { shapeOf } from './shape.ts'
@@ -24,22 +25,46 @@
     place: Place
     radius: number
     room: Space
-    /** Where its text is. */
-    side: Side
+    /** Where its text is. Null if there is no room: it then shows under the pointer or with the focus. */
+    side: Side | null
+    /** It is one of many, so its text is only its name. */
+    crowded: boolean
+    /** Called with the width of its name and the height of its text. Neither changes with its role. */
+    onsize: (size: Space) => void
     /** The picture changes with every frame. */
     moving: boolean
     /** Null if it cannot be chosen. */
     chosen: boolean | null
     onchoose: () => void
   }
-  let { node, picture, nameOf, called, shown, hue, isKeeper, place, radius, room, side, moving, chosen, onchoose }: Props = $props()
+  let {
+    node,
+    picture,
+    nameOf,
+    called,
+    shown,
+    hue,
+    isKeeper,
+    place,
+    radius,
+    room,
+    side: given,
+    crowded,
+    onsize,
+    moving,
+    chosen,
+    onchoose,
+  }: Props = $props()
 
   const MARGIN_PX = 4
+  /** The padding of the name. */
+  const HALO_PX = 3
 
   const id = $props.id()
+  let side = $derived<Side>(given ?? { at: place.y > room.height / 2 ? 'above' : 'below', lean: 0, isCrossed: true })
   let is = $derived(shapeOf(node, picture))
   let leads = $derived(is === 'leader' || is === 'old')
-  let ring = $derived(radius + 5)
+  let ring = $derived(radius + Math.min(5, radius * 0.27))
   let around = $derived(2 * Math.PI * ring)
   let left = $derived(
     node.deadline === null || node.state !== 'up' || node.role !== 'follower'
@@ -53,9 +78,14 @@
     side.at === 'right' || (side.at !== 'left' && side.lean > 0) ? 'left' : side.at === 'left' || side.lean < 0 ? 'right' : null,
   )
   let wide = $state(0)
+  let high = $state(0)
+  let nameWide = $state(0)
+  $effect(() => {
+    if (high > 0) onsize({ width: nameWide - 2 * HALO_PX, height: high })
+  })
   /** How far the label must move to be completely visible. */
   let aside = $derived.by(() => {
-    if (wide === 0 || side.at === 'right' || side.at === 'left') return 0
+    if (wide === 0 || (crowded && given !== null) || side.at === 'right' || side.at === 'left') return 0
     const left = place.x + ((side.lean - 1) * wide) / 2
     return Math.max(MARGIN_PX - left, 0) + Math.min(room.width - MARGIN_PX - left - wide, 0)
   })
@@ -65,6 +95,7 @@
   type="button"
   class="node {is}"
   class:chosen
+  class:crowded
   data-node={node.id}
   data-role={node.state === 'up' ? node.role : node.state}
   disabled={chosen === null}
@@ -76,7 +107,7 @@
   onclick={onchoose}
 >
   <svg viewBox="{-box} {-box} {2 * box} {2 * box}" style:width="{2 * box}px" aria-hidden="true">
-    {#if chosen}<circle class="mark" r={radius + 11} />{/if}
+    {#if chosen}<circle class="mark" r={ring + (crowded ? 3 : 6)} />{/if}
     <circle class="buoy" r={leads ? radius + 3 : radius} />
     {#if left !== null}
       <circle class="timer" r={ring} stroke-dasharray="{around * left} {around}" transform="rotate(-90)" />
@@ -87,7 +118,7 @@
           class="vote"
           class:none={nth >= node.votes.length}
           r={ring}
-          stroke-dasharray="{arc - 5} {around}"
+          stroke-dasharray="{Math.max(1, arc - 5)} {around}"
           stroke-dashoffset={-nth * arc - 2.5}
           transform="rotate(-90)"
         />
@@ -104,14 +135,17 @@
   <span
     class="label {side.at}"
     class:covers={side.isCrossed}
+    class:spare={given === null}
     aria-hidden="true"
     style:margin-left="{aside}px"
-    style:--gap="{GAP_PX}px"
+    style:--gap="{crowded ? NEAR_PX : GAP_PX}px"
     style:--lean="{(side.lean - 1) * 50}%"
-    style:text-align={align}
+    style:justify-items={align}
     bind:clientWidth={wide}
-    ><b><Said words={shown} /></b><span class="role"><Said words={isNarrow(room) ? briefStanding(node, picture, nameOf) : words} /></span
-    ></span
+    bind:clientHeight={high}
+    ><b bind:clientWidth={nameWide}><Said words={shown} /></b>{#if !crowded}<span class="role"
+        ><Said words={isNarrow(room) ? briefStanding(node, picture, nameOf) : words} /></span
+      >{/if}</span
   >
   <span {id} hidden><Said words="{called}, {moving ? standingInMotion(node, picture, nameOf) : words}" /></span>
 </button>
@@ -198,7 +232,7 @@
     /* Beside the next tab there is little room on a phone, however large the letters are. */
     font-size: min(0.75rem, 4.5vw);
     line-height: min(1rem, 6vw);
-    text-align: center;
+    justify-items: center;
     white-space: nowrap;
     /* An outline in the colour of the water. */
     text-shadow:
@@ -236,18 +270,36 @@
     right: calc(100% + var(--gap));
   }
   /* Clear of the ring around a chosen boat. */
-  .chosen .label {
+  .chosen:not(.crowded) .label {
     margin-block: 0.375rem;
   }
   /* Long names end in dots. The padding is room for the halo. */
   b {
-    max-width: 10.25rem;
+    max-width: min(10.25rem, 42vw);
     margin: -3px;
     padding: 3px;
     overflow: hidden;
     font-size: min(0.8125rem, 4.8vw);
     font-weight: 600;
     text-overflow: ellipsis;
+  }
+  .crowded b {
+    max-width: min(8rem, 36vw);
+    font-size: 1em;
+  }
+  .crowded.leader b {
+    color: var(--leader);
+  }
+  .crowded :is(.timer, .vote) {
+    stroke-width: 1.5;
+  }
+  .node:not(:hover, :focus-visible) .spare {
+    visibility: hidden;
+  }
+  .spare {
+    z-index: 2;
+    background: var(--raised);
+    pointer-events: none;
   }
   .role {
     color: var(--ink-2);

@@ -55,11 +55,13 @@
       display: flex;
       flex-wrap: wrap;
       align-items: center;
+      justify-content: space-between;
       gap: var(--s2);
       padding: var(--s3) 1.125rem;
     }
     p {
-      flex: 1;
+      flex: 1 0 100%;
+      order: 1;
       margin: 0;
       font-size: var(--text-row);
     }

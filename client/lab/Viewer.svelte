@@ -260,6 +260,9 @@
     grid-template-columns: 19rem minmax(0, 1fr);
     padding-block-end: var(--s4);
     padding-inline-end: var(--s5);
+    /* The lanes of many tabs must leave room for the picture. */
+    max-height: max(10rem, 24dvh);
+    overflow-y: auto;
   }
   .time > :global(ol) {
     padding-inline-start: var(--s5);
@@ -294,7 +297,11 @@
     display: none;
   }
   .panel .chart {
-    height: calc(100% - 1.25rem);
+    /* With large letters, the clock and the legend need room of their own. */
+    --clock: max(0px, 2.5 * (1rem - 16px));
+    position: relative;
+    top: var(--clock);
+    height: min(100% - 1.25rem - var(--clock), 110vw);
   }
   .panel .legend {
     inset: auto 0 0;

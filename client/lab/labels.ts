@@ -27,10 +27,14 @@ export interface Box {
   readonly bottom: number
 }
 
-/** The room for a text of usual length. */
-export function boxAt({ x, y }: Place, { at, lean }: Side, room: Space): Box {
-  const [width, height] = [isNarrow(room) ? 94 : 112, HEIGHT_PX]
-  const away = boatRadius(room) + GAP_PX
+/** The room for a name and a role of usual length. `measured`: the width of the name, and the height of both. */
+export function boxAt(place: Place, side: Side, room: Space, measured: Space = { width: 0, height: HEIGHT_PX }): Box {
+  const usual = ((isNarrow(room) ? 94 : 112) * measured.height) / HEIGHT_PX
+  return boxOf(place, side, { width: Math.max(usual, measured.width), height: measured.height }, boatRadius(room) + GAP_PX)
+}
+
+/** The room for a text of this size. `away`: from the centre of its boat. */
+export function boxOf({ x, y }: Place, { at, lean }: Side, { width, height }: Space, away: number): Box {
   const isUpright = at === 'below' || at === 'above'
   const left = isUpright ? x + ((lean - 1) * width) / 2 : at === 'right' ? x + away : x - away - width
   const top = !isUpright ? y + ((lean - 1) * height) / 2 : at === 'below' ? y + away : y - away - height
@@ -38,27 +42,31 @@ export function boxAt({ x, y }: Place, { at, lean }: Side, room: Space): Box {
 }
 
 /** The best side for each boat, one after the other. `isParted`: the picture also says what each part of the network can do. */
-export function sidesOf(places: ReadonlyMap<NodeId, Place>, isParted: boolean, room: Space): ReadonlyMap<NodeId, Side> {
+export function sidesOf(
+  places: ReadonlyMap<NodeId, Place>,
+  isParted: boolean,
+  room: Space,
+  sizes: Readonly<Record<NodeId, Space>> = {},
+): ReadonlyMap<NodeId, Side> {
   const all = [...places.values()]
   const lines = all.flatMap((from, nth) => all.slice(nth + 1).map((to) => [from, to] as const))
   const taken: Box[] = isParted ? [...textsIn(room)] : []
   const sides = new Map<NodeId, Side>()
   for (const [id, place] of places) {
     const cost = (side: Side): number => {
-      const box = boxAt(place, side, room)
-      const isOut = box.left < 0 || box.top < 0 || box.right > room.width || box.bottom > room.height
+      const box = boxAt(place, side, room, sizes[id])
       const covers = taken.some((other) => meet(box, other)) || all.some((boat) => meet(box, boxAround(boat, boatRadius(room))))
-      return (isOut || covers ? lines.length : 0) + lines.filter(([from, to]) => crosses(wider(box), from, to)).length
+      return (isOutside(box, room) || covers ? lines.length + 1 : 0) + lines.filter(([from, to]) => crosses(wider(box), from, to)).length
     }
     const best = SIDES.reduce((one, other) => (cost(other) < cost(one) ? other : one))
     sides.set(id, { ...best, isCrossed: cost(best) > 0 })
-    taken.push(boxAt(place, best, room))
+    taken.push(boxAt(place, best, room, sizes[id]))
   }
   return sides
 }
 
 /** The texts of Sides.svelte. */
-function textsIn({ width, height }: Space): readonly Box[] {
+export function textsIn({ width, height }: Space): readonly Box[] {
   if (reefOf({ width, height }) === 'upright') return [{ left: 0, top: 0, right: width, bottom: 102 }]
   return [
     { left: 0, top: 0, right: width / 2, bottom: 36 },
@@ -70,11 +78,15 @@ function wider({ left, top, right, bottom }: Box): Box {
   return { left: left - CLEAR_PX, top: top - CLEAR_PX, right: right + CLEAR_PX, bottom: bottom + CLEAR_PX }
 }
 
-function boxAround({ x, y }: Place, radius: number): Box {
+export function isOutside({ left, top, right, bottom }: Box, { width, height }: Space): boolean {
+  return left < 0 || top < 0 || right > width || bottom > height
+}
+
+export function boxAround({ x, y }: Place, radius: number): Box {
   return { left: x - radius, top: y - radius, right: x + radius, bottom: y + radius }
 }
 
-function meet(a: Box, b: Box): boolean {
+export function meet(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
 }
 
