@@ -34,7 +34,7 @@
   <Choice label={WORDS.shownAs} options={waysToShow()} bind:value={shown} />
   <div class="acts">
     <button type="button" class="button line small" disabled={!isElected} onclick={onelection}>{REAL.election}</button>
-    <button type="button" class="button line small" disabled={isLive} onclick={onlive}>{WORDS.now}</button>
+    <button type="button" class="button line small" aria-disabled={isLive} onclick={onlive}>{WORDS.now}</button>
     <button type="button" class="button line small" onclick={() => onwish({ do: 'panel', open: true })}>{REAL.beside}</button>
     <button type="button" class="button line small" onclick={onsave}>{REAL.save}</button>
   </div>
@@ -75,7 +75,7 @@
     color: var(--ink-2);
     text-wrap: pretty;
   }
-  .button:disabled {
+  .button:is(:disabled, [aria-disabled='true']) {
     border-color: var(--hairline);
     color: var(--ink-3);
     cursor: default;

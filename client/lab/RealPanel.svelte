@@ -171,7 +171,7 @@
     <Choice label={WORDS.shownAs} options={waysToShow()} bind:value={shown} />
     <span>
       <button type="button" class="button small text" disabled={!isElected} onclick={showElection}>{REAL.election}</button>
-      <button type="button" class="button small text" disabled={isLive} onclick={goLive}>{WORDS.now}</button>
+      <button type="button" class="button small text" aria-disabled={isLive} onclick={goLive}>{WORDS.now}</button>
     </span>
   </div>
 {/if}
@@ -205,7 +205,7 @@
 {/snippet}
 
 <style>
-  .button:disabled {
+  .button:is(:disabled, [aria-disabled='true']) {
     color: var(--ink-3);
     cursor: default;
   }
@@ -216,6 +216,7 @@
   }
   .over {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
   }

@@ -112,6 +112,12 @@
       min-height: min(2.25rem, var(--masthead) - 14px);
     }
   }
+  /* Only its first letters would fit. */
+  @media (max-width: 15rem) {
+    b {
+      display: none;
+    }
+  }
   .problem:not(:empty) {
     position: fixed;
     inset: var(--masthead) 0 auto;

@@ -39,6 +39,8 @@
     inset: 2.75rem 0 auto;
     display: grid;
     grid-template-columns: 1fr;
+    /* The larger side is on the left in every language (layout.ts). */
+    direction: ltr;
     pointer-events: none;
   }
   .parted {
@@ -53,6 +55,9 @@
   }
   .parted > div:nth-child(2) {
     padding-inline-start: 0;
+  }
+  p:dir(rtl) {
+    direction: rtl;
   }
   .sea {
     margin-bottom: var(--s1);
@@ -114,7 +119,8 @@
       background: color-mix(in srgb, var(--water) 80%, transparent);
     }
     .sea {
-      font-size: 1.0625rem;
+      /* The picture leaves the same room for it, however large the letters are. */
+      font-size: min(1.0625rem, 5vw);
     }
     .edit {
       display: none;

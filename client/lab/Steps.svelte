@@ -95,6 +95,13 @@
     .steps {
       position: relative;
       inset: auto;
+      border: 0;
+      background: none;
+    }
+  }
+  @media print {
+    .steps {
+      display: none;
     }
   }
 </style>

@@ -273,7 +273,7 @@
   }
   @media (max-width: 63.99rem) {
     .panel {
-      padding-inline: max(1.125rem, calc((100% - 36rem) / 2));
+      padding-inline: max(min(1.125rem, 5vw), calc((100% - 36rem) / 2));
     }
   }
   @media (max-width: 40rem) {
@@ -289,6 +289,12 @@
     }
     tbody th {
       min-width: 4rem;
+    }
+  }
+  /* With large letters on a phone the table is scrolled anyway, so names stay whole. */
+  @media (max-width: 15rem) {
+    tbody th {
+      min-width: 6.75rem;
     }
   }
   @media print {

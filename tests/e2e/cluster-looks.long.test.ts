@@ -1,0 +1,99 @@
+/** The picture of a cluster with large letters, from right to left, and on paper. */
+import type { Page } from 'playwright-core'
+import { afterAll, expect, test } from 'vitest'
+import { writeRecording } from '../../shared/recording/file.ts'
+import { drawn, pictureOf } from '../lab/scene.ts'
+import { Stage } from '../support/stage.ts'
+
+const stage = new Stage()
+afterAll(() => stage.close())
+
+/** Sizes are measured in one frame and used in the next. */
+async function laidOut(page: Page): Promise<void> {
+  for (let frames = 0; frames < 4; frames++) await page.evaluate(() => new Promise(requestAnimationFrame))
+}
+
+/** Words that are broken in two, and parts of the picture that cover each other or reach beyond the window. */
+const faultsIn = (page: Page) =>
+  page.getByRole('complementary').evaluate((panel) => {
+    const wrong: string[] = []
+    const texts = document.createTreeWalker(panel, NodeFilter.SHOW_TEXT)
+    while (texts.nextNode()) {
+      for (const { 0: word, index } of texts.currentNode.textContent!.matchAll(/\p{L}+/gu)) {
+        const range = new Range()
+        range.setStart(texts.currentNode, index)
+        range.setEnd(texts.currentNode, index + word.length)
+        const lines = new Set([...range.getClientRects()].map(({ top }) => top))
+        if (lines.size > 1 && texts.currentNode.parentElement!.closest('.hide, .brief') === null) wrong.push(`broken: ${word}`)
+      }
+    }
+    const parts = [...panel.querySelectorAll('[role=timer], p.legend, [data-node], [data-node] b')]
+    for (const part of parts) {
+      const a = part.getBoundingClientRect()
+      const covers = parts.some((other) => {
+        const b = other.getBoundingClientRect()
+        return other !== part && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+      })
+      if (covers || a.left < 0 || a.right > innerWidth) wrong.push(`in the way: ${part.textContent}`)
+    }
+    return wrong
+  })
+
+test('the panel of real tabs can be read on a phone with letters of twice the size', () =>
+  stage.play(async (scene) => {
+    const [tab] = await scene.cluster(['S', 'S', 'S'], 'Trip')
+    const { page } = tab!
+    await page.bringToFront()
+    await page.getByRole('button', { name: 'List menu' }).click()
+    await page.getByRole('menuitem', { name: 'Settings' }).click()
+    await page.getByRole('menuitem', { name: /^You are/ }).click()
+    await page.getByRole('textbox', { name: 'Your name' }).fill('Vermilion')
+    await page.keyboard.press('Enter')
+    await page.setViewportSize({ width: 360, height: 740 })
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    const browser = await page.context().newCDPSession(page)
+    await browser.send('Page.enable')
+    await browser.send('Page.setFontSizes', { fontSizes: { standard: 32 } })
+    await tab!.cluster.click()
+    await page.getByRole('button', { name: /^\W?Vermilion\W? 3,/ }).waitFor()
+    await page.getByRole('button', { name: /^\W?Vermilion\W? 2,/ }).waitFor()
+    await laidOut(page)
+    expect(await faultsIn(page)).toEqual([])
+  }))
+
+test('Now keeps the focus when it has nothing more to do', () =>
+  stage.play(async (scene) => {
+    const tab = await scene.found('S', 'S1', 'Trip')
+    const { page } = tab
+    await tab.cluster.click()
+    await page.getByRole('button', { name: 'Last election' }).click()
+    const now = page.getByRole('button', { name: 'Now', exact: true })
+    await now.and(page.getByRole('button', { disabled: false })).press('Enter')
+    await now.and(page.getByRole('button', { disabled: true })).waitFor()
+    await laidOut(page)
+    expect(await page.evaluate(() => document.activeElement?.textContent)).toBe('Now')
+  }))
+
+test('what a side of a cut can do stands above that side, also from right to left; buttons are not printed', () =>
+  stage.play(async (scene) => {
+    const { page } = await scene.open('T', 'T1', `${scene.url}#practice`)
+    await page.setViewportSize({ width: 1280, height: 800 })
+    await page.getByRole('button', { name: 'Next' }).waitFor()
+    const ids = ['ana', 'ben', 'chi', 'dov', 'eve']
+    const from = pictureOf({ nodes: ids.map((id) => drawn(id)), faults: [{ do: 'cut', some: ids.slice(0, 3), others: ids.slice(3) }] })
+    const recording = writeRecording({ version: 1, crew: ids.map((id) => ({ node: id, person: id, name: id })), from, events: [] })
+    await page.locator('input[type=file]').setInputFiles({ name: 'cut.json', mimeType: 'application/json', buffer: Buffer.from(recording) })
+    await page.getByRole('heading', { name: 'cut.json' }).waitFor()
+    for (const dir of ['ltr', 'rtl']) {
+      await page.evaluate((dir) => (document.documentElement.dir = dir), dir)
+      await laidOut(page)
+      const [most, few] = [await page.getByText('3 of 5 can').boundingBox(), await page.getByText('2 of 5 cannot').boundingBox()]
+      const [ana, eve] = [
+        await page.locator('button[data-node=ana]').boundingBox(),
+        await page.locator('button[data-node=eve]').boundingBox(),
+      ]
+      expect(most!.x < few!.x, dir).toBe(ana!.x < eve!.x)
+    }
+    await page.emulateMedia({ media: 'print' })
+    expect(await page.getByRole('button', { name: 'Next' }).isVisible()).toBe(false)
+  }))
