@@ -118,3 +118,13 @@ test('with letters that are set so in the browser, a notice does not lie over th
   await expect.poll(async () => (await places()).notice).toBeLessThan((await places()).row)
   expect((await places()).box).toBeCloseTo(740, 0)
 })
+
+test('with such letters, what the front page says of a list has the whole width', async () => {
+  const page = await openPage('state=front', true)
+  await page.setViewportSize({ width: 360, height: 740 })
+  const browser = await page.context().newCDPSession(page)
+  await browser.send('Page.enable')
+  await browser.send('Page.setFontSizes', { fontSizes: { standard: 32 } })
+  await expect.poll(() => page.evaluate(() => getComputedStyle(document.documentElement).fontSize)).toBe('32px')
+  expect((await page.getByText('12 items, 1 not yet agreed').boundingBox())!.width).toBeGreaterThan(280)
+})

@@ -97,7 +97,7 @@
     align-self: flex-end;
     position: relative;
     z-index: 1;
-    flex: 0 1 24rem;
+    flex: 0 1 32rem;
     display: flex;
     align-items: flex-end;
     justify-content: flex-end;
@@ -120,10 +120,13 @@
   .words {
     min-width: 0;
     margin-inline-end: 0.625rem;
-    padding-bottom: 1.25rem;
-    overflow-x: clip;
-    text-overflow: ellipsis;
-    white-space: pre;
+    /* Long words take a second line. */
+    align-self: center;
+    max-height: 3lh;
+    overflow: hidden;
+    line-height: 1.25;
+    text-align: end;
+    text-wrap: balance;
   }
   b {
     font-weight: 600;
@@ -149,6 +152,12 @@
     content: attr(data-more);
     display: inline-block;
     direction: ltr;
+  }
+  /* Many boats leave no room for words, and show the number themselves. */
+  @media (max-width: 50rem) {
+    .fleet:has(.more) .words {
+      display: none;
+    }
   }
   @media (max-width: 40rem) {
     .fleet {

@@ -58,7 +58,7 @@
     flex: 1;
     min-width: 0;
     display: grid;
-    grid-template-columns: minmax(0, 1fr) auto auto;
+    grid-template-columns: minmax(0, 1fr) fit-content(50%) auto;
     column-gap: 0.75rem;
     align-items: end;
     min-height: 5.25rem;
@@ -91,7 +91,8 @@
     grid-row: 2;
     color: var(--ink-2);
     font-size: var(--text-s);
-    white-space: nowrap;
+    text-align: end;
+    overflow-wrap: anywhere;
   }
   .boats {
     grid-column: 3;
@@ -131,6 +132,15 @@
     }
     .has {
       display: none;
+    }
+  }
+  /* With large letters on a phone. */
+  @media (max-width: 15rem) {
+    .meta {
+      grid-column: 1 / -1;
+    }
+    .boats {
+      grid-row: 3;
     }
   }
   @media (hover: none) {

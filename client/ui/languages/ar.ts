@@ -212,6 +212,7 @@ export const ar: Texts = {
 
   people: {
     called: (name) => name,
+    others: (n) => `${number(n)} آخرين`,
     youAre: (name) => `اسمك: ${name}…`,
     copyingFrom: (name) => `جارٍ النسخ من ${name}. يمكن قراءة ما وصل.`,
     copyOf: (name, when) => `نسخة ${name}، آخر تغيير ${when}`,
@@ -244,7 +245,7 @@ export const ar: Texts = {
     rests: 'المجموعة في راحة حتى تُستخدم القائمة.',
     notInYet: 'هذا التبويب ليس في المجموعة بعد.',
     thisTab: (role, term, isCutOff) =>
-      `هذا التبويب هو ${ROLES[role]}${term === null ? '' : ` في الفترة ${number(term)}`}${isCutOff ? '، لكن التبويبات المتصلة أقل من أن تؤكّد شيئًا' : ''}.`,
+      `هذا التبويب هو ${ROLES[role]}${term === null ? '' : ` في الفترة ${term}`}${isCutOff ? '، لكن التبويبات المتصلة أقل من أن تؤكّد شيئًا' : ''}.`,
     termIsOver: 'لم يصله بعد أن هذه الفترة انتهت.',
     noLeader: 'لا يوجد قائد معروف.',
     yoursLeads: 'القائد هو تبويب آخر لك.',

@@ -203,6 +203,7 @@ export const de: Texts = {
 
   people: {
     called: (name) => name,
+    others: (n) => `${number(n)} mehr`,
     youAre: (name) => `Du heißt ${name}…`,
     copyingFrom: (name) => `Wird von ${name} kopiert. Du kannst schon mitlesen.`,
     copyOf: (name, when) => `Kopie von ${name}, zuletzt geändert ${when}`,

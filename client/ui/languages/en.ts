@@ -216,6 +216,8 @@ export const en = {
   people: {
     /** How one speaks of somebody: with an honorific where that is usual. */
     called: (name: string) => name,
+    /** Ends a list of names. There are at least three of them. */
+    others: (people: number) => `${number(people)} others`,
     youAre: (name: string) => `You are ${name}…`,
     copyingFrom: (name: string) => `Copying it from ${name}. Read along.`,
     copyOf: (name: string, when: string) => `${name}’s copy of ${when}`,

@@ -200,6 +200,7 @@ export const es: Texts = {
 
   people: {
     called: (name) => name,
+    others: (n) => `${number(n)} más`,
     youAre: (name) => `Te llamas ${name}…`,
     copyingFrom: (name) => `Copiándose de ${name}. Puedes ir leyendo.`,
     copyOf: (name, when) => `Copia de ${name}, con cambios hasta ${when}`,

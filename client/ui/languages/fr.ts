@@ -203,6 +203,7 @@ export const fr: Texts = {
 
   people: {
     called: (name) => name,
+    others: (n) => `${number(n)} autres`,
     youAre: (name) => `Votre nom : ${name}…`,
     copyingFrom: (name) => `Copie en cours depuis chez ${name}. Vous pouvez déjà lire.`,
     copyOf: (name, when) => `Copie ${of(name)}, modifiée pour la dernière fois ${when}`,

@@ -187,6 +187,7 @@ export const ja: Texts = {
 
   people: {
     called: (name) => `${name}さん`,
+    others: (n) => `ほか${number(n)}人`,
     youAre: (name) => `あなたの名前：${name}…`,
     copyingFrom: (name) => `${name}からコピーしています。届いた分から読めます。`,
     copyOf: (name, when) => `${name}のコピー（${when}時点）`,

@@ -169,6 +169,7 @@
       display: flex;
       flex-wrap: wrap;
       justify-content: flex-end;
+      row-gap: var(--s1);
       padding-block: 0.625rem;
       padding-inline: 0.75rem 0.5rem;
     }

@@ -12,14 +12,21 @@ const PEOPLE = textsOf('people')
 const WHEN = textsOf('when')
 const SINCE = textsOf('since')
 
+const NAMES_MAX = 5
+const NAMES_OF_MANY = 3
+
 /** "1 item", "2 items" */
 export function count(n: number, what: keyof Texts['counted']): string {
   return COUNTED[what](n)
 }
 
-/** "Ben", "Ben and Chi", "Ben, Chi and Dov"; each name once. */
+/** "Ben", "Ben and Chi", "Ben, Chi and Dov"; each name once. Of many: "Ben, Chi, Dov and 27 others". */
 export function named(people: readonly Person[], last: 'and' | 'or' = 'and'): string {
-  return FORMAT.list([...new Map(people.map((person) => [person.id, nameOf(person)])).values()], last)
+  const names = [...new Map(people.map((person) => [person.id, nameOf(person)])).values()]
+  return FORMAT.list(
+    names.length > NAMES_MAX ? [...names.slice(0, NAMES_OF_MANY), PEOPLE.others(names.length - NAMES_OF_MANY)] : names,
+    last,
+  )
 }
 
 /** "Ben’s phone", "Ben’s phone and Chi’s tablet". */

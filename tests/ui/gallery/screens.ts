@@ -170,6 +170,8 @@ const HOLDERS: { readonly [at: number]: Holder } = {
   8: { ...heldBy(BEN), by: null },
 }
 
+const PUPILS = Array.from({ length: 30 }, (_, i): Person => ({ ...DOV, id: `pupil ${i}`, name: `Pupil ${i + 1}` }))
+
 export const SCREENS: { readonly [name: string]: () => Screen } = {
   front: () => front(SUMMARIES),
   first: () => front([]),
@@ -200,6 +202,11 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
         inTouch: 14,
       },
     }),
+  class: () => {
+    const tabs = [...fleetOfFive().tabs, tab('s1', ROSE, { device: 'server' }), ...PUPILS.map((of) => tab(of.id, of, { voter: false }))]
+    return list({ fleet: { ...fleetOfFive(), tabs, inTouch: tabs.length } })
+  },
+  'front-class': () => front([summary('Class trip', 12, { others: PUPILS, boats: [boat('1', ANA, true)] })]),
   looking: () => list({ list: { at: 'looking' }, fleet: { ...fleetOfOne(), mood: 'choosing', leader: null }, ...looks }),
   waiting: () => list({ list: { at: 'waiting', why: 'nobody' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...looks }),
   copying: () => list({ list: { at: 'copying', from: BEN, share: 0.93, name: 'Island weekend', items: items().slice(0, 8) }, ...looks }),

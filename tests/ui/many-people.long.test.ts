@@ -1,0 +1,29 @@
+/** A list of a whole class: what the page says of so many still has room. */
+import { expect, test } from 'vitest'
+import { galleryPages } from './gallery-pages.ts'
+
+const openPage = galleryPages()
+
+test.each(['en-US', 'de-DE', 'fr-FR', 'ar-EG'])('the masthead does not cut off how many are there, in %s', async (locale) => {
+  const page = await openPage('state=class', false, locale)
+  for (const width of [1280, 1024, 820, 660]) {
+    await page.setViewportSize({ width, height: 800 })
+    const isWhole = await page
+      .getByRole('banner')
+      .locator('[aria-expanded] b')
+      .evaluate((bold) => {
+        const words = bold.parentElement!
+        const [box, button] = [words.getBoundingClientRect(), words.parentElement!.getBoundingClientRect()]
+        const isInside = box.top >= button.top && box.left >= button.left && box.right <= button.right
+        return !words.checkVisibility() || (isInside && words.scrollWidth <= words.clientWidth && words.scrollHeight <= words.clientHeight)
+      })
+    expect(isWhole, `${width} px`).toBe(true)
+  }
+})
+
+test('the front page names a few of them, and the name of the list keeps its room', async () => {
+  const page = await openPage('state=front-class')
+  const entry = page.getByRole('link', { name: /Class trip/ })
+  expect((await entry.innerText()).replaceAll(/[\u2066-\u2069]/g, '')).toMatch(/with Pupil 1, Pupil 2, Pupil 3 and 27 others/)
+  expect(await entry.getByText('Class trip').evaluate((name) => name.clientHeight)).toBeLessThan(40)
+})
