@@ -42,3 +42,29 @@ test('on narrow paper, words stand beside their box', { timeout: 60_000 }, async
     expect(box!.x + box!.width, `${width} px`).toBeLessThan(words!.x)
   }
 })
+
+test('an open menu or sheet does not lie over the printed list', { timeout: 60_000 }, async () => {
+  const page = await openPage('state=list')
+  const isPrinted = async (role: 'menu' | 'dialog'): Promise<boolean> => {
+    const open = await page.getByRole(role).elementHandle()
+    await page.emulateMedia({ media: 'print' })
+    const isVisible = await open!.isVisible()
+    await page.emulateMedia({ media: 'screen' })
+    return isVisible
+  }
+  await page.keyboard.press('?')
+  expect(await isPrinted('dialog')).toBe(false)
+  await page.getByRole('button', { name: 'Close' }).click()
+  await page.getByRole('button', { name: 'List menu' }).click()
+  expect(await isPrinted('menu')).toBe(false)
+})
+
+test('the QR code for sharing is printed, without the list behind it', { timeout: 60_000 }, async () => {
+  const page = await openPage('state=list')
+  await page.route('**/addresses', (route) => route.fulfill({ json: { addresses: ['https://anas-laptop.local:3443/'] } }))
+  await page.getByRole('button', { name: 'Share' }).click()
+  const code = page.getByRole('img', { name: 'QR code of the link' })
+  await code.waitFor()
+  await page.emulateMedia({ media: 'print' })
+  expect([await code.isVisible(), await page.locator('[data-item]').first().isVisible()]).toEqual([true, false])
+})

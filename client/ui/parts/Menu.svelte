@@ -319,4 +319,9 @@
       outline-offset: -2px;
     }
   }
+  @media print {
+    .menu {
+      display: none !important;
+    }
+  }
 </style>

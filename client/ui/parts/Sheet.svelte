@@ -157,4 +157,12 @@
       border: 1px solid CanvasText;
     }
   }
+  /* Only a QR code is worth printing, and then replaces the page. */
+  @media print {
+    .sheet:not(:has(:global([role='img']))),
+    .sheet::backdrop,
+    :global(body:has(dialog[open] [role='img']) main) {
+      display: none !important;
+    }
+  }
 </style>
