@@ -18,7 +18,9 @@ async function two(file: string): Promise<readonly [Page, Page]> {
   }
   const first = await open('A', `${url}examples/${file}`)
   await first.waitForURL(/#[\w-]{22}$/)
-  return [first, await open('B', first.url())]
+  const second = await open('B', first.url())
+  await second.getByText('Looking for the others').waitFor({ state: 'hidden' })
+  return [first, second]
 }
 const problems: string[] = []
 
@@ -30,11 +32,15 @@ test('seats: of two people who take one seat, one reads who was first', async ()
   await ada.getByRole('button', { name: '7', exact: true }).click()
   await ben.getByRole('button', { name: 'Ada', exact: true }).click()
   await ben.getByText('Ada was first.').waitFor()
+  await ada.getByRole('button', { name: 'Ada', exact: true }).click()
+  await ada.getByText('Seat 7 is free again.').waitFor()
   expect(problems).toEqual([])
 })
 
 test('buzzer: the one who asked leaves, and the quiz goes on', async () => {
   const [ada, ben] = await two('buzzer.html')
+  await ben.getByRole('button', { name: 'I know it' }).click()
+  await ben.getByText('Nobody has asked yet.').waitFor()
   await ben.getByLabel('Your name').fill('Ben')
   await ada.getByLabel('Question').fill('What floats?')
   await ada.getByRole('button', { name: 'Ask' }).click()
@@ -47,6 +53,7 @@ test('buzzer: the one who asked leaves, and the quiz goes on', async () => {
   await ben.getByLabel('Question').fill('What sinks?')
   await ben.getByRole('button', { name: 'Ask' }).click()
   await ben.getByRole('heading', { name: 'What sinks?' }).waitFor()
+  expect(await ben.getByRole('status').textContent()).toBe('')
   expect(problems).toEqual([])
 })
 
@@ -65,4 +72,12 @@ test('four in a row: whoever leads closes the tab in the middle of a move, and t
   await ben.getByText('○ is next.').waitFor()
   expect(await cell(ben, 1, 2).textContent()).toBe('●')
   expect(problems).toEqual([])
+})
+
+test.each(['seats', 'buzzer', 'four'])('%s: a link that nobody has open says what to do', async (name) => {
+  const { url } = await stage.site()
+  const page = await (await stage.machine('B')).context.newPage()
+  await page.goto(`${url}examples/${name}.html#AAECAwQFBgcICQoLDA0ODw`)
+  expect(await page.getByRole('status').textContent()).toContain('ask whoever sent the link to open it')
+  await page.close()
 })
