@@ -230,8 +230,8 @@
     display: grid;
     width: max-content;
     /* Beside the next tab there is little room on a phone, however large the letters are. */
-    font-size: min(0.75rem, 4.5vw);
-    line-height: min(1rem, 6vw);
+    font-size: min(0.75rem, 3.9vw);
+    line-height: min(1rem, 4.6vw);
     justify-items: center;
     white-space: nowrap;
     /* An outline in the colour of the water. */
@@ -279,7 +279,7 @@
     margin: -3px;
     padding: 3px;
     overflow: hidden;
-    font-size: min(0.8125rem, 4.8vw);
+    font-size: min(0.8125rem, 4.2vw);
     font-weight: 600;
     text-overflow: ellipsis;
   }

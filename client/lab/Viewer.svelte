@@ -263,6 +263,9 @@
     /* The lanes of many tabs must leave room for the picture. */
     max-height: max(10rem, 24dvh);
     overflow-y: auto;
+    /* For the outline of the focus. */
+    margin-top: -6px;
+    padding-top: 6px;
   }
   .time > :global(ol) {
     padding-inline-start: var(--s5);

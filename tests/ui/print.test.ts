@@ -48,7 +48,7 @@ test('an open menu or sheet does not lie over the printed list', { timeout: 60_0
   const isPrinted = async (role: 'menu' | 'dialog'): Promise<boolean> => {
     const open = await page.getByRole(role).elementHandle()
     await page.emulateMedia({ media: 'print' })
-    const isVisible = await open!.isVisible()
+    const isVisible = await open.isVisible()
     await page.emulateMedia({ media: 'screen' })
     return isVisible
   }
