@@ -70,7 +70,20 @@ const SECOND_LINES = ['refused', 'replaced', 'unknown', 'was-first']
 /** Two people who take turns, on another list. */
 const TAKING_TURNS = ['alone', 'go-on', 'alone', 'device-back', 'alone']
 /** Other pages, other lists, and states of TAKING_TURNS with second lines. */
-const ELSEWHERE = ['front', 'first', 'problem', 'empty', 'empty-together', 'long', 'met', 'conflicts', 'back', 'newcomer']
+const ELSEWHERE = [
+  'front',
+  'front-class',
+  'class',
+  'first',
+  'problem',
+  'empty',
+  'empty-together',
+  'long',
+  'met',
+  'conflicts',
+  'back',
+  'newcomer',
+]
 /** Only the user opens the panel beside the list. */
 const PANEL = /^cluster|^who$/
 
