@@ -10,12 +10,15 @@ export class OwnTabs {
   #isDone = false
   /** The last one that was seen. Hidden pages look rarely, so it may be long gone. */
   #leader: TabId | null = null
+  /** The one before it. A leader that is closed hands over first, and its links may end later. */
+  #former: TabId | null = null
 
   /** Called with every view. */
   look({ tabs, inTouch, leader }: Fleet, isPanelOpen: boolean): OwnTabsStep {
-    const isHere = tabs.some(({ id, reach }) => id === this.#leader && reach === 'up')
+    const isGone = (tab: TabId | null): boolean => tab !== null && !tabs.some(({ id, reach }) => id === tab && reach === 'up')
     if (leader !== null) {
-      this.#isDone ||= this.#leader !== null && !isHere && inTouch > 1
+      this.#isDone ||= (isGone(this.#leader) || isGone(this.#former)) && inTouch > 1
+      if (leader !== this.#leader && this.#wereEnough) this.#former = this.#leader
       this.#leader = leader
     }
     this.#wereEnough ||= inTouch >= TABS

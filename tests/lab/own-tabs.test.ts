@@ -34,3 +34,10 @@ test('a leader that hands over and stays was not closed', () => {
   page.look(fleetOf('abcde', 'a'), true)
   expect(page.look(fleetOf('abcde', 'b'), true)).toEqual({ step: 'close', isThis: false })
 })
+
+test('a leader that is closed may hand over before its links end', () => {
+  const page = new OwnTabs()
+  page.look(fleetOf('abcde', 'a', 'b'), true)
+  page.look(fleetOf('abcde', 'b', 'b'), true)
+  expect(page.look(fleetOf('bcde', 'b', 'b'), true)).toEqual({ step: 'done' })
+})
