@@ -2,7 +2,7 @@
  * Tells the tabs of one person apart: each has a number, in the order of joining, and a colour. The numbers are read from the log, so they
  * are the same in every tab. A tab whose log begins with a snapshot counts from the members in that.
  */
-import { membershipsAfter, type Hosting, type LogMark, type Membership } from '../../shared/open-list/for-page.ts'
+import type { LogMark, Membership, Memberships } from '../../shared/open-list/for-page.ts'
 import { hueOfTab } from '../ui/flags.ts'
 import type { BoatLook, Millis, Person, PersonId } from '../ui/view.ts'
 
@@ -25,9 +25,9 @@ export class Boats {
   /** The nodes that this page has shown. By person, because a tab's person may become known later. */
   readonly #shown = new Map<PersonId, Set<string>>()
 
-  /** Takes in who has come and gone since the last call. Call this before any question. */
-  follow(life: Hosting): void {
-    const { changes, isAnew, mark } = membershipsAfter(life, this.#read)
+  /** Takes in who has come and gone since the last call. Call this before any question. The front page loads no code for logs. */
+  follow(readAfter: (mark: LogMark | null) => Memberships): void {
+    const { changes, isAnew, mark } = readAfter(this.#read)
     this.#read = mark
     if (!isAnew && changes.length === 0) return
     this.#joined = changes.reduce(after, isAnew ? [] : this.#joined)

@@ -1,5 +1,5 @@
 /** The state of the cluster as the page shows it. */
-import { companyOf, isResting } from '../../shared/open-list/for-page.ts'
+import { companyOf, isResting, membershipsAfter } from '../../shared/open-list/for-page.ts'
 import type { Status } from '../../shared/host/status.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Person as Known } from '../../shared/life/ports.ts'
@@ -28,7 +28,7 @@ export function fleetOf(open: Open, status: Status, people: People, me: Known): 
   const inCluster = company.tabs.filter(({ isInCluster, nodes }) => isInCluster && nodes.length > 0)
   const linked = [...hosted, ...company.tabs.flatMap(({ nodes }) => nodes)]
   const away = voters.filter((node) => !linked.includes(node))
-  boats.follow(open.life)
+  boats.follow((mark) => membershipsAfter(open.life, mark))
   for (const { id, nodes, person } of inCluster) boats.note(nodes[0] ?? id, person.id)
   for (const node of away) boats.note(node, people.ofNode(node).id)
   const isVoter = (nodes: readonly string[]): boolean => nodes.some((node) => voters.includes(node))

@@ -104,11 +104,15 @@ export interface LogMark {
   readonly index: Index
 }
 
-/** The committed changes of the members after a mark, and the next mark. `isAnew`: this is another log, so they are from its beginning. */
-export function membershipsAfter(
-  { host: { main } }: Hosting,
-  mark: LogMark | null,
-): { readonly changes: readonly Membership[]; readonly isAnew: boolean; readonly mark: LogMark | null } {
+export interface Memberships {
+  readonly changes: readonly Membership[]
+  /** This is another log than that of the mark, so the changes are from its beginning. */
+  readonly isAnew: boolean
+  readonly mark: LogMark | null
+}
+
+/** The committed changes of the members after a mark, and the next mark. */
+export function membershipsAfter({ host: { main } }: Hosting, mark: LogMark | null): Memberships {
   if (main === null) return { changes: [], isAnew: false, mark }
   const { id: node, log, snapshot, commitIndex } = main
   const read = mark?.node === node ? mark.index : 0
