@@ -130,7 +130,7 @@ function readAssets(dist: string, told: PageSettings): ReadonlyMap<string, Asset
     const body = readFileSync(file)
     const asset = readAsset(path === '/index.html' ? telling(body, told) : body, path, files.includes(file + BROTLI) ? file + BROTLI : null)
     assets.set(path, asset)
-    if (path === '/index.html') assets.set('/', asset)
+    if (path.endsWith('/index.html')) assets.set(path.slice(0, -'index.html'.length), asset)
   }
   return assets
 }

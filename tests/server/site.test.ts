@@ -36,6 +36,14 @@ describe('The page and its health', () => {
     expect(again.status).toBe(304)
   })
 
+  test('the address of a folder gives its index.html', async () => {
+    const folder = await dist()
+    await mkdir(join(folder, 'examples'))
+    await writeFile(join(folder, 'examples', 'index.html'), 'Examples')
+    const { port } = await start({}, { dist: folder })
+    expect(await (await fetch(`http://localhost:${port}/examples/`)).text()).toBe('Examples')
+  })
+
   test('an idle connection is kept longer than the ten minutes of load balancers', async () => {
     const { port } = await start({}, { dist: await dist() })
     const { headers } = await fetch(`http://localhost:${port}/`)
