@@ -3,7 +3,8 @@
   import type { NodeId } from '../../shared/raft/types.ts'
   import type { PracticeDeed, Picture } from '../../shared/recording/types.ts'
   import { toolsFor, type Tool } from './deeds.ts'
-  import Sign, { type SignName } from './Sign.svelte'
+  import Sign from './Sign.svelte'
+  import type { SignName } from './signs.ts'
   import { TOOLS } from './words.ts'
 
   interface Props {

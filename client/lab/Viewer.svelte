@@ -19,7 +19,7 @@
   import type { Playhead } from './playhead.svelte.ts'
   import Sentences from './Sentences.svelte'
   import Sides from './Sides.svelte'
-  import type { SignName } from './Sign.svelte'
+  import type { SignName } from './signs.ts'
   import type { Source } from './source.ts'
   import Steps from './Steps.svelte'
   import Timeline from './Timeline.svelte'

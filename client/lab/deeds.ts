@@ -2,7 +2,7 @@
 import type { NodeId } from '../../shared/raft/types.ts'
 import type { PracticeDeed, Picture } from '../../shared/recording/types.ts'
 import { TOOLS } from './words.ts'
-import type { SignName } from './Sign.svelte'
+import type { SignName } from './signs.ts'
 
 export interface Tool {
   readonly sign: SignName
