@@ -128,3 +128,17 @@ test('with such letters, what the front page says of a list has the whole width'
   await expect.poll(() => page.evaluate(() => getComputedStyle(document.documentElement).fontSize)).toBe('32px')
   expect((await page.getByText('12 items, 1 not yet agreed').boundingBox())!.width).toBeGreaterThan(280)
 })
+
+test('the button that leaves a line out of an import stands beside that line', { timeout: TEST_MS }, async () => {
+  const page = await withLargeLetters()
+  await page.getByRole('button', { name: 'List menu' }).click()
+  await page.getByRole('menuitem', { name: 'Import' }).click()
+  const sheet = page.getByRole('dialog', { name: 'Import' })
+  await sheet.getByRole('textbox').fill('Bread\nButter')
+  const line = sheet.getByRole('listitem').filter({ hasText: 'Bread' })
+  await line.scrollIntoViewIfNeeded()
+  const [words, button] = await line.evaluate((item) =>
+    ['span', 'button'].map((part) => item.querySelector(part)!.getBoundingClientRect().toJSON()),
+  )
+  expect(button.left).toBeGreaterThanOrEqual(words.right)
+})

@@ -150,6 +150,10 @@
     content-visibility: auto;
     contain-intrinsic-height: auto 2.25rem;
   }
+  /* Only the reason for leaving a line out may need a row of its own. */
+  li:not(.out) {
+    flex-wrap: nowrap;
+  }
   li > span {
     flex: 1 1 min(8rem, 100% - 2rem - var(--s3));
     min-width: 0;
