@@ -38,7 +38,7 @@ describe('a list that goes on in several clusters', () => {
       'a page opens with the copy from before, which is kept for a minute',
       72,
       inFile('oldCopies')('(!isVoting && clock.now()', '(clock.now()'),
-      inFile('goingBack')('kind.hasAll(here.list, { log, list })', 'false'),
+      inFile('goingBack')('kind.hasAll(here.replica, { log, replica })', 'false'),
     ],
   ])('is seen to go wrong where %s', async (_, first, ...patches) => {
     const { broken } = await search(patches, first, SEEDS, true)
