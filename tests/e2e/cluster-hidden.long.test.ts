@@ -2,7 +2,8 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import { startPlainChromium, throttling } from '../support/plain-chromium.ts'
 import { serveSite } from '../support/site.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage, type Scene } from '../support/stage.ts'
+import type { Tab } from '../support/tab.ts'
 
 const stage = new Stage(serveSite, startPlainChromium)
 afterAll(() => stage.close())
@@ -30,41 +31,62 @@ describe('hidden tabs', () => {
     }))
 })
 
+/** The browser decides whether it keeps a page in its cache, and a busy one sometimes does not. */
+const TRIPS_MAX = 5
+
+/** Leaves the list's page and goes back to it. Returns whether it came from the cache. In both cases it must be the same node again. */
+async function thereAndBack(scene: Scene, tab: Tab, tabs: readonly Tab[]): Promise<boolean> {
+  const { id } = (await tab.status())!
+  await tab.page.bringToFront()
+  const openedAt = await tab.page.evaluate(() => {
+    sessionStorage.removeItem('persisted')
+    addEventListener('pageshow', ({ persisted }) => sessionStorage.setItem('persisted', String(persisted)))
+    return performance.timeOrigin
+  })
+  await tab.page.goto(`${scene.url}healthz`)
+  const others = tabs.filter((other) => other !== tab)
+  await scene.until('the others go on', async () => (await scene.statuses(others)).every(({ leader }) => leader !== null && leader !== id))
+  const texts = [...(await others[0]!.items()).map(({ text }) => text), `While ${tab.name} was away at ${openedAt}`]
+  await others[0]!.addAll(texts.slice(-1))
+  await tab.page.goBack({ waitUntil: 'commit' })
+  // Until it gets an event, a restored page looks as before.
+  await scene.until('it loads anew', () => tab.page.evaluate((old) => 'flotilla' in window && performance.timeOrigin !== old, openedAt))
+  await scene.until('it is the same node again', async () => (await tab.status())?.id === id)
+  const { isCached, types } = await tab.page.evaluate(() => ({
+    isCached: sessionStorage.getItem('persisted') === 'true',
+    types: performance.getEntriesByType('navigation').map((entry) => (entry as PerformanceNavigationTiming).type),
+  }))
+  expect(types).toEqual([isCached ? 'reload' : 'back_forward'])
+  await scene.seated(tabs)
+  const hosted = (await scene.statuses(tabs)).flatMap((status) => status.hosted)
+  expect(new Set(hosted).size).toBe(hosted.length)
+  await scene.until('all have all items', async () =>
+    (await Promise.all(tabs.map((one) => one.items()))).every((items) => items.length === texts.length),
+  )
+  return isCached
+}
+
 describe('the back-forward cache', () => {
-  test('a page that comes back from it loads anew as the same node, and never lives twice', () =>
+  test('a page that comes back from it loads anew as the same node, and never lives twice', { timeout: 300_000 }, () =>
     stage.play(async (scene) => {
       scene.expectTrouble(/404/) // The browser asks for an icon, because this address is not a page.
       const tabs = await scene.cluster(['P', 'P', 'P'], 'There and back')
       await tabs[0]!.addAll(['Before'])
-      const leader = await scene.leader(tabs)
-      for (const tab of [leader, tabs.find((other) => other !== leader)!]) {
-        const { id } = (await tab.status())!
-        await tab.page.bringToFront()
-        await tab.page.evaluate(() =>
-          addEventListener('pageshow', ({ persisted }) => sessionStorage.setItem('persisted', String(persisted))),
-        )
-        await tab.page.goto(`${scene.url}healthz`)
-        const others = tabs.filter((other) => other !== tab)
-        await scene.until('the others go on', async () => {
-          const all = await scene.statuses(others)
-          return all.every(({ leader: known }) => known !== null && known !== id)
-        })
-        await others[0]!.addAll([`While ${tab.name} was away`])
-        await tab.page.goBack({ waitUntil: 'commit' })
-        // Until it gets an event, the restored page looks as before.
-        await scene.until('it came from the cache', () => tab.page.evaluate(() => sessionStorage.getItem('persisted') === 'true'))
-        await scene.until('it is the same node again', async () => (await tab.status())?.id === id)
-        expect(
-          await tab.page.evaluate(() =>
-            performance.getEntriesByType('navigation').map((entry) => (entry as PerformanceNavigationTiming).type),
-          ),
-        ).toEqual(['reload'])
-        await scene.seated(tabs)
-        const hosted = (await scene.statuses(tabs)).flatMap((status) => status.hosted)
-        expect(new Set(hosted).size).toBe(hosted.length)
-      }
-      await scene.until('all have all items', async () =>
-        (await Promise.all(tabs.map((tab) => tab.items()))).every((items) => items.length === 3),
+      await scene.until('all have the item', async () =>
+        (await Promise.all(tabs.map((tab) => tab.items()))).every(({ length }) => length === 1),
       )
-    }))
+      for (const leads of [true, false]) {
+        let isCached = false
+        for (let trips = 0; trips < TRIPS_MAX && !isCached; trips++) {
+          const leader = await scene.leader(tabs)
+          isCached = await thereAndBack(
+            scene,
+            tabs.find((tab) => (tab === leader) === leads)!,
+            tabs,
+          )
+        }
+        expect(isCached, `the page of a ${leads ? 'leader' : 'follower'} was never cached`).toBe(true)
+      }
+    }),
+  )
 })
