@@ -30,15 +30,20 @@
 
   const WIDE_MAX = 7
   const NARROW_MAX = 5
+  /** Well above WIDE_MAX, so that boats still slide when the number beside them appears. */
+  const SLIDING_MAX = 16
   const sending = held(() => fleet.sending > 0, 400)
   const choosing = held(() => fleet.mood === 'choosing', 600)
 
   let says = $derived(words ?? fleetWords(fleet, { sending: sending.on, choosing: choosing.on }))
   let pending = $derived(words === null && !isAlone(fleet) && (fleet.mood === 'too-few' || sending.on || choosing.on))
+  let count = $derived(fleet.tabs.length)
   let drawn: readonly SmallBoat[] = []
   /** The same array as long as the boats look the same: for a new one, the browser has to lay out the page to find out which of them slide. */
   let boats = $derived.by(() => {
-    const next = lineUp(fleet).map((tab) => ({ id: tab.id, is: shape(tab), hue: hueOf(tab) }))
+    const next = lineUp(fleet)
+      .slice(0, SLIDING_MAX)
+      .map((tab) => ({ id: tab.id, is: shape(tab), hue: hueOf(tab) }))
     if (next.length !== drawn.length || next.some((boat, at) => !isSame(boat, drawn[at]!))) drawn = next
     return drawn
   })
@@ -62,8 +67,11 @@
     return tab.role === 'leader' && tab.id !== fleet.leader ? 'follower' : tab.role
   }
 
+  /** While a class arrives, boats would move all the time in each of its tabs. */
+  const isStill = (): boolean => calmMotion.matches || count > SLIDING_MAX
+
   function along(node: Element, { nth }: { nth: number }) {
-    if (calmMotion.matches) return { duration: 0 }
+    if (isStill()) return { duration: 0 }
     const from = getComputedStyle(node).direction === 'rtl' ? -24 : 24
     return {
       duration: 180,
@@ -76,18 +84,18 @@
   function slide(node: Element, { from, to }: { from: DOMRect; to: DOMRect }) {
     void node
     const by = from.left - to.left
-    return { duration: calmMotion.matches ? 0 : 180, css: (_: number, rest: number) => `transform: translateX(${rest * by}px)` }
+    return { duration: isStill() ? 0 : 180, css: (_: number, rest: number) => `transform: translateX(${rest * by}px)` }
   }
 </script>
 
 <button type="button" class="fleet" class:pending aria-labelledby="fleet" aria-describedby="helm" aria-expanded={open} {onclick}>
-  {#key `${says.join('')} ${boats.length}`}<span class="words"><b><Said words={says[0]} /></b>{says[1]}</span>{/key}
+  {#key `${says.join('')} ${count}`}<span class="words"><b><Said words={says[0]} /></b>{says[1]}</span>{/key}
   {#each boats.slice(0, WIDE_MAX) as { id, is, hue }, nth (id)}
     <span class="place" class:wide={nth >= NARROW_MAX} transition:along={{ nth }} animate:slide><Boat {is} {hue} /></span>
   {/each}
-  {#if boats.length === 0}<span class="place"><Boat is="lost" hue="slate" /></span>{/if}
-  {#if boats.length > WIDE_MAX}<span class="more wide" data-more="+{boats.length - WIDE_MAX}"></span>{/if}
-  {#if boats.length > NARROW_MAX}<span class="more narrow" data-more="+{boats.length - NARROW_MAX}"></span>{/if}
+  {#if count === 0}<span class="place"><Boat is="lost" hue="slate" /></span>{/if}
+  {#if count > WIDE_MAX}<span class="more wide" data-more="+{count - WIDE_MAX}"></span>{/if}
+  {#if count > NARROW_MAX}<span class="more narrow" data-more="+{count - NARROW_MAX}"></span>{/if}
 </button>
 <span id="fleet" hidden><Said words={CLUSTER.label(says.join(''))} /></span>
 <span class="hide" id="helm"><Said words={fleetAtHelm(fleet)} /></span>
