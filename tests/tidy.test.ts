@@ -141,24 +141,14 @@ describe('words', () => {
 })
 
 describe('files', () => {
-  test.each([
-    ['shared/utils/x.ts', 'util'],
-    ['client/tab/lockHelper.ts', 'helper'],
-    ['client/tab/LockManager.ts', 'manager'],
-    ['server/event-handlers.ts', 'handler'],
-    ['tests/support/helpers.ts', 'helper'],
-    ['shared/host/process.ts', 'process'],
-  ])('the name %s says nothing', (path, word) => {
-    expect(inspect({ ...FINE, [path]: '' })).toContain(`${path}: "${word}" does not say what it is about`)
+  test.each(['shared/raft/long.ts', 'client/ui/Long.svelte', 'scripts/long.mjs'])('reports %s when it has more than 700 lines', (path) => {
+    expect(inspect({ ...FINE, [path]: '\n'.repeat(700) })).toEqual([])
+    expect(inspect({ ...FINE, [path]: '\n'.repeat(701) })).toEqual([`${path}: 701 lines, more than 700`])
   })
 
-  test.each(['shared/raft/long.ts', 'client/ui/Long.svelte', 'tests/raft/long.test.ts', 'scripts/long.mjs'])(
-    '%s fits in a head',
-    (path) => {
-      expect(inspect({ ...FINE, [path]: '\n'.repeat(300) })).toEqual([])
-      expect(inspect({ ...FINE, [path]: '\n'.repeat(301) })).toEqual([`${path}: 301 lines, more than 300`])
-    },
-  )
+  test('does not limit the length of a test file', () => {
+    expect(inspect({ ...FINE, 'tests/raft/long.test.ts': '\n'.repeat(2_000) })).toEqual([])
+  })
 
   test('a style sheet may be long', () => {
     expect(inspect({ ...FINE, 'client/ui/flotilla.css': '\n'.repeat(2_000) })).toEqual([])

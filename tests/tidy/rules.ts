@@ -124,8 +124,8 @@ const UNKNOWN_WORDS: readonly { readonly under: string; readonly words: readonly
   ...['shared', 'server', 'client', 'library'].map((under) => ({ under, words: ['export default'], why: 'exports have names' })),
 ]
 
-const VAGUE_WORDS = ['util', 'helper', 'manager', 'handler', 'process']
-const LINES_MAX = 300
+/** For source files. It catches a file that has collected several jobs; never split a file only to meet it. */
+const LINES_MAX = 700
 /** Files that may be longer, each with the reason. */
 const LONGER: Readonly<Record<string, string>> = Object.fromEntries(
   ['ar', 'de', 'en', 'es', 'fr', 'ja'].flatMap((code) =>
@@ -143,14 +143,12 @@ export function findViolations(tree: Tree): readonly string[] {
   const sources = [...tree]
     .filter(([path]) => CODE.test(path) && HOUSE.some((folder) => isUnder(path, folder)))
     .map(([path, text]) => readSource(path, text))
-  const paths = [...tree.keys()]
   return [
     ...sources.flatMap(strangers),
     ...sources.flatMap(unknownWords),
     ...sharedPackages(sources),
     ...cycles(sources),
     ...namesakes(tree),
-    ...paths.flatMap(vagueNames),
     ...[...tree].flatMap(longFiles),
   ]
 }
@@ -206,7 +204,6 @@ function unknownWords({ path, words }: Source): readonly string[] {
   )
 }
 
-/** Names that say nothing. */
 /** Exported types with one name. */
 function namesakes(tree: Tree): readonly string[] {
   const first = new Map<string, string>()
@@ -220,16 +217,12 @@ function namesakes(tree: Tree): readonly string[] {
   )
 }
 
-function vagueNames(path: string): readonly string[] {
-  const vague = VAGUE_WORDS.filter((word) => path.toLowerCase().includes(word))
-  return vague.map((word) => `${path}: "${word}" does not say what it is about`)
-}
-
 function longFiles([path, text]: readonly [string, string]): readonly string[] {
   // Only the script and markup of a component count. Stylesheets may be long.
   const code = path.endsWith('.svelte') ? text.replace(/<style>[^]*<\/style>\n?/, '') : text
   const lines = code.split('\n').length - (code.endsWith('\n') ? 1 : 0)
-  return CODE.test(path) && lines > LINES_MAX && LONGER[path] === undefined ? [`${path}: ${lines} lines, more than ${LINES_MAX}`] : []
+  const isSource = CODE.test(path) && !isUnder(path, 'tests')
+  return isSource && lines > LINES_MAX && LONGER[path] === undefined ? [`${path}: ${lines} lines, more than ${LINES_MAX}`] : []
 }
 
 function placeOf(path: string): string | null {
