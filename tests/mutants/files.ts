@@ -58,7 +58,7 @@ export const FILES = {
   autopilot: 'shared/host/autopilot.ts',
   members: 'shared/host/members.ts',
   besideKeeper: 'shared/host/beside-keeper.ts',
-  keeper: 'server/keeper/keeper.ts',
+  openLists: 'server/keeper/open-lists.ts',
   keeperStorage: 'server/keeper/storage.ts',
   serverMember: 'server/keeper/server-member.ts',
   checkQuorum: 'shared/raft/check-quorum.ts',

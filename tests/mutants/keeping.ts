@@ -30,10 +30,10 @@ export const KEEPING: readonly Mutant[] = [
   mutant(
     'a kept list is opened again for each tab',
     'ours',
-    inFile('keeper')(
+    inFile('openLists')(
       'if (known !== undefined || this.#isClosed) return known ?? Promise.resolve(null)',
       'if (this.#isClosed) return known ?? Promise.resolve(null)',
-      '#serve',
+      'open',
     ),
   ),
   mutant(
