@@ -82,9 +82,9 @@ export const TAKE_LEVEL = 4
 export const PAST_LEVEL = 4
 /**
  * Level 2 added the expiry of sessions. Level 3 added unions, the command ids of undos, which unions need, and edits that are merged.
- * Level 4 added takes and the past.
+ * Level 4 added takes and the past. Level 5 added commands with conditions.
  */
-export const LEVELS = { min: 1, max: 4 } as const
+export const LEVELS = { min: 1, max: 5 } as const
 const DAY = 24 * 60 * 60 * 1_000
 /** From which level on client sessions expire, how many a list remembers, and the log time after which it forgets an unused one. */
 export const SESSIONS = { from: 2, count: 10_000, idle: 30 * DAY } as const
