@@ -119,12 +119,17 @@ export class Neighbours {
   begin(io: Bus, switchboard: Board, keeper: ListKeeper | null): void {
     this.#io = io
     this.#switchboard = switchboard
-    this.#keeper = keeper
     io.adapter(createAdapter(this.redis, this.#listener))
     io.on(EVENT, (message: ServerMessage) => this.#hear(message))
     this.#say({ is: 'who' })
-    if (keeper !== null) this.#keepers = this.#keepersBeside(keeper, switchboard)
+    if (keeper !== null) this.keepWith(keeper, switchboard)
     this.#timer = setInterval(() => this.#look(), SAY_EVERY_MS)
+  }
+
+  /** Called once, by `begin` or later: the keeper's folder may become usable while the server runs. */
+  keepWith(keeper: ListKeeper, switchboard: Board): void {
+    this.#keeper = keeper
+    this.#keepers = this.#keepersBeside(keeper, switchboard)
   }
 
   /** A tab of this server has taken a seat. */

@@ -10,6 +10,7 @@ import type { Neighbours } from './neighbours.ts'
 import type { TakeSeat } from './residents.ts'
 import { SERVER_LIMITS, type ServerLimits } from './limits.ts'
 import { logNothing, type Logger } from './log.ts'
+import { Problems } from './problems.ts'
 import { contentSecurityPolicy, originsOf, pathOf, readSite, withItsHash } from './site.ts'
 import { startStun, type StunServer } from './stun.ts'
 import { Switchboard } from './switchboard.ts'
@@ -69,11 +70,12 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const limits = { ...SERVER_LIMITS, ...options.limits }
   const stun = await openStun(options, log)
   const neighbours = await findNeighbours(options, log)
+  const problems = new Problems(log)
   let noKeeper: unknown = null
   const takeSeat: TakeSeat = (request, hears) => switchboard.seat(request, hears)
-  const keeper = await openKeeper(options, log, takeSeat, neighbours).catch((error: unknown) => {
+  const keeper = await openKeeper(options, log, problems, takeSeat, neighbours).catch((error: unknown) => {
     noKeeper = error
-    log('no-keeper', { why: String(error) })
+    problems.report('no-keeper', String(error))
     return null
   })
   // Requests can arrive as soon as https listens. There is no await before the handlers below are added, so none is missed.
@@ -143,6 +145,7 @@ async function findNeighbours({ redis }: ServerOptions, log: Logger): Promise<Ne
 async function openKeeper(
   { keep, publicUrl, keeperLimits }: ServerOptions,
   log: Logger,
+  problems: Problems,
   takeSeat: TakeSeat,
   neighbours: Neighbours | null,
 ): Promise<Keeper | null> {
@@ -150,7 +153,7 @@ async function openKeeper(
   const { Keeper, KEEPER_LIMITS } = await import('./keeper/keeper.ts')
   const name = publicUrl === undefined ? (localName() ?? 'localhost') : new URL(publicUrl).hostname
   const limits = { ...KEEPER_LIMITS, ...keeperLimits }
-  return Keeper.open({ folder: keep, name, limits, redis: neighbours?.redis ?? null, takeSeat, log }, !existsSync(keep))
+  return Keeper.open({ folder: keep, name, limits, redis: neighbours?.redis ?? null, takeSeat, log, problems }, !existsSync(keep))
 }
 
 /** In most networks tabs connect without STUN, so a port that is in use is no reason to stop. */

@@ -10,6 +10,7 @@ import { isSecret, type EditSecret } from '../../shared/wire/link.ts'
 import { AddressRate } from '../limits.ts'
 import type { TakeSeat } from '../residents.ts'
 import { reasonOf, type Logger } from '../log.ts'
+import type { Problems } from '../problems.ts'
 import { KeeperDisk } from './disk.ts'
 import { OpenLists } from './open-lists.ts'
 import { Queues } from './queues.ts'
@@ -37,6 +38,7 @@ interface KeeperOptions {
   readonly redis: object | null
   readonly takeSeat: TakeSeat
   readonly log: Logger
+  readonly problems: Problems
 }
 
 const HOUR = 3_600
@@ -57,7 +59,7 @@ export class Keeper {
 
   private constructor(options: KeeperOptions) {
     this.#options = options
-    this.#storage = new KeeperStorage(options.folder)
+    this.#storage = new KeeperStorage(options.folder, options.problems)
     this.#registry = new KeeperRegistry(this.#storage)
     const { limits, redis } = options
     this.#newLists = new AddressRate('new-lists', { perSecond: limits.newAnHour / HOUR, burst: limits.newAnHour }, redis)
