@@ -2,9 +2,8 @@
  * Handles the sockets: reads what they send, asks rooms.ts what it means, and tells those concerned. Every event ends in an answer, or in
  * a refusal that is counted. Nothing that a socket sends can cause an exception outside.
  */
-import type { Server as HttpServer } from 'node:http'
+import type { Server as HttpServer, IncomingMessage } from 'node:http'
 import { Server, type Socket } from 'socket.io'
-import { LIMITS } from '../shared/limits.ts'
 import {
   readJoinRequest,
   readKeepRequest,
@@ -19,6 +18,7 @@ import {
   type RelayedSignal,
 } from '../shared/signaling.ts'
 import { addressKey, forwardedAddress } from './address.ts'
+import { Connections, FRAME_BYTES } from './connections.ts'
 import { take, type Bucket } from '../shared/rate.ts'
 import { AddressRate, type ServerLimits } from './limits.ts'
 import { marker, type Logger } from './log.ts'
@@ -28,6 +28,12 @@ import { join, leave, route, type Rooms, type Seat } from './rooms.ts'
 
 type Io = Server<ClientToServer, ServerToClient>
 type TabSocket = Socket<ClientToServer, ServerToClient>
+
+interface EngineError {
+  readonly context?: { readonly message?: string }
+}
+
+const TOO_MANY_CONNECTIONS = 'too-many-connections'
 
 interface Options {
   readonly http: HttpServer
@@ -53,13 +59,21 @@ interface OpenSocket {
   joinTimer: NodeJS.Timeout | undefined
 }
 
+/** What the open sockets of one address share. */
+interface AddressUsage {
+  sockets: number
+  bytes: Bucket | undefined
+}
+
 export class Switchboard {
   readonly rooms: Rooms = new Map()
   readonly #options: Options
   readonly #io: Io
   readonly #counts = new Map<string, number>()
   readonly #connects: AddressRate
-  readonly #openByAddress = new Map<string, number>()
+  readonly #usage = new Map<string, AddressUsage>()
+  /** By room. */
+  readonly #pendingKeeps = new Map<string, number>()
   readonly #mark = marker()
   /** By the name of their seat. */
   readonly #residents = new Map<string, ServerToClient>()
@@ -68,15 +82,23 @@ export class Switchboard {
   constructor(options: Options) {
     this.#options = options
     this.#connects = new AddressRate('connects', options.limits.connects, options.neighbours?.redis ?? null)
-    this.#io = listenOn(options.http)
+    const connections = new Connections({
+      limits: options.limits,
+      addressOf: (request) => this.#addressOf(request),
+      dropped: (why, address) => this.#reportHangUp(why, address),
+    })
+    this.#io = listenOn(options.http, (request) => connections.admits(request))
+    connections.watch(this.#io.engine)
     this.#io.use(async (socket, next) => {
-      const refusal = await this.#refusalToConnect(this.#addressOf(socket))
+      const refusal = await this.#refusalToConnect(this.#addressOf(socket.request, socket.handshake.address))
       if (refusal === null) return next()
       this.count(`refused:${refusal}`)
       return next(new Error(refusal))
     })
     this.#io.on('connection', (socket) => this.#open(socket))
-    this.#io.engine.on('connection_error', () => this.count('connection-malformed'))
+    this.#io.engine.on('connection_error', ({ context }: EngineError) =>
+      this.count(context?.message === TOO_MANY_CONNECTIONS ? `refused:${TOO_MANY_CONNECTIONS}` : 'connection-malformed'),
+    )
     options.neighbours?.begin(this.#io, this, options.keeper)
   }
 
@@ -126,21 +148,23 @@ export class Switchboard {
 
   async #refusalToConnect(address: string): Promise<SignalingRefusal | null> {
     if (!(await this.#connects.take(address))) return 'too-fast'
-    const open = (this.#openByAddress.get(address) ?? 0) + (this.#options.neighbours?.openFrom(address) ?? 0)
+    const open = (this.#usage.get(address)?.sockets ?? 0) + (this.#options.neighbours?.openFrom(address) ?? 0)
     return open >= this.#options.limits.addressTabs ? 'too-many-tabs' : null
   }
 
   #open(socket: TabSocket): void {
     const line: OpenSocket = {
       socket,
-      address: this.#addressOf(socket),
+      address: this.#addressOf(socket.request, socket.handshake.address),
       seat: null,
       signals: undefined,
       malformed: 0,
       joinTimer: undefined,
     }
     this.count('connected')
-    this.#openByAddress.set(line.address, (this.#openByAddress.get(line.address) ?? 0) + 1)
+    const usage = this.#usage.get(line.address) ?? { sockets: 0, bytes: undefined }
+    usage.sockets += 1
+    this.#usage.set(line.address, usage)
     line.joinTimer = setTimeout(() => this.#hangUp(line, 'never-joined'), this.#options.limits.joinWithin)
     // One listener for all events. The typed listeners would receive unchecked arguments.
     socket.onAny((event: unknown, ...args: readonly unknown[]) => this.#receive(line, event, args))
@@ -156,7 +180,7 @@ export class Switchboard {
       reply(answer)
       if (!answer.ok && (answer.refusal === 'malformed' || answer.refusal === 'unknown-event')) this.#blame(line)
     }
-    if (event === 'keep') void this.#keep(line, args[0]).then(answered)
+    if (event === 'keep') void this.#queueKeep(line, args[0]).then(answered)
     else answered(this.#answer(line, event, args[0]))
   }
 
@@ -200,11 +224,35 @@ export class Switchboard {
     if (request === null) return refuse('malformed')
     if (request === 'too-large') return refuse('too-large')
     if (line.seat === null) return refuse('not-joined')
+    if (!this.#takeBytes(line.address, request.bytes.byteLength)) return refuse('too-fast')
     const to = route(this.rooms, line.seat, request.to)
     if (to === null || !this.#tell(to, 'signal', { from: line.seat.tab, bytes: request.bytes })) return refuse('not-here')
     this.count('signals')
     this.count('signal-bytes', request.bytes.byteLength)
     return { ok: true }
+  }
+
+  #takeBytes(address: string, bytes: number): boolean {
+    const usage = this.#usage.get(address)
+    const left = take(usage?.bytes, this.#options.limits.addressBytes, performance.now(), bytes)
+    if (usage !== undefined && left !== null) usage.bytes = left
+    return left !== null
+  }
+
+  /** The keeper answers the requests of a room one after the other, and one may take seconds. */
+  async #queueKeep(line: OpenSocket, value: unknown): Promise<Answer<object>> {
+    if (line.seat === null) return this.#keep(line, value)
+    const { room } = line.seat
+    const pending = this.#pendingKeeps.get(room) ?? 0
+    if (pending >= this.#options.limits.pendingKeeps) return refuse('too-fast')
+    this.#pendingKeeps.set(room, pending + 1)
+    try {
+      return await this.#keep(line, value)
+    } finally {
+      const left = this.#pendingKeeps.get(room)! - 1
+      if (left > 0) this.#pendingKeeps.set(room, left)
+      else this.#pendingKeeps.delete(room)
+    }
   }
 
   async #keep(line: OpenSocket, value: unknown): Promise<Answer<object>> {
@@ -233,9 +281,9 @@ export class Switchboard {
 
   #close(line: OpenSocket): void {
     clearTimeout(line.joinTimer)
-    const open = (this.#openByAddress.get(line.address) ?? 1) - 1
-    if (open > 0) this.#openByAddress.set(line.address, open)
-    else this.#openByAddress.delete(line.address)
+    const usage = this.#usage.get(line.address)!
+    usage.sockets -= 1
+    if (usage.sockets === 0) this.#usage.delete(line.address)
     if (line.seat === null) return
     this.#options.neighbours?.left(line.seat)
     for (const other of leave(this.rooms, line.seat)) this.#tell(other, 'left', { tab: line.seat.tab })
@@ -249,9 +297,13 @@ export class Switchboard {
   }
 
   #hangUp(line: OpenSocket, why: string): void {
-    this.count(`hung-up:${why}`)
-    this.#options.log('hung-up', { why, address: this.#mark(line.address) })
+    this.#reportHangUp(why, line.address)
     line.socket.disconnect(true)
+  }
+
+  #reportHangUp(why: string, address: string): void {
+    this.count(`hung-up:${why}`)
+    this.#options.log('hung-up', { why, address: this.#mark(address) })
   }
 
   /** Returns false if nobody is there. */
@@ -260,15 +312,15 @@ export class Switchboard {
     event: E,
     said: Parameters<ServerToClient[E]>[0],
   ): boolean {
+    // A Buffer is a view: its slices would not be copies, and in a queue it would hold on to the whole chunk that it was read from.
+    const whole = 'bytes' in said ? { ...said, bytes: new Uint8Array(said.bytes) } : said
     const resident = this.#residents.get(name)
     if (resident !== undefined) {
-      // A Buffer is a view, whose slices would not be copies.
-      const whole = 'bytes' in said ? { ...said, bytes: new Uint8Array(said.bytes) } : said
       ;(resident[event] as (said: unknown) => void)(whole)
       return true
     }
     const socket = this.#io.sockets.sockets.get(name)
-    ;(socket?.emit as ((event: E, said: unknown) => void) | undefined)?.call(socket, event, said)
+    ;(socket?.emit as ((event: E, said: unknown) => void) | undefined)?.call(socket, event, whole)
     return socket !== undefined
   }
 
@@ -276,21 +328,24 @@ export class Switchboard {
     return this.#io.sockets.sockets.get(seat.socket)
   }
 
-  #addressOf(socket: TabSocket): string {
-    const forwarded = this.#options.trustProxy ? forwardedAddress(socket.handshake.headers['x-forwarded-for']) : null
-    return addressKey(forwarded ?? socket.handshake.address)
+  /** `peer`: the address of the other end, which a request no longer knows once its TCP connection has closed. */
+  #addressOf(request: IncomingMessage, peer = request.socket.remoteAddress ?? ''): string {
+    const forwarded = this.#options.trustProxy ? forwardedAddress(request.headers['x-forwarded-for']) : null
+    return addressKey(forwarded ?? peer)
   }
 }
 
 const refuse = (refusal: SignalingRefusal): { readonly ok: false; readonly refusal: SignalingRefusal } => ({ ok: false, refusal })
 
-function listenOn(http: HttpServer): Io {
+function listenOn(http: HttpServer, admits: (request: IncomingMessage) => boolean): Io {
   return new Server(http, {
     serveClient: false,
     // Pages of other origins may use this server. There are no cookies that they could misuse.
     cors: { origin: '*' },
-    // Larger frames end the connection. Between signalBytes and this size the socket gets a refusal with a reason.
-    maxHttpBufferSize: 4 * LIMITS.signalBytes,
+    allowRequest: (request, answer) => (admits(request) ? answer(null, true) : answer(TOO_MANY_CONNECTIONS, false)),
+    maxHttpBufferSize: FRAME_BYTES,
+    // Signals are encrypted and hardly shrink, and a compressor would hold bytes that no limit sees.
+    httpCompression: false,
     // A crashed tab is noticed within ten seconds.
     pingInterval: 5_000,
     pingTimeout: 5_000,

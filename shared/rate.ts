@@ -10,10 +10,10 @@ export interface Bucket {
   readonly at: number
 }
 
-/** The bucket after taking one token at `now` (milliseconds, never going back). Null if it is empty. */
-export function take(bucket: Bucket | undefined, rate: Rate, now: number): Bucket | null {
+/** The bucket after taking `cost` tokens at `now` (milliseconds, never going back). Null if it has too few. */
+export function take(bucket: Bucket | undefined, rate: Rate, now: number, cost = 1): Bucket | null {
   const tokens = bucket === undefined ? rate.burst : refilled(bucket, rate, now)
-  return tokens < 1 ? null : { tokens: tokens - 1, at: now }
+  return tokens < cost ? null : { tokens: tokens - cost, at: now }
 }
 
 /** How many tokens the bucket has at `now`. */
