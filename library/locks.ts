@@ -17,6 +17,7 @@ interface Named {
 export class MemoryMachine {
   readonly documents = new Set<MemoryLocks>()
   readonly clock: Clock
+  /** Only locks that are held. */
   readonly #locks = new Map<string, Named>()
 
   constructor(clock: Clock) {
@@ -39,14 +40,14 @@ export class MemoryMachine {
   }
 
   held(): ReadonlySet<string> {
-    return new Set([...this.#locks].filter(([, { holder }]) => holder !== null).map(([name]) => name))
+    return new Set(this.#locks.keys())
   }
 
   wait(name: string, waiter: Waiter): void {
     const lock = this.#locks.get(name) ?? { holder: null, queue: [] }
     this.#locks.set(name, lock)
     lock.queue.push(waiter)
-    this.#grant(lock)
+    this.#grant(name, lock)
   }
 
   leave(name: string, waiter: Waiter): void {
@@ -59,13 +60,14 @@ export class MemoryMachine {
     const lock = this.#locks.get(name)
     if (lock?.holder !== document) return
     lock.holder = null
-    this.#grant(lock)
+    this.#grant(name, lock)
   }
 
-  #grant(lock: Named): void {
+  #grant(name: string, lock: Named): void {
     while (lock.holder === null) {
       const next = lock.queue.shift()
-      if (next === undefined) return
+      // Most names are used once, so a lock that is free and has no waiters is dropped.
+      if (next === undefined) return void this.#locks.delete(name)
       if (next.keeps) lock.holder = next.document
       next.granted()
     }
