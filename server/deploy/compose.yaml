@@ -16,11 +16,13 @@ services:
   caddy:
     image: caddy:2
     restart: unless-stopped
-    command: caddy reverse-proxy --from ${DOMAIN} --to flotilla:3000
+    environment:
+      DOMAIN: ${DOMAIN}
     ports:
       - 80:80
       - 443:443
     volumes:
+      - ./Caddyfile:/etc/caddy/Caddyfile:ro,z
       - caddy:/data
 volumes:
   lists:

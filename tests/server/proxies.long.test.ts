@@ -1,12 +1,13 @@
-/** Behind nginx, configured as docs/running.md says. `tests/machines` has it, and Caddy, at port 443. */
+/** Behind nginx and Caddy, configured as docs/running.md and server/deploy say. `tests/machines` has both at port 443. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { get } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { io } from 'socket.io-client'
 import { expect, test } from 'vitest'
 import { freePort } from '../support/free-port.ts'
 import { findProgram } from '../support/programs.ts'
-import { startNginx } from '../support/proxies.ts'
+import { startCaddy, startNginx } from '../support/proxies.ts'
 import { ended, mint, ROOM, start } from './scene.ts'
 
 /** A server that lets each address connect four times, as it runs behind a proxy. */
@@ -43,3 +44,31 @@ test.runIf(findProgram('nginx') !== null).each(['/', '/lists/'])('nginx with the
   ended.push(await startNginx({ url: new URL(url), port: await behindProxy(url) }))
   await expectAll(url)
 })
+
+/** Sends the path as it is, which `fetch` would normalize. */
+function statusOf(port: number | string, path: string): Promise<number | undefined> {
+  return new Promise((resolve, reject) => {
+    get({ host: '127.0.0.1', port, path, headers: { host: 'localhost' }, agent: false }, (response) =>
+      resolve(response.resume().statusCode),
+    ).on('error', reject)
+  })
+}
+
+for (const [name, startProxy, folder] of [
+  ['nginx', startNginx, '/'],
+  ['nginx', startNginx, '/lists/'],
+  ['caddy', startCaddy, '/'],
+] as const) {
+  test.runIf(findProgram(name) !== null)(
+    `${name} with the page at ${folder} blocks /metrics under every path that leads to it`,
+    async () => {
+      const url = new URL(`http://localhost:${await freePort()}${folder}`)
+      const port = await behindProxy(url.href)
+      ended.push(await startProxy({ url, port }))
+      expect(await statusOf(port, '/metrics')).toBe(200)
+      for (const path of ['', 'healthz']) expect(await statusOf(url.port, folder + path)).toBe(200)
+      for (const path of ['metrics', 'metrics?a', 'metrics#a', 'metrics%3Fa', '%6detrics', '/metrics', 'flotilla/metrics', 'lists/metrics'])
+        expect([path, await statusOf(url.port, folder + path)]).not.toEqual([path, 200])
+    },
+  )
+}

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import { SendBuffers, type SendBuffer } from '../../server/send-buffers.ts'
 
-function fixture(): { readonly discarded: readonly string[]; fill(name: string, address: string, bytes: number): { bytes: number } } {
+function fixture(): {
+  readonly discarded: readonly string[]
+  fill(this: void, name: string, address: string, bytes: number): { bytes: number }
+} {
   const buffers = new SendBuffers({ connection: 100, address: 200, total: 400 })
   const discarded: string[] = []
   return {

@@ -39,17 +39,25 @@ export const startNginx: StartProxy = async ({ url, port, within }) => {
   )
 }
 
-/** Its certificate comes from an authority of its own. */
+/** For https, its certificate comes from an authority of its own. */
 export const startCaddy: StartProxy = async ({ url, port, within }) => {
   const home = newHome()
-  const [, command] = /command: caddy (.*)/.exec(readFileSync(join(ROOT, 'server/deploy/compose.yaml'), 'utf8'))!
-  const args = command!.replace('${DOMAIN}', url.hostname).replace('flotilla:3000', `127.0.0.1:${port}`).split(' ')
+  const site = readFileSync(join(ROOT, 'server/deploy/Caddyfile'), 'utf8').replace('flotilla:3000', `127.0.0.1:${port}`)
+  const file = join(home, 'Caddyfile')
+  writeFileSync(file, `{\nadmin off\nlocal_certs\n}\n${site}`)
+  const isHttps = url.protocol === 'https:'
   // Without other programs it cannot make this computer trust its authority.
-  const settings = [`PATH=${home}`, `HOME=${home}`, `XDG_DATA_HOME=${home}`, `XDG_CONFIG_HOME=${home}`]
+  const settings = [
+    `DOMAIN=${isHttps ? url.hostname : url.origin}`,
+    `PATH=${home}`,
+    `HOME=${home}`,
+    `XDG_DATA_HOME=${home}`,
+    `XDG_CONFIG_HOME=${home}`,
+  ]
   return run(
-    [...(within ?? []), 'env', ...settings, findProgram('caddy')!, ...args, '--internal-certs'],
+    [...(within ?? []), 'env', ...settings, findProgram('caddy')!, 'run', '--config', file],
     home,
-    /certificate obtained successfully/,
+    isHttps ? /certificate obtained successfully/ : /serving initial configuration/,
   )
 }
 
