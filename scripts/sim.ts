@@ -9,6 +9,7 @@
 //   npm run sim -- --bare ...            worlds of cores alone, without tabs, bytes and list; they are not shrunk
 //   npm run sim -- --mesh ...            worlds whose tabs are linked as in browsers, over each other too; they are not shrunk
 //   npm run sim -- --parted ...          worlds in which devices are lost and people go on without them; they are not shrunk
+//   npm run sim -- --recovery ...        keepers and browsers whose storage is restored, emptied or damaged; they are not shrunk
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { writeRecording } from '../shared/recording/file.ts'
@@ -32,6 +33,7 @@ const { values } = parseArgs({
     bare: { type: 'boolean', default: false },
     mesh: { type: 'boolean', default: false },
     parted: { type: 'boolean', default: false },
+    recovery: { type: 'boolean', default: false },
     shrink: { type: 'boolean', default: false },
     record: { type: 'string' },
   },
@@ -42,7 +44,7 @@ process.on('unhandledRejection', (error) => {
   process.exit(1)
 })
 
-const kind: Kind = values.bare ? 'bare' : values.mesh ? 'mesh' : values.parted ? 'parted' : 'whole'
+const kind: Kind = (['bare', 'mesh', 'parted', 'recovery'] as const).find((flag) => values[flag]) ?? 'whole'
 if (kind !== 'whole' && (values.record !== undefined || values.shrink)) {
   console.error('--record and --shrink are for whole worlds only.')
   process.exit(2)
@@ -113,7 +115,7 @@ async function searchAll(from: number, count: number): Promise<void> {
   const summary = `${found.seeds} seeds, ${found.events} events, ${rate(found.events)} events a second, ${perMinute} seeds a minute`
   if (broken.length > 0 && !values.all && kind === 'whole') await shrinkSeed(Math.min(...broken))
   if (found.failures > 0) process.exitCode = 1
-  console.log(kind === 'parted' ? `${summary}\n${counted(looked)}` : summary)
+  console.log(looked.clusters > 0 ? `${summary}\n${counted(looked)}` : summary)
 }
 
 type Looked = Record<'clusters' | 'survivors' | 'unions' | 'listed' | 'restored', number>
@@ -123,7 +125,7 @@ function keysOf(looked: Looked): readonly (keyof Looked)[] {
 }
 
 function counted({ clusters, survivors, unions, listed, restored }: Readonly<Looked>): string {
-  return `${clusters} clusters, ${survivors} agreed commands that survived, ${unions} unions seen, ${listed} conflicts, ${restored} browsers restored`
+  return `${clusters} clusters, ${survivors} agreed commands that survived, ${unions} unions seen, ${listed} conflicts, ${restored} storage faults`
 }
 
 /** Updates one line in a terminal. In a file, prints a new line now and then. */

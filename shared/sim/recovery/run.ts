@@ -1,0 +1,126 @@
+/**
+ * One run in which the storage of servers and browsers is restored, emptied or damaged, and users press Keep, Stop and "Go on without it".
+ * In the end everybody opens the list. See `StateChecker` and `EditChecker` for the invariants.
+ */
+import { isLed } from '../../host/hosted-nodes.ts'
+import type { Millis } from '../../host/ports.ts'
+import { LIMITS, SESSIONS } from '../../limits.ts'
+import { ListLives } from '../../open-list/list-lives.ts'
+import type { SimPage } from '../page.ts'
+import { edit, goOn } from '../parted/people.ts'
+import { picture, profileOf } from '../parted/run.ts'
+import type { PartedVerdict } from '../parted/run.ts'
+import { World } from '../world.ts'
+import type { Trace } from '../world.ts'
+import { Deployment } from './deployment.ts'
+import { Workload } from './workload.ts'
+
+/** `restored` counts all faults of storage. */
+export interface RecoveryResult extends PartedVerdict {
+  /** How often two members met with different states, and noticed it in time. */
+  readonly diverged: number
+}
+
+const BUDGET = 400_000
+const TICK: Millis = 250
+/** The longest that a command may wait in a page that has a leader all the time. */
+const AGREED_WITHIN: Millis = 30_000
+/** How long users wait without a leader in the end before one presses "Go on without it". */
+const LEADERLESS: Millis = 20_000
+const UNITED_WITHIN: Millis = 240_000
+/** A page looks for news in its browser's storage every five seconds. */
+const SHOWN_WITHIN: Millis = 6_000
+
+export async function runRecoverySeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RecoveryResult> {
+  const world = new World({ seed, budget: BUDGET, trace: trace ?? null })
+  // Frequent checksums would find a divergence that the product's do not.
+  const profile = { ...profileOf(seed), checksumEvery: LIMITS.checksumEvery, sessions: SESSIONS, restAfter: 10_000 }
+  const deployment = new Deployment(world, profile)
+  const dice = world.dice('people')
+  void deployment.foundList(deployment.newMachine())
+  for (let k = dice.pick([0, 1, 1, 1, 2]); k > 0; k--) deployment.addKeeper()
+  watch(deployment, new Map())
+  await world.run(1_000)
+  const workload = new Workload(deployment, dice)
+  for (let k = 1; k <= 3; k++) edit(deployment, deployment.tabs[0]!, dice, `first${k}`)
+  if (dice.chance(0.6)) workload.keep()
+  if (dice.chance(0.5)) deployment.open(deployment.newMachine())
+  await world.run(5_000)
+  await (dice.chance(0.6) ? workload.visits(4 + dice.below(8)) : workload.together(50_000))
+  await checkReunion(deployment)
+  const { clusters, unions, borrowed, truth, states, storageFaults: restored } = deployment
+  const counts = { clusters, survivors: truth.required.length, unions, listed: truth.listed, restored, borrowed }
+  return { seed, violation: world.violation, steps: world.steps, diverged: states.tolerated, ...counts }
+}
+
+/** `waiting`: since when the oldest command of each page has waited beside a leader. */
+function watch(deployment: Deployment, waiting: ReadonlyMap<string, Millis>): void {
+  const { world, tabs } = deployment
+  deployment.tick()
+  const still = new Map<string, Millis>()
+  for (const { name, tab, life, isFrozen } of tabs) {
+    const [oldest] = life?.proposals.pending() ?? []
+    if (oldest === undefined || isFrozen || !isLed(life!.host.main)) continue
+    const command = `${oldest.session}.${oldest.seq} of ${name} (${tab})`
+    const since = waiting.get(command) ?? world.now
+    still.set(command, since)
+    if (world.now - since >= AGREED_WITHIN) world.fail('no edit is stuck', `${command} waits beside a leader\n${picture(deployment)}`)
+  }
+  world.after(TICK, () => watch(deployment, still))
+}
+
+/** All machines are up and connected. They must unite by themselves, unless there is no leader at all. */
+async function checkReunion(deployment: Deployment): Promise<void> {
+  const { world, network, truth, browsers } = deployment
+  // A server that is shutting down may still be restored.
+  await world.run(world.now + 3_000)
+  if (world.violation !== null) return
+  world.trace('run', 'everybody opens the list')
+  network.heal()
+  for (const page of deployment.pages) page.thaw()
+  for (const machine of browsers) if (machine.pages.length === 0) deployment.open(machine, machine.tabs[0])
+  if (!(await unite(deployment))) return
+  const dice = world.dice('last edits')
+  for (const page of deployment.tabs) edit(deployment, page, dice, `last${page.tab}w`)
+  await world.run(world.now + SHOWN_WITHIN)
+  if (!(await unite(deployment))) return
+  for (const machine of deployment.machines) deployment.hearListed(machine)
+  const final = deployment.tabs[0]!.life!.replica
+  const people = browsers.map(({ id }) => id)
+  const problem = truth.lostIn(final, people) ?? truth.problemWith(final, truth.required)
+  if (problem !== null) world.fail('no agreed edit is lost silently', problem)
+}
+
+/** False after a violation, and if faults have destroyed every copy of the list. */
+async function unite(deployment: Deployment): Promise<boolean> {
+  const { world } = deployment
+  const end = world.now + UNITED_WITHIN
+  let ledAt = world.now
+  while (world.violation === null && !isUnited(deployment)) {
+    if (deployment.pages.some(leads)) ledAt = world.now
+    if (world.now - ledAt >= LEADERLESS) {
+      if (deployment.copies.length === 0 && deployment.truth.required.length === 0) return false
+      const page = deployment.tabs.find(({ life }) => life instanceof ListLives && life.canGoOn)
+      if (page !== undefined) goOn(deployment, page)
+      ledAt = world.now
+    }
+    if (world.now >= end) world.fail('all unite', picture(deployment))
+    await world.run(world.now + TICK)
+  }
+  return world.violation === null
+}
+
+function isUnited({ pages, keepers }: Deployment): boolean {
+  const isSettled = ({ life }: SimPage): boolean =>
+    life instanceof ListLives && life.phase.at === 'here' && life.proposals.count === 0 && life.areCopiesIn
+  return (
+    keepers.every(({ isRunning, keeps, machine }) => isRunning && keeps === machine.pages.length > 0) &&
+    pages.every(isSettled) &&
+    new Set(pages.map(({ life }) => `${life?.host.cluster} ${life?.replica.lastApplied}`)).size === 1 &&
+    pages.filter(leads).length === 1
+  )
+}
+
+function leads({ nodes }: SimPage): boolean {
+  return nodes.some(({ role }) => role.name === 'leader')
+}

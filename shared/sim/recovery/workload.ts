@@ -1,0 +1,202 @@
+/** What users and operators do in a recovery simulation. Each run draws which kinds of fault it has, so that rare orders come up. */
+import type { Millis } from '../../host/ports.ts'
+import type { Dice } from '../dice.ts'
+import type { SimMachine } from '../machine.ts'
+import type { SimPage } from '../page.ts'
+import { decide, edit, goOn } from '../parted/people.ts'
+import type { Station } from '../transport.ts'
+import type { Deployment } from './deployment.ts'
+import type { SimKeeper } from './keeper.ts'
+
+const FAULTS = [
+  'restore server',
+  'empty server',
+  'damage server',
+  'restart server',
+  'restore browser',
+  'empty browser',
+  'keep and stop',
+  'partition',
+] as const
+type Fault = (typeof FAULTS)[number]
+
+const BROWSERS_MAX = 4
+/** Longer than a server keeps a list open for nobody. */
+const LONG_PAUSE: Millis = 62_000
+
+export class Workload {
+  readonly #deployment: Deployment
+  readonly #dice: Dice
+  readonly #faults: readonly Fault[]
+  /** How likely a user who waits presses "Go on without it". */
+  readonly #impatience: number
+  readonly #hasGuests: boolean
+  #edits = 0
+  #hasPressedKeep = false
+  #hasEnded = false
+
+  constructor(deployment: Deployment, dice: Dice) {
+    this.#deployment = deployment
+    this.#dice = dice
+    const possible = FAULTS.filter((fault) => deployment.keepers.length > 0 || !/server|keep/.test(fault))
+    const first = dice.pick([possible.find((fault) => fault.startsWith('restore'))!, 'partition', dice.pick(possible)])
+    this.#faults = possible.filter((fault) => fault === first || dice.chance(0.2))
+    this.#impatience = dice.pick([0, 0.3, 1, 1])
+    this.#hasGuests = dice.chance(0.15)
+    deployment.world.trace('run', `${deployment.keepers.length} servers; faults: ${this.#faults.join(', ')}`)
+  }
+
+  /** Users open the list one after the other and never meet. Faults happen between visits, and sometimes during one. */
+  async visits(count: number): Promise<void> {
+    const dice = this.#dice
+    for (const page of this.#deployment.tabs) page.leave()
+    await this.#wait(dice.between(1_000, 3_000))
+    this.#backUpAll()
+    for (let visit = 0; visit < count && this.#deployment.world.violation === null; visit++) {
+      const machine = this.#browser()
+      const isOffline = this.#faults.includes('partition') && dice.chance(0.3)
+      const reconnect = isOffline ? this.#isolate([machine]) : null
+      this.#deployment.open(machine, machine.tabs[0])
+      await this.#wait(dice.between(500, 4_000))
+      for (let actions = dice.below(6); actions > 0; actions--) {
+        for (const page of machine.pages) this.#act(page)
+        if (dice.chance(0.08)) this.#fault()
+        await this.#wait(dice.between(50, 1_500))
+      }
+      for (const page of machine.pages) this.#close(page)
+      reconnect?.()
+      await this.#wait(dice.chance(0.3) ? LONG_PAUSE : dice.between(100, 3_000))
+      if (dice.chance(0.5)) this.#fault()
+      await this.#wait(dice.between(100, 3_000))
+    }
+    this.#hasEnded = true
+  }
+
+  /** Users come and go as they like, and faults happen at any moment. */
+  async together(duration: Millis): Promise<void> {
+    const dice = this.#dice
+    const { world } = this.#deployment
+    const end = world.now + duration
+    this.#backUpAll()
+    while (world.now < end && world.violation === null) {
+      const { tabs } = this.#deployment
+      const page = tabs.length === 0 ? null : dice.pick(tabs)
+      const kind = dice.below(100)
+      if (page === null || kind < 12) this.#open()
+      else if (kind < 22) this.#close(page)
+      else if (kind < 24) this.#freeze(page)
+      else if (kind < 36) this.#fault()
+      else this.#act(page)
+      await this.#wait(dice.between(50, 1_500))
+    }
+    this.#hasEnded = true
+  }
+
+  /** A user presses "Keep it on this server, too". The server that is asked tells the other one. */
+  keep(): void {
+    this.#hasPressedKeep = true
+    this.#request((keeper) => keeper.keep())
+  }
+
+  #request(handle: (keeper: SimKeeper) => void): void {
+    const { keepers, tabs, world } = this.#deployment
+    if (tabs.length > 0) for (const keeper of keepers) world.after(this.#dice.between(0, 50), () => handle(keeper))
+  }
+
+  #act(page: SimPage): void {
+    const dice = this.#dice
+    if (dice.chance(this.#impatience)) goOn(this.#deployment, page)
+    if (!this.#hasPressedKeep && dice.chance(0.12)) this.keep()
+    if (dice.chance(0.05)) decide(this.#deployment, page, dice)
+    else edit(this.#deployment, page, dice, `w${++this.#edits}w`)
+  }
+
+  #browser(): SimMachine {
+    const { browsers } = this.#deployment
+    const isNew = browsers.length < BROWSERS_MAX && this.#dice.chance(1 / (1 + browsers.length))
+    return isNew ? this.#deployment.newMachine(this.#hasGuests && this.#dice.chance(0.5)) : this.#dice.pick(browsers)
+  }
+
+  #open(): void {
+    const machine = this.#browser()
+    const closed = machine.tabs.find(({ page }) => page === null)
+    if (closed !== undefined || machine.tabs.length === 0 || (machine.tabs.length < 2 && this.#dice.chance(0.3)))
+      this.#deployment.open(machine, closed)
+  }
+
+  #close(page: SimPage): void {
+    if (this.#dice.chance(0.8)) page.leave()
+    else page.crash()
+  }
+
+  #freeze(page: SimPage): void {
+    page.freeze()
+    this.#later(() => page.thaw())
+  }
+
+  #fault(): void {
+    const deployment = this.#deployment
+    const dice = this.#dice
+    const browser = dice.pick(deployment.browsers)
+    switch (dice.pick(this.#faults)) {
+      case 'restore server':
+        if (dice.chance(0.3)) return deployment.backUp(dice.pick(deployment.keepers).machine)
+        return this.#restart((machine) => deployment.restore(machine))
+      case 'empty server':
+        this.#restart((machine) => deployment.wipe(machine))
+        return dice.chance(0.7) ? this.#later(() => this.keep()) : undefined
+      case 'damage server':
+        return this.#restart((machine) => deployment.damage(machine, dice))
+      case 'restart server':
+        return this.#restart(() => {})
+      case 'restore browser':
+        if (browser.isGuest) return
+        return dice.chance(0.3) ? deployment.backUp(browser) : deployment.restore(browser)
+      case 'empty browser':
+        return deployment.wipe(browser)
+      case 'keep and stop':
+        return deployment.keepers.some(({ keeps }) => keeps) ? this.#request((keeper) => keeper.forget()) : this.keep()
+      case 'partition':
+        return this.#later(this.#isolate(deployment.machines.filter(() => dice.chance(0.4))))
+    }
+  }
+
+  /** Stops one server or all, changes their folders, and starts them again. */
+  #restart(change: (machine: SimMachine) => void): void {
+    const { keepers, world } = this.#deployment
+    for (const keeper of this.#dice.chance(0.3) ? keepers : [this.#dice.pick(keepers)]) {
+      const downFor = this.#dice.chance(0.8) ? this.#dice.between(200, 2_000) : this.#dice.between(2_000, 20_000)
+      keeper.shutDown(this.#dice.chance(0.5), () => {
+        change(keeper.machine)
+        world.after(downFor, () => keeper.start())
+      })
+    }
+  }
+
+  #backUpAll(): void {
+    for (const machine of this.#deployment.machines) if (!machine.isGuest) this.#deployment.backUp(machine)
+  }
+
+  /** Returns what ends the partition. */
+  #isolate(machines: readonly SimMachine[]): () => void {
+    const { network, world } = this.#deployment
+    const inside = new Set(machines.map(({ index }) => index))
+    const names = [...inside].map((index) => index + 1).join()
+    const barrier = (from: Station, to: Station): boolean => inside.has(from.machine) !== inside.has(to.machine)
+    world.trace('network', `cuts off machines ${names}`)
+    network.block(barrier)
+    return () => {
+      world.trace('network', `connects machines ${names}`)
+      network.free(barrier)
+    }
+  }
+
+  #later(run: () => void): void {
+    this.#deployment.world.after(this.#dice.between(1_000, 20_000), () => this.#hasEnded || run())
+  }
+
+  #wait(duration: Millis): Promise<void> {
+    const { world } = this.#deployment
+    return world.run(world.now + duration)
+  }
+}
