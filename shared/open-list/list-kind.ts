@@ -63,8 +63,9 @@ async function bring({
 }: Bringing<CommandResult, ListReplica>): Promise<readonly KeptSession[] | null> {
   const { clock, registry, room } = options
   const { replica, proposals, host } = life
-  const { commands, conflicts: all, conflicting } = unionOf(old, replica, 0, isSecondHand)
-  const lost = lostTakes(all, replica.agreed, await registry.person())
+  const person = await registry.person()
+  const { commands, conflicts: all, conflicting } = unionOf(old, replica, 0, isSecondHand, person.id)
+  const lost = lostTakes(all, replica.agreed, person)
   if (commands.length === 0) for (const { use } of lost) for (const take of use) void life.submit(packCommand(take))
   const conflicts = all.filter((conflict) => !lost.includes(conflict))
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null

@@ -3,6 +3,7 @@ import { LIMITS, PAST_LEVEL } from '../limits.ts'
 import { sessionOf } from '../list/commands.ts'
 import type { CommandId, CommandResult } from '../list/commands.ts'
 import type { Named, UnionPart } from '../list/union.ts'
+import { isOf } from '../replica/session-name.ts'
 import type { SessionRow, SessionTable } from '../replica/sessions.ts'
 import { packCommand } from '../wire/commands.ts'
 import type { State } from './sight.ts'
@@ -27,16 +28,17 @@ const PART_BYTES = LIMITS.entryBytes - 256
 const RESULTS_MAX = 50
 
 /**
- * `shared`: see `unseen`. `leavesConflicts`: the conflicting commands count as refused, so that whoever compares the same copy later
- * finds the same conflicts.
+ * `shared`: see `unseen`. `person`: who reconciles. The conflicting commands of everybody else count as refused, so that their authors
+ * find the same conflicts when they compare their own copies. With `leavesConflicts`, all conflicting commands do.
  */
-export function unionOf(old: CopiedState, now: CopiedState, shared: number, leavesConflicts = false): UnionPlan {
+export function unionOf(old: CopiedState, now: CopiedState, shared: number, leavesConflicts = false, person?: string): UnionPlan {
   const { commands: untimed, conflicts, conflicting } = unseen(old, now, shared)
   const commands =
     now.level < PAST_LEVEL ? untimed : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
   const { sessions, forgottenAt } = old.table
   const news = sessions.filter(([session, last]) => last > now.lastSeq(session) && !now.isExpired(session))
-  const rows = (leavesConflicts ? news.map((row) => refusing(row, conflicting, now)) : news).flatMap(slices)
+  const isLeft = ([session]: SessionRow): boolean => leavesConflicts || (person !== undefined && !isOf(person, session))
+  const rows = news.map((row) => (isLeft(row) ? refusing(row, conflicting, now) : row)).flatMap(slices)
   // Sessions that were created in the old copy's time may still have commands under way.
   const isBehind = now.time < Math.floor(old.time)
   if (rows.length === 0 && commands.length === 0 && !isBehind) return { commands: [], conflicts, conflicting }
