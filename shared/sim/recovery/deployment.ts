@@ -1,65 +1,23 @@
-/** The browsers and servers of one list, the faults of their storage, and the checkers that watch them. */
-import type { MachineId, Millis, NodeId } from '../../host/ports.ts'
-import { afterLog, storedLog } from '../../life/kept-log.ts'
-import { LEVELS } from '../../limits.ts'
-import { ListLives } from '../../open-list/list-lives.ts'
-import { ListReplica } from '../../open-list/list-replica.ts'
-import type { AppliedCommand } from '../../open-list/list-replica.ts'
-import type { Conflict } from '../../open-list/unseen.ts'
-import { configurationOf } from '../../raft/node.ts'
-import type { RaftNode } from '../../raft/node.ts'
-import { replay } from '../../wire/replay.ts'
+/** The browsers and servers of one list. */
+import type { Millis } from '../../host/ports.ts'
+import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import type { Dice } from '../dice.ts'
 import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
-import { Browsers } from '../parted/fleet.ts'
 import { Storage } from '../storage.ts'
-import { EditChecker } from './edit-checker.ts'
 import { SimKeeper } from './keeper.ts'
-import { replicaOf, StateChecker } from './state-checker.ts'
 
 /** How long a user looks at a page that has stopped before reloading it. */
 const RELOADS_AFTER: Millis = 1_000
 
-export class Deployment extends Browsers {
-  override readonly truth = new EditChecker()
-  readonly states = new StateChecker(this)
+export class Deployment extends CheckedBrowsers {
   readonly keepers: SimKeeper[] = []
-  /** How often storage was restored, emptied or damaged. */
-  storageFaults = 0
   /** Pages that are about to be reloaded. */
   readonly #stopped = new WeakSet<SimPage>()
-  readonly #shown = new WeakMap<SimPage, readonly Conflict[]>()
-  readonly #described = new WeakMap<SimPage, string>()
-  readonly #idInBackup = new Map<SimMachine, MachineId>()
-  #isDestroying = false
-
-  get browsers(): readonly SimMachine[] {
-    return this.machines.filter(({ isKeeper }) => isKeeper !== true)
-  }
-
-  /** The pages that people use. */
-  get tabs(): readonly SimPage[] {
-    return this.browsers.flatMap(({ pages }) => pages)
-  }
-
-  /** The state at the end of every journal that can be read. A guest's journals end with its page. */
-  get copies(): readonly ListReplica[] {
-    const { checksumEvery, sessions } = this.profile
-    const journals = this.machines.flatMap(({ isGuest, pages, storage }) =>
-      isGuest && pages.length === 0 ? [] : [...storage.journals.values()],
-    )
-    return journals.flatMap((records) => {
-      const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))
-      const replica = read.ok ? afterLog(new ListReplica({ levels: LEVELS, checksumEvery, sessions }), storedLog(read.value)) : null
-      return replica === null || replica.lastApplied === 0 ? [] : [replica]
-    })
-  }
 
   override newMachine(isGuest = false): SimMachine {
     const machine = super.newMachine(isGuest)
     machine.isKeeper = false
-    machine.id = asPersonId(machine.id)
     return machine
   }
 
@@ -71,7 +29,6 @@ export class Deployment extends Browsers {
 
   tick(): void {
     for (const keeper of this.keepers) keeper.tick()
-    this.states.tick()
     for (const page of this.tabs) {
       if (page.life?.phase.at !== 'stopped' || this.#stopped.has(page)) continue
       this.#stopped.add(page)
@@ -79,32 +36,12 @@ export class Deployment extends Browsers {
     }
   }
 
-  override backUp(machine: SimMachine): void {
-    this.world.trace(`machine ${machine.index + 1}`, 'is backed up')
-    this.#idInBackup.set(machine, machine.id)
-    super.backUp(machine)
-  }
-
-  override restore(machine: SimMachine): void {
-    const id = this.#idInBackup.get(machine)
-    if (id === undefined) return
-    this.storageFaults++
-    this.#destroy(() => super.restore(machine))
-    machine.id = id
-  }
-
-  override wipe(machine: SimMachine): void {
-    if (!machine.isGuest) this.storageFaults++
-    this.#destroy(() => super.wipe(machine))
-    machine.id = asPersonId(machine.id)
-  }
-
   /** Flips one bit in a journal of a machine that is not running. */
   damage(machine: SimMachine, dice: Dice): void {
     if (machine.storage.journals.size === 0) return
     this.storageFaults++
     this.restored++
-    this.#destroy(() => {
+    this.destroy(() => {
       // Writes of the process that has ended must not land afterwards.
       machine.restore(machine.storage.copy(''))
       const [node, records] = dice.pick([...machine.storage.journals])
@@ -119,78 +56,11 @@ export class Deployment extends Browsers {
   deleteList(machine: SimMachine): void {
     this.world.trace(`machine ${machine.index + 1}`, 'deletes the list')
     this.hearListed(machine)
-    this.#destroy(() => machine.restore(new Storage()))
-  }
-
-  override changed(page: SimPage, nodes: readonly RaftNode[]): void {
-    super.changed(page, nodes)
-    this.states.record(page)
-    if (this.world.isTracing) this.#describe(page)
-    const { life, home } = page
-    if (!(life instanceof ListLives) || this.#shown.get(page) === life.conflicts) return
-    this.#shown.set(page, life.conflicts)
-    if (life.conflicts.length > 0) this.world.trace(page.name, `has conflicts: ${life.conflicts.map(({ id }) => id).join('; ')}`)
-    if (home.isKeeper === true) return
-    this.truth.show(home.id, life.conflicts)
-    this.truth.list(life.conflicts)
-  }
-
-  override died(page: SimPage): void {
-    super.died(page)
-    if (page.home.isGuest !== true) return
-    const machine = this.machines[page.machine]!
-    this.hearListed(machine)
-    this.#destroy(() => machine.restore(new Storage()))
-  }
-
-  /** After a fault of storage a page may stop, and is reloaded. The invariants hold all the same. */
-  override stopped(page: SimPage, node: NodeId): void {
-    this.world.after(1, () => {
-      const phase = page.life?.phase
-      if (phase?.at !== 'stopped') return
-      const why = phase.why.why === 'broken' ? String(phase.why.error) : JSON.stringify(phase.why)
-      this.world.trace(page.name, `stops ${node}: ${why}`)
-      if (this.restored === 0 || phase.why.why === 'broken') this.world.fail('no page stops', `${page.name} stopped ${node}: ${why}`)
-    })
+    this.destroy(() => machine.restore(new Storage()))
   }
 
   protected override load(page: SimPage): void {
-    const isOnPage = page.home.isKeeper !== true
-    const applied = (command: AppliedCommand): void => {
-      this.truth.applied(command)
-      this.truth.observe(command, replicaOf(page), isOnPage)
-    }
-    page.load(
-      (changed) => ListLives.open(page.options, changed, { ...this.goesOn, applied }),
-      (life) => (page.life = life),
-    )
-    if (isOnPage) for (const keeper of this.keepers) keeper.open()
+    super.load(page)
+    if (page.home.isKeeper !== true) for (const keeper of this.keepers) keeper.open()
   }
-
-  /** The checkers of the core describe nodes, too, but not in clusters whose storage was restored. */
-  #describe(page: SimPage): void {
-    const { life, nodes } = page
-    const states = nodes.map((node) => {
-      const { id, role, currentTerm, log, commitIndex } = node
-      const voters = configurationOf(node).voters.map((voter) => voter.node)
-      return `${id} ${role.name} t${currentTerm} log ${log.lastIndex}@${log.lastTerm} commit ${commitIndex} {${voters.join()}}`
-    })
-    const line = `is ${life?.phase.at} in ${life?.host.cluster?.slice(0, 10)}: ${states.join('; ')}`
-    if (this.#described.get(page) !== line) this.world.trace(page.name, line)
-    this.#described.set(page, line)
-  }
-
-  #destroy(fault: () => void): void {
-    if (this.#isDestroying) return fault()
-    this.#isDestroying = true
-    const before = this.copies
-    fault()
-    this.truth.destroyed(before, this.copies)
-    this.#isDestroying = false
-  }
-}
-
-/** A session's name begins with eight characters of its person's id, and the simulated registry uses the machine's id for that. */
-function asPersonId(id: MachineId): MachineId {
-  return id.padEnd(8, 'x')
 }

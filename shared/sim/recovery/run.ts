@@ -71,7 +71,7 @@ function watch(deployment: Deployment, waiting: ReadonlyMap<string, Millis>): vo
 
 /** All machines are up and connected. They must unite by themselves, unless there is no leader at all. */
 async function checkReunion(deployment: Deployment): Promise<void> {
-  const { world, network, truth, browsers } = deployment
+  const { world, network, browsers } = deployment
   // A server that is shutting down may still be restored.
   await world.run(world.now + 3_000)
   if (world.violation !== null) return
@@ -83,12 +83,7 @@ async function checkReunion(deployment: Deployment): Promise<void> {
   const dice = world.dice('last edits')
   for (const page of deployment.tabs) edit(deployment, page, dice, `last${page.tab}w`)
   await world.run(world.now + SHOWN_WITHIN)
-  if (!(await unite(deployment))) return
-  for (const machine of deployment.machines) deployment.hearListed(machine)
-  const final = deployment.tabs[0]!.life!.replica
-  const people = browsers.map(({ id }) => id)
-  const problem = truth.lostIn(final, people) ?? truth.problemWith(final, truth.required)
-  if (problem !== null) world.fail('no agreed edit is lost silently', problem)
+  if (await unite(deployment)) deployment.checkEdits()
 }
 
 /** False after a violation, and if faults have destroyed every copy of the list. */

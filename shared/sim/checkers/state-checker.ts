@@ -14,6 +14,7 @@ import type { SimPage } from '../page.ts'
 import type { Browsers } from '../parted/fleet.ts'
 
 const DETECTED_WITHIN: Millis = 5_000
+const TICK: Millis = 250
 
 type Hashes = Map<Index, number>
 
@@ -27,6 +28,7 @@ export class StateChecker {
 
   constructor(browsers: Browsers) {
     this.#browsers = browsers
+    browsers.world.after(TICK, () => this.#tick())
   }
 
   /** Call after every turn of a page. */
@@ -40,7 +42,7 @@ export class StateChecker {
     hashes.set(replica.lastApplied, hashOf(JSON.stringify([replica.agreed.view(), replica.table, replica.level, replica.time])))
   }
 
-  tick(): void {
+  #tick(): void {
     const { pages, world } = this.#browsers
     const members = pages.filter(({ isFrozen, life }) => !isFrozen && life?.phase.at === 'here' && isLed(life.host.main))
     const differing = new Map<string, Millis>()
@@ -60,6 +62,7 @@ export class StateChecker {
       }
     }
     this.#differing = differing
+    world.after(TICK, () => this.#tick())
   }
 
   #firstDifference(a: SimPage, b: SimPage): Index | null {
