@@ -46,14 +46,19 @@ export interface IceServer {
   readonly credential?: string
 }
 
-export interface Joined {
+export interface KeepStatus {
+  /** True if the server keeps this list. Missing if it keeps none, and from older servers. */
+  readonly keeps?: boolean
+  /** The number of the newest Keep or Stop of this list (K11). Missing if the server knows none, and from older servers. */
+  readonly decidedAt?: number
+}
+
+export interface Joined extends KeepStatus {
   /** The other tabs in the room. */
   readonly tabs: readonly string[]
   readonly ice: readonly IceServer[]
   /** The UDP port on which the signaling server's host answers STUN. Missing if it does not, and from older servers. */
   readonly stun?: number
-  /** True if the server keeps this list. Missing if it keeps none, and from older servers. */
-  readonly keeps?: boolean
 }
 
 export interface SignalRequest {
@@ -72,6 +77,8 @@ export interface KeepRequest {
   /** The edit secret of the link. The server can read the list with it. */
   readonly secret: string
   readonly on: boolean
+  /** Nobody pressed Stop now. The browser repeats the Stop with this number, which a later Keep overrules. */
+  readonly repeats?: number
 }
 
 export interface ClientToServer {
@@ -84,6 +91,8 @@ export interface ServerToClient {
   joined(event: { readonly tab: string }): void
   left(event: { readonly tab: string }): void
   signal(signal: RelayedSignal): void
+  /** The server has stored a Keep or Stop for this room. Sent before the answer to the tab that asked. */
+  kept?(status: KeepStatus): void
   /** A newer socket of the same tab replaced this one. The server closes it. */
   replaced(): void
 }
@@ -115,9 +124,20 @@ export function readSignalRequest(value: unknown): SignalRequest | 'too-large' |
 
 export function readKeepRequest(value: unknown): KeepRequest | null {
   if (!isRecord(value)) return null
-  const { secret, on } = value
-  return isSecret(secret) && typeof on === 'boolean' ? { secret, on } : null
+  const { secret, on, repeats } = value
+  if (!isSecret(secret) || typeof on !== 'boolean') return null
+  if (repeats === undefined) return { secret, on }
+  return !on && isDecisionNumber(repeats) ? { secret, on, repeats } : null
 }
+
+/** Fields that are invalid count as missing. */
+export function readKeepStatus(value: unknown): KeepStatus {
+  if (!isRecord(value)) return {}
+  const { keeps, decidedAt } = value
+  return { ...(typeof keeps === 'boolean' ? { keeps } : {}), ...(isDecisionNumber(decidedAt) ? { decidedAt } : {}) }
+}
+
+export const isDecisionNumber = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0
 
 export function readSignal(value: unknown): RelayedSignal | null {
   if (!isRecord(value)) return null
@@ -135,12 +155,12 @@ export function readJoined(value: unknown): Answer<Joined> | null {
   if (!isRecord(value)) return null
   const refusal = readRefusal(value)
   if (refusal !== null) return { ok: false, refusal }
-  const { ok, tabs, ice, stun, keeps } = value
+  const { ok, tabs, ice, stun } = value
   if (ok !== true || !Array.isArray(tabs) || tabs.length > LIMITS.roomTabs || !tabs.every(isTab)) return null
   if (!Array.isArray(ice) || ice.length > ICE_SERVERS_MAX) return null
   const servers = ice.map(readIceServer)
   if (!servers.every((server) => server !== null)) return null
-  return { ok: true, tabs, ice: servers, ...(isPort(stun) ? { stun } : {}), ...(typeof keeps === 'boolean' ? { keeps } : {}) }
+  return { ok: true, tabs, ice: servers, ...(isPort(stun) ? { stun } : {}), ...readKeepStatus(value) }
 }
 
 const isPort = (value: unknown): value is number => Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536

@@ -5,6 +5,7 @@ import { LIMITS } from '../../shared/limits.ts'
 import { take, type Bucket } from '../../shared/rate.ts'
 import {
   readJoined,
+  readKeepStatus,
   readRefusal,
   readSignal,
   readTabEvent,
@@ -23,6 +24,8 @@ interface Options {
   readonly url: string
   readonly request: JoinRequest
   readonly clock: Clock
+  /** In Node: an `https.Agent`, which decides which certificates are trusted. */
+  readonly agent?: object | undefined
 }
 
 /** Our own limit for signals. It is below the server's, so that signals are delayed instead of refused. */
@@ -39,11 +42,11 @@ const WEBSOCKET_WITHIN = 3_000
 const POLLING_WITHIN = 20_000
 
 /** For members on a server, who choose their request later. */
-export function introducedAt(url: string, clock: Clock): (request: JoinRequest) => Introduce {
-  return (request) => (events) => introduce({ url, request, clock }, events)
+export function introducedAt(url: string, clock: Clock, agent?: object): (request: JoinRequest) => Introduce {
+  return (request) => (events) => introduce({ url, request, clock, agent }, events)
 }
 
-export function introduce({ url, request, clock }: Options, events: IntroducerEvents): Introducer {
+export function introduce({ url, request, clock, agent }: Options, events: IntroducerEvents): Introducer {
   const { origin, pathname, hostname } = new URL(url)
   const socket: Socket<ServerToClient, ClientToServer> = io(origin, {
     path: `${pathname}socket.io/`,
@@ -54,6 +57,8 @@ export function introduce({ url, request, clock }: Options, events: IntroducerEv
     reconnectionDelayMax: 3_000,
     randomizationFactor: 0.5,
     forceNew: true,
+    // The types of socket.io are those for browsers.
+    agent: (agent ?? false) as boolean,
   })
   const session = new SignalingSession(socket, request, hostname, clock, events)
   return {
@@ -189,6 +194,7 @@ class SignalingSession {
     const tab = readTabEvent(argument)
     if (event === 'joined' && tab !== null) return this.#events.joined(tab)
     if (event === 'left' && tab !== null) return this.#events.left(tab)
+    if (event === 'kept') return this.#events.kept?.(readKeepStatus(argument))
     const signal = event === 'signal' ? readSignal(argument) : null
     if (signal !== null) return this.#events.signal(signal.from, signal.bytes)
     if (event !== 'replaced') this.#events.count('refused:signaling')

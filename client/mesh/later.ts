@@ -3,7 +3,7 @@
  * it is there, no other tab is known.
  */
 import type { Clock, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
-import type { IceServer, KeepRequest, SignalingRefusal } from '../../shared/signaling.ts'
+import type { IceServer, KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
 import type { ListKeys } from '../../shared/wire/keys.ts'
 import type { Mesh } from './mesh.ts'
 import type { OpenMeshOptions } from './open.ts'
@@ -31,6 +31,7 @@ export function openMeshLater(options: OpenMeshOptions, open: OpenMesh): LaterMe
 }
 
 export class LaterMesh implements Transport {
+  onKeepStatus = (): void => {}
   readonly #load: () => Promise<Mesh>
   readonly #clock: Clock
   readonly #closed: () => void
@@ -63,6 +64,9 @@ export class LaterMesh implements Transport {
   }
   get keeps(): boolean | undefined {
     return this.#mesh?.joined.keeps
+  }
+  get keepStatus(): KeepStatus {
+    return this.#mesh?.keepStatus ?? {}
   }
   keep(request: KeepRequest): Promise<SignalingRefusal | null> {
     return this.#mesh?.keep(request) ?? Promise.resolve('no-keeper')
@@ -133,6 +137,7 @@ export class LaterMesh implements Transport {
       (mesh) => {
         if (this.#isClosed) return
         this.#mesh = mesh
+        mesh.onKeepStatus = () => this.onKeepStatus()
         for (const make of this.#faults) make(mesh)
         if (this.#votes) mesh.vote(true)
         if (this.#hello !== null) mesh.setHello(this.#hello)

@@ -4,7 +4,7 @@
  */
 import type { Millis, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
-import type { Joined, KeepRequest, SignalingRefusal } from '../../shared/signaling.ts'
+import type { Joined, KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
 import { Alarm } from './alarm.ts'
 import { ClosedTabs } from './closed-tabs.ts'
 import { Crowd, CROWD_RULES } from './crowd.ts'
@@ -34,6 +34,9 @@ export class Mesh implements Transport {
   #introducer: Introducer | null = null
   /** What the signaling server said when this tab joined. */
   joined: Joined = { tabs: [], ice: [] }
+  /** Whether the signaling server keeps the list. It says so at each join, and when that changes. */
+  keepStatus: KeepStatus = {}
+  onKeepStatus = (): void => {}
   #isIntroduced = false
   #isRoomFull = false
   #epoch = 0
@@ -96,8 +99,11 @@ export class Mesh implements Transport {
   }
 
   /** See `Introducer`. */
-  keep(request: KeepRequest): Promise<SignalingRefusal | null> {
-    return this.#introducer?.keep?.(request) ?? Promise.resolve('no-keeper')
+  async keep(request: KeepRequest): Promise<SignalingRefusal | null> {
+    const refusal = await (this.#introducer?.keep?.(request) ?? 'no-keeper')
+    // An older server sends no status but its answer.
+    if (refusal === null && this.keepStatus.decidedAt === undefined) this.#setKeepStatus({ keeps: request.on })
+    return refusal
   }
 
   wayTo(tab: TabId): Way {
@@ -186,6 +192,7 @@ export class Mesh implements Transport {
       joined: (tab) => this.#present(tab),
       left: (tab) => this.#absent(tab),
       signal: (from, bytes) => this.#signaled(from, bytes),
+      kept: (status) => this.#setKeepStatus(status),
       count: (what) => this.#count(what),
     })
     this.#ways.begin()
@@ -198,6 +205,12 @@ export class Mesh implements Transport {
     for (const tab of this.#pairs.keys()) if (!present.has(tab)) this.#absent(tab)
     for (const tab of present) this.#present(tab)
     this.#listener?.signaling('up')
+    this.#setKeepStatus(joined)
+  }
+
+  #setKeepStatus(status: KeepStatus): void {
+    this.keepStatus = status
+    this.onKeepStatus()
   }
 
   #alone(isRoomFull = false): void {

@@ -27,13 +27,19 @@ export const isSparing = (tab: TabId): boolean => tab.slice(DIGITS - SPARING.len
 /** A keeper's id begins with these digits (N13). That of a page does so once in four billion times. It is then reached more slowly. */
 const KEEPER = '0'.repeat(8)
 
+/** How the id of a keeper begins that does not run in the signaling server, so that Stop does not reach it. */
+const REMOTE_KEEPER = `${KEEPER}ffff`
+
 /** The same for a keeper: a member that runs on a server. */
-export function mintKeeper(signalKey: Uint8Array, random: Uint8Array): TabId {
+export function mintKeeper(signalKey: Uint8Array, random: Uint8Array, isRemote = false): TabId {
+  const beginning = isRemote ? [0, 0, 0, 0, 0xff, 0xff] : [0, 0, 0, 0, random[4]! & 0x7f]
   return mintTab(
     signalKey,
-    random.map((byte, k) => (2 * k < KEEPER.length ? 0 : byte)),
+    random.map((byte, k) => beginning[k] ?? byte),
   )
 }
+
+export const isRemoteKeeper = (tab: TabId): boolean => tab.startsWith(REMOTE_KEEPER)
 
 export const isKeeper = (tab: TabId): boolean => tab.startsWith(KEEPER)
 

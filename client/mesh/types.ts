@@ -1,7 +1,7 @@
 /** The two interfaces below the mesh, so that the mesh can be tested without a browser. */
 import type { Millis, TabId } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
-import type { IceServer, Joined, KeepRequest, SignalingRefusal } from '../../shared/signaling.ts'
+import type { IceServer, Joined, KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
 import type { Candidate } from './signals.ts'
 
 export type ChannelSignal =
@@ -72,6 +72,8 @@ export interface IntroducerEvents {
   joined(tab: TabId): void
   left(tab: TabId): void
   signal(from: TabId, bytes: Uint8Array): void
+  /** Somebody pressed Keep or Stop. */
+  kept?(status: KeepStatus): void
   /** Something was not understood, or was refused. */
   count(what: string): void
 }

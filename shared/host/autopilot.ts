@@ -4,7 +4,7 @@ import { isMember, isVoter, majorityOf, membersOf, without } from '../raft/quoru
 import type { Configuration, MachineId, Member, Millis, NodeId } from '../raft/types.ts'
 import { LIMITS } from '../limits.ts'
 import { seatPairs } from './beside-keeper.ts'
-import { AUTOPILOT, changeTo, couldVote, hasLeft, isKeeper, isLive, isSilent, lastHeard, sceneOf } from './members.ts'
+import { AUTOPILOT, changeTo, couldVote, hasLeft, isKeeper, isLeaving, isLive, isSilent, lastHeard, sceneOf, tabOf } from './members.ts'
 import type { Advice, ClusterNow, Surroundings, TabSeen } from './members.ts'
 
 const BUSY_ROUND_TRIP: Millis = 500
@@ -15,7 +15,8 @@ export function autopilot(node: RaftNode, around: Surroundings): Advice | null {
   if (scene === null) return null
   const aside = stepAside(scene)
   if (aside !== null) return aside
-  const seats = (): Advice | null => (isKeeper(scene, node.id) ? seatPairs(scene) : (promote(scene) ?? demote(scene)))
+  const seats = (): Advice | null =>
+    isKeeper(scene, node.id) ? seatPairs(scene) : (releaseLeaving(scene) ?? promote(scene) ?? demote(scene))
   return removeLeaver(scene) ?? removeSilent(scene) ?? shedSurplus(scene) ?? renew(scene) ?? seats() ?? admit(scene)
 }
 
@@ -68,6 +69,16 @@ function stepAside(scene: ClusterNow): Advice | null {
 /** True if this voter is a keeper that has everything committed. */
 function isReadyKeeper(scene: ClusterNow, { node: voter }: Member): boolean {
   return isKeeper(scene, voter) && isLive(scene, voter) && (scene.progress.get(voter)?.matchIndex ?? 0) >= scene.node.commitIndex
+}
+
+/** A keeper that is about to leave becomes a learner (A18). A leader does so last, when only voters that stay are left. */
+function releaseLeaving(scene: ClusterNow): Advice | null {
+  const { inForce, node } = scene
+  const leaving = inForce.voters.filter((voter) => isLeaving(scene, voter.node))
+  const voter = leaving.find((one) => one.node !== node.id) ?? (scene.isHeldUp ? undefined : leaving[0])
+  if (voter === undefined || inForce.voters.length === 1) return null
+  const next = { voters: inForce.voters.filter((other) => other !== voter), learners: [...inForce.learners, voter] }
+  return changeTo(scene, next, voter.node, tabOf(scene, voter.node)?.saidAt ?? -Infinity)
 }
 
 function removeLeaver(scene: ClusterNow): Advice | null {
@@ -146,13 +157,20 @@ function promote(scene: ClusterNow): Advice | null {
   // A keeper that votes soon leads, and then takes the votes of others.
   const seats = scene.votersMax + (inForce.voters.some(mayGo) || inForce.learners.some((learner) => isKeeper(scene, learner.node)) ? 1 : 0)
   if (inForce.voters.length >= seats) return null
-  for (const learner of inForce.learners.toSorted((a, b) => Number(isKeeper(scene, b.node)) - Number(isKeeper(scene, a.node)))) {
+  for (const learner of inForce.learners.toSorted((a, b) => priorityOf(scene, b) - priorityOf(scene, a))) {
     if (!isStandBy(scene, learner) || isTooFar(scene, learner)) continue
     const next = { voters: [...inForce.voters, learner], learners: inForce.learners.filter((other) => other !== learner) }
     const change = changeTo(scene, next, learner.node, Math.max(progress.get(learner.node)!.since + AUTOPILOT.up, leavesSince(scene)))
     if (change !== null) return change
   }
   return null
+}
+
+/** Keepers vote first. The successor of a keeper that leaves is the only voter at first, so it should be a tab in use. */
+function priorityOf(scene: ClusterNow, { node: learner }: Member): number {
+  if (isKeeper(scene, learner)) return 3
+  const tab = isLeaving(scene, scene.node.id) ? tabOf(scene, learner) : undefined
+  return Number(tab?.seen === true) + Number(tab?.isUsed === true)
 }
 
 /**

@@ -22,6 +22,8 @@ export interface TabSeen {
   readonly isUsed?: boolean
   /** It is a keeper that goes on. Before it stops, it says that it is not seen. */
   readonly isKeeper?: boolean
+  /** It is the keeper of a list, and about to leave (A18). */
+  readonly isLeaving?: boolean
 }
 
 export interface Surroundings {
@@ -90,6 +92,7 @@ export function couldVote(scene: ClusterNow, learner: Member): boolean {
   const known = progress.get(learner.node)
   const tab = tabs.find(({ main }) => main.node === learner.node)
   const isAlone = tab !== undefined && !tab.hosted.some((id) => isVoter(inForce, id))
+  if (tab?.isLeaving === true) return false
   const isProven = known !== undefined && known.matchIndex >= node.commitIndex && isLive(scene, learner.node)
   // A node that cannot apply the current level must not become leader.
   const isFit = learner.levels.max >= scene.level
@@ -151,6 +154,10 @@ export function hasLeft({ farewells, progress, node }: ClusterNow, member: NodeI
 /** The tab that hosts a node. */
 export function tabOf({ tabs }: ClusterNow, member: NodeId): TabSeen | undefined {
   return tabs.find(({ hosted }) => hosted.includes(member))
+}
+
+export function isLeaving(scene: ClusterNow, member: NodeId): boolean {
+  return tabOf(scene, member)?.isLeaving === true
 }
 
 export function isKeeper(scene: ClusterNow, member: NodeId): boolean {

@@ -56,7 +56,15 @@ export class Pilot {
     const { lastIndex } = node.log
     if (lastIndex !== this.#end.index) this.#end = { index: lastIndex, since: now }
     const editedBy = now - this.#end.since < CALM_MS ? null : (applied.editedBy ?? null)
-    const around = { now, tabs: tabs(), farewells: this.#farewells, votersMax, membersMax, ...applied, editedBy }
+    const around = {
+      now,
+      tabs: applied.completing === undefined ? tabs() : tabs().map(asStaying),
+      farewells: this.#farewells,
+      votersMax,
+      membersMax,
+      ...applied,
+      editedBy,
+    }
     const next = handOver(node, applied.completing !== undefined ? givingWay(node, around) : around)
     const isToKeeper = next?.type === 'transfer' && around.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(next.to))
     // A leader whose tab gets hidden hands over at once, and tries again soon if that failed. A keeper that was started again should not wait.
@@ -71,6 +79,12 @@ export class Pilot {
     return advice
   }
 }
+
+/** In a room, a program in Node without a folder is never seen, although it stays. */
+const asStaying = (tab: TabSeen): TabSeen => ({ ...tab, isLeaving: false })
+
+/** True for the keeper of a list that is shutting down, or was told to stop keeping it. */
+export const isLeavingServer = ({ device, seen }: Pick<Hello, 'device' | 'seen'>): boolean => device === 'server' && seen === false
 
 /** Where the leader completes the commands, the newest version should lead. An older leader counts as late, and only the newest may follow. */
 function givingWay(node: RaftNode, around: Surroundings): Surroundings {
@@ -100,5 +114,6 @@ function tabSeen({ hosted, machine, levels, votes, late, seen, activity, device 
     seen,
     isUsed: activity === 'active',
     isKeeper: device === 'server' && seen === true,
+    isLeaving: isLeavingServer({ device, seen }),
   }
 }

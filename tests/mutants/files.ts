@@ -60,7 +60,7 @@ export const FILES = {
   besideKeeper: 'shared/host/beside-keeper.ts',
   openLists: 'server/keeper/open-lists.ts',
   keeperStorage: 'server/keeper/storage.ts',
-  serverMember: 'server/keeper/server-member.ts',
+  serverMember: 'shared/keeper/headless-member.ts',
   checkQuorum: 'shared/raft/check-quorum.ts',
   election: 'shared/raft/election.ts',
   farewell: 'shared/raft/farewell.ts',

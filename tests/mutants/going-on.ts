@@ -77,7 +77,7 @@ export const GOING_ON: readonly Mutant[] = [
   mutant(
     'a machine keeps all its votes beside others',
     'ours',
-    autopilot('(promote(scene) ?? demote(scene))', 'promote(scene)', 'autopilot'),
+    autopilot('promote(scene) ?? demote(scene)', 'promote(scene)', 'autopilot'),
   ),
   mutant(
     'a machine gets a second vote beside others',

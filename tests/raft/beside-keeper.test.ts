@@ -62,3 +62,30 @@ describe('A17: beside a keeper', () => {
     expect(askForTransfer({ ...kept, voters: ['A', 'B'], used: ['B'] })).toBe('nothing')
   })
 })
+
+describe('A18: a keeper that is about to leave', () => {
+  test.each<[string, Situation, string]>([
+    [
+      'gives a vote to a tab, and none to another keeper that leaves',
+      { leaving: ['A', 'K'], voters: ['A'], learners: ['K', 'B'] },
+      'A B / K',
+    ],
+    ['prefers a tab in use as its successor', { leaving: ['A'], voters: ['A'], learners: ['B', 'C'], used: ['C'] }, 'A C / B'],
+    [
+      'prefers a keeper that stays to a tab',
+      { leaving: ['A'], keepers: ['K'], voters: ['A'], learners: ['B', 'K'], used: ['B'] },
+      'A K / B',
+    ],
+    ['takes the vote of another keeper that leaves before its own', { leaving: ['A', 'K'], voters: ['A', 'K', 'B'] }, 'A B / K'],
+    ['becomes a learner once the other voters stay', { leaving: ['A'], voters: ['A', 'B'] }, 'B / A'],
+    [
+      'keeps its vote while the other voter does not answer',
+      { leaving: ['A'], voters: ['A', 'B'], known: { B: { ago: 2_000 } } },
+      'nothing',
+    ],
+    ['keeps its vote while it is the only voter', { leaving: ['A', 'K'], voters: ['A'], learners: ['K'] }, 'nothing'],
+    ['loses its vote when a tab leads', { leaving: ['K'], voters: ['A', 'K'] }, 'A / K'],
+  ])('%s', (_, situation, expected) => {
+    expect(ask(situation)).toBe(expected)
+  })
+})

@@ -35,6 +35,8 @@ export interface Situation {
   readonly cannotStore?: boolean
   /** The nodes that run on servers. */
   readonly keepers?: readonly NodeId[]
+  /** The nodes of keepers that are about to leave. */
+  readonly leaving?: readonly NodeId[]
   /** The nodes whose tabs are visible, and among them those that somebody uses. */
   readonly seen?: readonly NodeId[]
   readonly used?: readonly NodeId[]
@@ -100,6 +102,7 @@ function surroundings(of: Situation): Surroundings {
     used = [],
     seen: visible = used,
     leaves,
+    leaving = [],
   } = of
   const seen = (tabs ?? [...voters, ...learners].map((id) => [id] as const)).map(([main, hosted = [main], since = LONG_AGO]): TabSeen => {
     return {
@@ -107,7 +110,10 @@ function surroundings(of: Situation): Surroundings {
       hosted,
       since: NOW - since,
       late: late.includes(main),
-      ...(keepers.length === 0 ? {} : { isKeeper: keepers.includes(main), seen: visible.includes(main), isUsed: used.includes(main) }),
+      isLeaving: leaving.includes(main),
+      ...(keepers.length + leaving.length === 0
+        ? {}
+        : { isKeeper: keepers.includes(main), seen: visible.includes(main), isUsed: used.includes(main) }),
       ...(main === 'A' && leaves !== undefined ? { seen: false, saidAt: NOW - leaves } : {}),
     }
   })

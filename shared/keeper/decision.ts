@@ -1,0 +1,37 @@
+/** Keep and Stop as ordered decisions (K11). Servers store the newest one of each list, and compare it with those of other servers. */
+
+export interface KeepDecision {
+  /** True for Keep, false for Stop. */
+  readonly on: boolean
+  /** Orders the decisions of one list: the wall time in milliseconds, or more if an earlier decision had that much. */
+  readonly at: number
+}
+
+/** True if `decision` replaces `known`. Of two with the same number, Stop wins. */
+export function isNewer(decision: KeepDecision, known: KeepDecision | null): boolean {
+  return known === null || decision.at > known.at || (decision.at === known.at && known.on && !decision.on)
+}
+
+export function newest(one: KeepDecision | null, other: KeepDecision | null): KeepDecision | null {
+  return one !== null && isNewer(one, other) ? one : other
+}
+
+/** The decision for a press. It is newer than `known`, whatever the clock says. */
+export function decide(on: boolean, known: KeepDecision | null, now: number): KeepDecision {
+  return { on, at: Math.max((known?.at ?? 0) + 1, Math.floor(now)) }
+}
+
+/**
+ * The decision for a tab's request. Null if the request repeats a Stop that is not newer than `known`. A tab cannot choose a number beyond
+ * that of a press.
+ */
+export function decideOn(
+  { on, repeats }: { readonly on: boolean; readonly repeats?: number },
+  known: KeepDecision | null,
+  now: number,
+): KeepDecision | null {
+  const pressed = decide(on, known, now)
+  if (repeats === undefined) return pressed
+  const repeated = { on, at: Math.min(repeats, pressed.at) }
+  return isNewer(repeated, known) ? repeated : null
+}
