@@ -1,12 +1,17 @@
-/** Runs a member for each kept list while tabs are in its room, and closes it after they have left (K10). */
+/** Runs a member for each kept list while tabs are in its room, and closes it after they have left (K10) or when it exceeds a limit (K21). */
 import type { Introduce } from '../../client/mesh/types.ts'
 import { systemClock } from '../../library/clock.ts'
-import type { Millis } from '../../shared/host/ports.ts'
+import { hasCopy } from '../../shared/copies/holders.ts'
+import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { JoinRequest } from '../../shared/signaling.ts'
 import type { EditSecret } from '../../shared/wire/link.ts'
 import { reasonOf, type Logger } from '../log.ts'
 import type { TakeSeat } from '../residents.ts'
+import { Backoff, type Delays } from './backoff.ts'
+import { MeteredDisk } from './metered-disk.ts'
+import { listToEvict, listToShed, OPEN_LIST_LIMITS, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
 import { portsOn } from './ports.ts'
+import { Queues } from './queues.ts'
 import { seatedBy } from './seat.ts'
 import { serveList, type ServedList } from './served-list.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose } from './server-member.ts'
@@ -14,16 +19,37 @@ import type { KeeperStorage } from './storage.ts'
 
 interface OpenListsOptions {
   readonly storage: KeeperStorage
+  readonly limits: Partial<OpenListLimits> & object
   /** Undefined if the list is not kept. */
   readonly secretOf: (room: string) => EditSecret | undefined
   readonly takeSeat: TakeSeat
   readonly log: Logger
+  readonly count?: (event: string) => void
 }
+
+interface OpenList {
+  readonly room: string
+  readonly address: string | null
+  readonly openedAt: Millis
+  /** Resolves to null if the list could not be loaded. */
+  readonly loaded: Promise<ServedList | null>
+  /** Null until it is loaded. */
+  member: ServedList | null
+  bytes: number
+  /** Set while no tab is in the room. */
+  cancelIdleClose: (() => void) | null
+}
+
+type LimitRefusal = 'too-many-open-lists' | 'open-lists-too-large' | 'list-too-large'
 
 /** How long a list stays open after the last tab has left: a reload, or a phone that looks something up. */
 const CLOSE_AFTER: Millis = 60_000
-/** When a list that could not be stored is opened again. Somebody may have made room. */
-const AGAIN_AFTER: Millis = 60_000
+const RETRY: Delays = { first: 2_000, max: 60_000 }
+/** Each attempt reads the whole list. */
+const RETRY_LARGE: Delays = { first: 30_000, max: 600_000 }
+/** A list that was open for this long has recovered from its earlier failures. */
+const STABLE_AFTER: Millis = 600_000
+const MEASURE_FOLDER_EVERY: Millis = 5_000
 
 export const TROUBLES: Readonly<Record<ReasonToClose, string>> = {
   full: 'the disk is full',
@@ -33,96 +59,205 @@ export const TROUBLES: Readonly<Record<ReasonToClose, string>> = {
 }
 
 export class OpenLists {
-  readonly #options: OpenListsOptions
-  readonly #clock = systemClock()
+  readonly #options: Required<OpenListsOptions> & { readonly limits: OpenListLimits }
+  readonly #clock: Clock & { close(): void }
   readonly #openPorts: ReturnType<typeof portsOn>
-  readonly #served = new Map<string, Promise<ServedList | null>>()
+  readonly #open = new Map<string, OpenList>()
   /** The lists that are being closed. Each opens again only after that. */
   readonly #ending = new Map<string, Promise<void>>()
-  /** When the lists close in whose rooms nobody is left. */
-  readonly #closing = new Map<string, () => void>()
+  /** Lists are loaded one at a time, because the size of each is known only once it has been read. */
+  readonly #loading = new Queues()
+  readonly #backoff: Backoff
+  /** Lists that were closed for their size. A tab that enters does not open them before their next retry. */
+  readonly #oversized = new Map<string, LimitRefusal>()
+  #folder: { readonly bytes: number; readonly at: Millis } = { bytes: 0, at: -Infinity }
   #isClosed = false
 
-  constructor(options: OpenListsOptions) {
-    this.#options = options
-    this.#openPorts = portsOn(options.storage, this.#clock)
+  constructor(options: OpenListsOptions, clock: Clock & { close(): void } = systemClock()) {
+    this.#options = { count() {}, ...options, limits: { ...OPEN_LIST_LIMITS, ...options.limits } }
+    this.#clock = clock
+    this.#openPorts = portsOn(options.storage, clock)
+    this.#backoff = new Backoff(clock)
   }
 
   get size(): number {
-    return this.#served.size
+    return this.#open.size
   }
 
-  /** A tab has entered this room. */
-  entered(room: string): void {
-    this.#closing.get(room)?.()
-    this.#closing.delete(room)
-    if (this.#keeps(room)) void this.open(room)
+  /** A tab from this address has entered the room. */
+  entered(room: string, address: string | null = null): void {
+    const list = this.#open.get(room)
+    if (list !== undefined) cancelIdleClose(list)
+    if (this.#keeps(room)) void this.open(room, address)
+  }
+
+  /** False if too many lists are open for a tab from this address to open another. */
+  hasSlot(address: string | null): boolean {
+    return this.size < this.#options.limits.openLists || listToEvict(this.#usage(), address) !== null
+  }
+
+  /** True while a member that has the list's link is connected to this server's member, or that is still being loaded. */
+  isReceiving(room: string): boolean {
+    const list = this.#open.get(room)
+    return list !== undefined && (list.member === null || list.member.life.host.routes.peers.length > 0)
   }
 
   /** Hands every list over to its tabs. Nothing is opened afterwards. */
   async closeAll(): Promise<void> {
     this.#isClosed = true
-    await Promise.all([...this.#served.keys()].map((room) => this.close(room, HAND_OVER_WITHIN)))
+    await Promise.all([...this.#open.keys(), ...this.#ending.keys()].map((room) => this.close(room, HAND_OVER_WITHIN)))
     this.#clock.close()
   }
 
-  /** Resolves to null if the list cannot be opened now. */
-  open(room: string): Promise<ServedList | null> {
-    const known = this.#served.get(room)
+  /** Resolves to null if the list cannot be opened now. It is then tried again, with backoff. */
+  open(room: string, address: string | null = null): Promise<ServedList | null> {
+    const known = this.#open.get(room)?.loaded
     if (known !== undefined || this.#isClosed) return known ?? Promise.resolve(null)
     const ending = this.#ending.get(room)
-    if (ending !== undefined) return ending.then(() => (this.#keeps(room) ? this.open(room) : null))
-    const opening = this.#openPorts()
-    const introduceBy = (request: JoinRequest): Introduce =>
-      seatedBy(this.#options.takeSeat, request, this.#clock, () => this.#closeSoon(room))
-    const open = async (): Promise<ServedList> => {
-      if (!(await this.#options.storage.hasRoom())) throw new Error('the disk is nearly full')
-      return serveList(opening, this.#options.secretOf(room)!, introduceBy, true, (trouble) => void this.#giveUp(room, trouble))
+    if (ending !== undefined) return ending.then(() => (this.#keeps(room) ? this.open(room, address) : null))
+    const refusal = this.#oversized.get(room) ?? (this.#takeSlot(address) ? null : 'too-many-open-lists')
+    if (refusal !== null) {
+      this.#options.count(`refused:${refusal}`)
+      this.#retryLater(room, address, RETRY)
+      return Promise.resolve(null)
     }
-    const opened = open().catch((error: unknown) => {
-      this.#options.log('not-opened', { why: reasonOf(error) })
+    const loaded = this.#loading.run('lists', () => this.#load(list))
+    const list: OpenList = { room, address, openedAt: this.#clock.now(), loaded, member: null, bytes: 0, cancelIdleClose: null }
+    this.#open.set(room, list)
+    return loaded
+  }
+
+  /** Waits up to `timeout` for the connected tabs to take over. With 0 nothing is handed over. The list is not retried. */
+  close(room: string, timeout: Millis): Promise<void> {
+    this.#backoff.reset(room)
+    this.#oversized.delete(room)
+    return this.#end(room, timeout)
+  }
+
+  async #load(list: OpenList): Promise<ServedList | null> {
+    const { storage, secretOf, takeSeat, log } = this.#options
+    const secret = secretOf(list.room)
+    if (secret === undefined || !this.#isOpen(list)) return null
+    const opening = this.#openPorts()
+    const measure = (): void => this.#resize(list, disk.bytes)
+    const disk: MeteredDisk = new MeteredDisk(opening.ports.disk, measure)
+    const introduceBy = (request: JoinRequest): Introduce => seatedBy(takeSeat, request, this.#clock, () => this.#closeWhenIdle(list))
+    const inTrouble = (trouble: ReasonToClose): void => void this.#giveUp(list, trouble)
+    const beforeLoad = (): void => {
+      measure()
+      if (!this.#isOpen(list)) throw new Error('the list was closed')
+    }
+    try {
+      if (!(await storage.hasRoom())) throw new Error('the disk is nearly full')
+      await this.#measureFolder()
+      list.member = await serveList({ ...opening, ports: { ...opening.ports, disk } }, secret, introduceBy, true, inTrouble, beforeLoad)
+      measure()
+      return this.#isOpen(list) ? list.member : null
+    } catch (error) {
       opening.release()
-      this.#served.delete(room)
-      this.#serveLater(room)
+      if (!this.#isOpen(list)) return null
+      log('not-opened', { why: reasonOf(error) })
+      void this.#suspend(list, 0, RETRY)
       return null
-    })
-    this.#served.set(room, opened)
-    return opened
+    }
+  }
+
+  /** Closes another list if that is necessary and fair. */
+  #takeSlot(address: string | null): boolean {
+    if (this.size < this.#options.limits.openLists) return true
+    const room = listToEvict(this.#usage(), address)
+    if (room !== null) this.#evict(this.#open.get(room)!, 'too-many-open-lists')
+    return room !== null
+  }
+
+  #resize(list: OpenList, bytes: number): void {
+    if (!this.#isOpen(list)) return
+    const { listBytes, openBytes, fullFolderBytes, smallListBytes } = this.#options.limits
+    list.bytes = bytes
+    void this.#measureFolder()
+    if (bytes > (this.#folder.bytes >= fullFolderBytes ? smallListBytes : listBytes)) this.#evict(list, 'list-too-large')
+    while ([...this.#open.values()].reduce((sum, one) => sum + one.bytes, 0) > openBytes)
+      this.#evict(this.#open.get(listToShed(this.#usage()))!, 'open-lists-too-large')
+  }
+
+  /** Everything that the list has stored stays. A list that is too large is not handed over, because it would grow meanwhile. */
+  #evict(list: OpenList, refusal: LimitRefusal): void {
+    if (list.cancelIdleClose !== null && refusal !== 'list-too-large') return void this.close(list.room, 0)
+    this.#options.count(`refused:${refusal}`)
+    this.#options.log('over-limit', { why: refusal })
+    if (refusal === 'too-many-open-lists') return void this.#suspend(list, HAND_OVER_WITHIN, RETRY)
+    this.#oversized.set(list.room, refusal)
+    void this.#suspend(list, refusal === 'list-too-large' ? 0 : HAND_OVER_WITHIN, RETRY_LARGE)
   }
 
   /** Without this node, the tabs can go on: a pair by itself, one tab when its user decides so. */
-  async #giveUp(room: string, trouble: ReasonToClose): Promise<void> {
+  async #giveUp(list: OpenList, trouble: ReasonToClose): Promise<void> {
+    if (!this.#isOpen(list)) return
+    const { room, address } = list
     this.#options.log(trouble === 'copied' ? 'restored' : 'not-stored', { why: TROUBLES[trouble] })
-    await this.close(room, 0)
-    if (trouble !== 'copied') return this.#serveLater(room)
-    if (this.#keeps(room)) (await this.open(room))?.goOn()
+    if (trouble !== 'copied') return this.#suspend(list, 0, RETRY)
+    await this.#end(room, 0)
+    if (this.#keeps(room)) (await this.open(room, address))?.goOn()
   }
 
-  #serveLater(room: string): void {
-    this.#clock.wake(this.#clock.now() + AGAIN_AFTER, () => this.#keeps(room) && void this.open(room))
+  /** Closes the list, and tries it again later. */
+  #suspend({ room, address, openedAt }: OpenList, timeout: Millis, delays: Delays): Promise<void> {
+    if (this.#clock.now() - openedAt >= STABLE_AFTER) this.#backoff.reset(room)
+    this.#retryLater(room, address, delays)
+    return this.#end(room, timeout)
   }
 
-  #closeSoon(room: string): void {
-    this.#closing.get(room)?.()
-    const close = (): void => {
-      this.#closing.delete(room)
-      void this.close(room, 0)
-    }
-    this.#closing.set(room, this.#clock.wake(this.#clock.now() + CLOSE_AFTER, close))
+  #retryLater(room: string, address: string | null, delays: Delays): void {
+    this.#backoff.failed(room, delays, () => {
+      this.#oversized.delete(room)
+      if (this.#keeps(room)) void this.open(room, address)
+      else this.#backoff.reset(room)
+    })
   }
 
-  /** Waits up to `timeout` for the connected tabs to take over. With 0 nothing is handed over. */
-  async close(room: string, timeout: Millis): Promise<void> {
-    const served = this.#served.get(room)
-    this.#served.delete(room)
-    const ended = served?.then((list) => list?.close(timeout)) ?? this.#ending.get(room)
-    if (ended === undefined) return
+  #closeWhenIdle(list: OpenList): void {
+    cancelIdleClose(list)
+    if (this.#isOpen(list)) list.cancelIdleClose = this.#clock.wake(this.#clock.now() + CLOSE_AFTER, () => void this.close(list.room, 0))
+  }
+
+  async #end(room: string, timeout: Millis): Promise<void> {
+    const list = this.#open.get(room)
+    if (list === undefined) return this.#ending.get(room)
+    this.#open.delete(room)
+    cancelIdleClose(list)
+    const ended = list.loaded.then(() => list.member?.close(timeout)).finally(() => this.#ending.delete(room))
     this.#ending.set(room, ended)
-    await ended
-    this.#ending.delete(room)
+    return ended
+  }
+
+  async #measureFolder(): Promise<void> {
+    const at = this.#clock.now()
+    if (at - this.#folder.at < MEASURE_FOLDER_EVERY) return
+    this.#folder = { ...this.#folder, at }
+    this.#folder = { bytes: await this.#options.storage.size().catch(() => this.#folder.bytes), at }
+  }
+
+  #usage(): readonly ListUsage[] {
+    return [...this.#open.values()].map(({ room, address, bytes, member, cancelIdleClose: cancel }) => ({
+      room,
+      address,
+      bytes,
+      isIdle: cancel !== null,
+      isEmpty: member !== null && !hasCopy(member.life.host) && !this.isReceiving(room),
+    }))
+  }
+
+  /** False once this opening has ended, also if the list was opened again. */
+  #isOpen(list: OpenList): boolean {
+    return this.#open.get(list.room) === list
   }
 
   #keeps(room: string): boolean {
     return this.#options.secretOf(room) !== undefined
   }
+}
+
+function cancelIdleClose(list: OpenList): void {
+  list.cancelIdleClose?.()
+  list.cancelIdleClose = null
 }

@@ -3,6 +3,7 @@ import { mintId } from '../../client/disk/id.ts'
 import { MemoryMachine } from '../../library/locks.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 import type { LifePorts } from '../../shared/life/options.ts'
+import type { Problems } from '../problems.ts'
 import { KeeperDisk } from './disk.ts'
 import { KeeperOutbox } from './outbox.ts'
 import { KeeperRegistry } from './registry.ts'
@@ -15,23 +16,24 @@ export interface OpenPorts {
   readonly release: () => void
 }
 
+export interface KeeperPorts extends OpenPorts {
+  readonly problems: Problems
+}
+
 /** The function is called for each opening of a list. */
-export function portsOn(storage: KeeperStorage, clock: Clock): () => OpenPorts {
+export function portsOn(storage: KeeperStorage, clock: Clock): () => KeeperPorts {
   const machine = new MemoryMachine(clock)
-  const nodes = new Map<string, string>()
   const shared = {
     clock,
     disk: new KeeperDisk(storage),
     registry: new KeeperRegistry(storage),
     outbox: new KeeperOutbox(storage),
     mintId,
-    remembered: {
-      get: (room: string) => nodes.get(room) ?? null,
-      set: (room: string, node: string | null) => void (node === null ? nodes.delete(room) : nodes.set(room, node)),
-    },
+    // Each opening is like a new tab: it takes the node with the newest log.
+    remembered: { get: () => null, set() {} },
   }
   return () => {
     const locks = machine.open()
-    return { ports: { ...shared, locks }, release: () => machine.die(locks) }
+    return { ports: { ...shared, locks }, problems: storage.problems, release: () => machine.die(locks) }
   }
 }

@@ -1,0 +1,124 @@
+/**
+ * Repairs a kept list whose journal is damaged or lost (K20). The node never runs again. What is readable of its journal is reconciled like
+ * a restored backup, and the rest comes from the tabs. The damaged journal stays until the list is no longer kept.
+ */
+import type { Host } from '../../shared/host/host.ts'
+import { isLed } from '../../shared/host/hosted-nodes.ts'
+import type { Disk, JournalRecord, NodeId } from '../../shared/host/ports.ts'
+import { stateOf } from '../../shared/life/node-state.ts'
+import type { LifePorts } from '../../shared/life/options.ts'
+import type { NodeRecord } from '../../shared/life/ports.ts'
+import { configurationOf } from '../../shared/raft/node.ts'
+import { isMember } from '../../shared/raft/quorum.ts'
+import { replay } from '../../shared/wire/replay.ts'
+import { rewrite } from '../../shared/wire/rewrite.ts'
+import type { Problems } from '../problems.ts'
+
+type RepairPorts = Pick<LifePorts, 'disk' | 'registry'>
+
+interface RepairedMember {
+  readonly life: { readonly host: Host }
+  /** Forces a new cluster as soon as that is possible, unless a leader appears first. */
+  goOn(): void
+}
+
+export class ListRepair {
+  readonly #ports: RepairPorts
+  readonly #problems: Problems
+  readonly #room: string
+  readonly #damaged: NodeRecord[] = []
+  #isForcing = false
+  #isRepaired = false
+
+  constructor(ports: RepairPorts, problems: Problems, room: string) {
+    this.#ports = ports
+    this.#problems = problems
+    this.#room = room
+  }
+
+  /** Call before the list is opened. Retires the nodes with a damaged journal. Safe to repeat after a crash. */
+  async inspect(): Promise<void> {
+    const { disk, registry } = this.#ports
+    for (const record of await registry.nodes(this.#room)) {
+      const state = stateOf(record)
+      if (state === 'conflicts' || (state === 'retired' && record.isIn === true)) continue
+      const records = await readRecords(disk, record.node)
+      // A reconciled journal is deleted before its record, so a missing one is damage only if the list turns out to need its vote.
+      if (records.length === 0) continue
+      const replayed = replay(records)
+      if (replayed.ok || replayed.error.type === 'retired') continue
+      this.#problems.report('damaged-list', `its journal is damaged (${replayed.error.type})`, this.#room)
+      const retired = { ...record, retired: true, isCopied: false, isIn: false }
+      await registry.putNode(retired)
+      await this.#salvage(retired, readablePrefix(records))
+      this.#damaged.push(retired)
+    }
+  }
+
+  /** Call whenever the member may have changed. */
+  update(member: RepairedMember): void {
+    const { host } = member.life
+    if (isLed(host.main)) {
+      this.#isForcing = false
+      if (!this.#isRepaired && hasRejoined(host)) this.#finish()
+    } else if (!this.#isForcing && hasLostItsVoter(host)) {
+      this.#isForcing = true
+      this.#isRepaired = false
+      this.#problems.report('damaged-list', 'the journal of its voter is lost', this.#room)
+      member.goOn()
+    }
+  }
+
+  /** Stores the records as the journal of a restored node, which is reconciled and then deleted (G10). */
+  async #salvage(damaged: NodeRecord, records: readonly JournalRecord[]): Promise<void> {
+    const { disk, registry } = this.#ports
+    const replayed = replay(records)
+    if (!replayed.ok) return
+    const node = `salvaged-${damaged.node}`
+    // The record comes first, because nothing would ever delete a journal without one.
+    await registry.putNode({ ...damaged, node, isCopied: true })
+    const created = await disk.create(node, ...rewrite(replayed.value, 1))
+    if (created.ok) created.value.close()
+    else if (created.error.type !== 'collision') throw new Error(`a damaged journal could not be salvaged (${created.error.type})`)
+  }
+
+  #finish(): void {
+    this.#isRepaired = true
+    this.#problems.resolve('damaged-list', this.#room)
+    // If this write fails, the next opening repeats the repair.
+    for (const record of this.#damaged.splice(0)) this.#ports.registry.putNode({ ...record, isIn: true }).catch(() => {})
+  }
+}
+
+/** Reads without writing, because `begin` refuses. */
+async function readRecords(disk: Disk, node: NodeId): Promise<readonly JournalRecord[]> {
+  const read = await disk.open(node, (records) => ({ ok: false, error: records }))
+  if (read.ok || read.error.type === 'missing') return []
+  if (read.error.type === 'refused') return read.error.error
+  throw new Error(`a journal could not be read (${read.error.type})`)
+}
+
+/** The records before the first damaged one. */
+function readablePrefix(records: readonly JournalRecord[]): readonly JournalRecord[] {
+  const replayed = replay(records)
+  if (replayed.ok) return records
+  const { error } = replayed
+  if (error.type === 'gap') return records.filter(({ number }) => number < error.expected)
+  return 'number' in error ? records.filter(({ number }) => number < error.number) : []
+}
+
+/** This node was never admitted, and the cluster waits for the vote of an earlier node of this folder. That vote will never come. */
+function hasLostItsVoter({ main, hosted, options, routes }: Host): boolean {
+  if (main === null) return false
+  const configuration = configurationOf(main)
+  const isRunning = (node: NodeId): boolean => hosted.some(({ id }) => id === node) || routes.tabOf(node) !== null
+  return (
+    !isMember(configuration, main.id) && configuration.voters.some(({ node, machine }) => machine === options.machine && !isRunning(node))
+  )
+}
+
+/** The keeper is a member of a cluster that a tab is in, too. */
+function hasRejoined({ main, cluster, routes }: Host): boolean {
+  const isTabHere = routes.peers.some(({ hello }) => hello.cluster === cluster && hello.device !== 'server')
+  return isTabHere && main !== null && isMember(configurationOf(main), main.id)
+}

@@ -1,0 +1,109 @@
+/** K20: a kept list is damaged while the server is stopped. The keeper was its only voter, and nobody presses anything. */
+import { describe, expect, test } from 'vitest'
+import { KeeperStorage, type KeyChange } from '../../server/keeper/storage.ts'
+import { startServer, type RunningServer } from '../../server/server.ts'
+import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
+import { cleanups, newFolder, put } from './folders.ts'
+
+type Records = readonly (readonly [key: string, value: Uint8Array])[]
+type Damage = (journal: Records, nodes: Records) => readonly KeyChange[]
+
+const isKept = ({ life: { status } }: NodeTab): boolean =>
+  status.leader !== null && status.leader !== status.id && status.voters.length === 1
+const spoil = ([key, value]: Records[number]): KeyChange =>
+  put(
+    key,
+    value.map((byte, at) => (at === value.length >> 1 ? byte ^ 1 : byte)),
+  )
+const remove = ([key]: Records[number]): KeyChange => ({ type: 'del', key })
+const withText = (journal: Records, text: string): Records[number] => journal.find(([, value]) => Buffer.from(value).includes(text))!
+
+async function inFolder<T>(folder: string, use: (storage: KeeperStorage) => Promise<T>): Promise<T> {
+  const storage = new KeeperStorage(folder)
+  return use(storage).finally(() => storage.close())
+}
+
+const under = async (storage: KeeperStorage, prefix: string): Promise<Records> =>
+  (await storage.under(prefix)).map(([key, value]) => [prefix + key, value])
+
+interface DamagedList {
+  readonly secret: string
+  readonly keep: string
+  readonly server: RunningServer
+  readonly events: readonly string[]
+  /** A browser that has Tent only, and one that added Lamp and then Rope. */
+  readonly stale: NodeBrowser
+  readonly author: NodeBrowser
+  readonly changes: readonly KeyChange[]
+}
+
+async function damagedList(damage: Damage): Promise<DamagedList> {
+  const keep = newFolder()
+  const first = await startServer({ port: 0, host: 'localhost', keep })
+  const { port } = first
+  const [stale, author] = [new NodeBrowser(port), new NodeBrowser(port)]
+  const secret = await stale.found('Tent')
+  const founder = await stale.open(secret)
+  expect(await founder.keep(true)).toBeNull()
+  await founder.until(isKept)
+  founder.close()
+  const tab = await author.open(secret)
+  for (const text of ['Lamp', 'Rope']) expect(await tab.add(text)).toMatchObject({ ok: true })
+  await tab.until(isKept)
+  tab.close()
+  await first.close()
+  const changes = await inFolder(keep, async (storage) => {
+    const made = damage(await under(storage, 'journal/'), await under(storage, 'node/'))
+    await storage.write(made)
+    return made
+  })
+  const events: string[] = []
+  const server = await startServer({ port, host: 'localhost', keep, log: (event) => void events.push(event) })
+  cleanups.push(() => server.close())
+  return { secret, keep, server, events, stale, author, changes }
+}
+
+async function expectOnServer({ server, secret }: DamagedList, items: readonly string[]): Promise<void> {
+  const newcomer = await new NodeBrowser(server.port).open(secret)
+  expect(await newcomer.add('Map')).toMatchObject({ ok: true })
+  expect(newcomer.items.toSorted()).toEqual([...items, 'Map'].toSorted())
+  newcomer.close()
+}
+
+describe.concurrent('a damaged list', () => {
+  test.each<readonly [string, Damage]>([
+    ['first journal record is damaged', (journal) => [spoil(journal[0]!)]],
+    ['journal has a damaged record in the middle', (journal) => [spoil(withText(journal, 'Lamp'))]],
+    ['journal has a gap', (journal) => [remove(journal[1]!)]],
+    ['journal is missing', (journal) => journal.map(remove)],
+    ['journal and node record are missing', (journal, nodes) => [...journal, ...nodes].map(remove)],
+  ])("K20: a list whose %s is reported, and repaired from a tab's copy", async (_, damage) => {
+    const list = await damagedList(damage)
+    const tab = await list.author.open(list.secret)
+    expect(await tab.add('Stove')).toMatchObject({ ok: true })
+    await tab.until(() => isKept(tab) && tab.items.length === 4 && !tab.life.isMoving)
+    tab.close()
+    await expectOnServer(list, ['Tent', 'Lamp', 'Rope', 'Stove'])
+    expect(list.events.filter((event) => event === 'damaged-list' || event === 'resolved')).toEqual(['damaged-list', 'resolved'])
+  })
+
+  test('K20: an edit that only the readable part of the journal has survives a repair, and the damaged record is not deleted', async () => {
+    const list = await damagedList((journal) => [spoil(withText(journal, 'Rope'))])
+    const tab = await list.stale.open(list.secret)
+    await tab.until(({ items }) => items.includes('Lamp'))
+    tab.close()
+    await expectOnServer(list, ['Tent', 'Lamp'])
+    await list.server.close()
+    expect(await inFolder(list.keep, (storage) => storage.get(list.changes[0]!.key))).toBeDefined()
+  })
+
+  test('K20: after a repair from a stale copy, a newer copy adds its edits', async () => {
+    const list = await damagedList((journal) => [spoil(journal[0]!)])
+    const stale = await list.stale.open(list.secret)
+    expect(await stale.add('Stove')).toMatchObject({ ok: true })
+    const author = await list.author.open(list.secret)
+    await stale.until(({ items }) => items.length === 4)
+    for (const tab of [stale, author]) tab.close()
+    expect(stale.items.toSorted()).toEqual(['Lamp', 'Rope', 'Stove', 'Tent'])
+  })
+})

@@ -1,0 +1,116 @@
+/** K21: the limits of open lists, with real storage and simulated time. */
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { foundList } from '../../client/tab/found-list.ts'
+import { OPEN_LIST_LIMITS, type OpenListLimits } from '../../server/keeper/open-list-limits.ts'
+import { OpenLists } from '../../server/keeper/open-lists.ts'
+import { portsOn } from '../../server/keeper/ports.ts'
+import { KeeperStorage } from '../../server/keeper/storage.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { mintSecret, type EditSecret } from '../../shared/wire/link.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+import { newFolder } from './folders.ts'
+
+class Fixture {
+  readonly clock = Object.assign(new MemoryClock(), { close() {} })
+  readonly storage = new KeeperStorage(newFolder())
+  readonly counted: string[] = []
+  /** The rooms in which the keeper has a member. Each also has a socket that says nothing. */
+  readonly joined = new Set<string>()
+  readonly lists: OpenLists
+  readonly #secrets = new Map<string, EditSecret>()
+
+  constructor(limits: Partial<OpenListLimits> = {}) {
+    this.lists = new OpenLists(
+      {
+        storage: this.storage,
+        limits: { ...OPEN_LIST_LIMITS, ...limits },
+        secretOf: (room) => this.#secrets.get(room),
+        takeSeat: ({ room }) => {
+          this.joined.add(room)
+          return { joined: { tabs: ['socket'], ice: [] }, signal() {}, leave: () => void this.joined.delete(room) }
+        },
+        log() {},
+        count: (event) => void this.counted.push(event),
+      },
+      this.clock,
+    )
+    onTestFinished(() => this.lists.closeAll().then(() => this.storage.close()))
+  }
+
+  /** Stores a list of about this many kilobytes. Returns its room. */
+  async stored(kilobytes = 1): Promise<string> {
+    const items = Array.from({ length: kilobytes }, () => ({ text: 'x'.repeat(1_000), done: false }))
+    const opening = portsOn(this.storage, this.clock)()
+    const founded = await foundList(opening.ports, 'Camping', false, items)
+    if (!founded.ok) throw new Error(founded.error.type)
+    return this.keep(founded.value)
+  }
+
+  /** By default a list that nobody has. Returns its room. */
+  keep(secret = mintSecret(crypto.getRandomValues(new Uint8Array(16)))): string {
+    const { room } = keysOf(secret)
+    this.#secrets.set(room, secret)
+    return room
+  }
+}
+
+test('K21: a list beyond the limit of open lists is refused and counted, and opens by itself when a slot is free', async () => {
+  const fixture = new Fixture({ openLists: 1 })
+  const { lists, clock, counted } = fixture
+  const [first, second] = [await fixture.stored(), await fixture.stored()]
+  expect(await lists.open(first, 'a')).not.toBeNull()
+  expect(lists.hasSlot('a')).toBe(false)
+  expect(await lists.open(second, 'a')).toBeNull()
+  expect(counted).toEqual(['refused:too-many-open-lists'])
+  await lists.close(first, 0)
+  await clock.pass(2_000)
+  expect(lists.size).toBe(1)
+})
+
+test('K21: invented lists give up their slots to a real one', async () => {
+  const fixture = new Fixture({ openLists: 2 })
+  const real = await fixture.stored()
+  for (const address of ['a', 'b']) expect(await fixture.lists.open(fixture.keep(), address)).not.toBeNull()
+  expect(await fixture.lists.open(real, 'c')).not.toBeNull()
+  expect([fixture.lists.size, fixture.joined.size]).toEqual([2, 2])
+})
+
+test('K21: a list that is too large is not loaded, and entering its room does not read it again', async () => {
+  const fixture = new Fixture({ listBytes: 10_000 })
+  const { lists, storage, counted, joined } = fixture
+  const large = await fixture.stored(20)
+  expect(await lists.open(large, 'a')).toBeNull()
+  const read = vi.spyOn(storage, 'under')
+  expect(await lists.open(large, 'a')).toBeNull()
+  expect(read).not.toHaveBeenCalled()
+  expect([counted, joined.size]).toEqual([['refused:list-too-large', 'refused:list-too-large'], 0])
+})
+
+test('K21: open lists that are too large together lose one of the address that uses the most', async () => {
+  const fixture = new Fixture({ openBytes: 60_000 })
+  const [small, medium, large] = [await fixture.stored(15), await fixture.stored(20), await fixture.stored(25)]
+  for (const room of [small, medium]) await fixture.lists.open(room, 'greedy')
+  expect(await fixture.lists.open(large, 'modest')).not.toBeNull()
+  expect([fixture.joined, fixture.counted]).toEqual([new Set([small, large]), ['refused:open-lists-too-large']])
+})
+
+test('K21: while the folder is full, only small lists are opened', async () => {
+  const fixture = new Fixture({ fullFolderBytes: 0, smallListBytes: 10_000 })
+  expect(await fixture.lists.open(await fixture.stored(1), 'a')).not.toBeNull()
+  expect(await fixture.lists.open(await fixture.stored(20), 'a')).toBeNull()
+})
+
+test('K21: failed openings of a list share one chain of retries, which ends when the list is closed', async () => {
+  const fixture = new Fixture()
+  const { lists, clock, storage } = fixture
+  const room = await fixture.stored()
+  const attempts = vi.spyOn(storage, 'hasRoom').mockResolvedValue(false)
+  for (let k = 0; k < 10; k++) expect(await lists.open(room, 'a')).toBeNull()
+  attempts.mockClear()
+  // After 2, 6, 14, 30, 62 and 122 seconds.
+  await clock.pass(125_000)
+  expect(attempts).toHaveBeenCalledTimes(6)
+  await lists.close(room, 0)
+  await clock.pass(600_000)
+  expect(attempts).toHaveBeenCalledTimes(6)
+})
