@@ -73,13 +73,15 @@ export const TIMES = {
   storeAgain: 1_000,
 } as const
 
-export const PROTOCOL = { min: 3, max: 7 } as const
+export const PROTOCOL = { min: 3, max: 8 } as const
 /** From this level on, two clusters of one list can be united. */
 export const UNION_LEVEL = 3
 /** From this level on, people can take an item for themselves. */
 export const TAKE_LEVEL = 4
 /** From this level on, a list remembers what happened to its items, and commands say when they were given. */
 export const PAST_LEVEL = 4
+/** From this level on, the state machine checks the conditions of commands. Below it, their sender does. */
+export const CONDITION_LEVEL = 5
 /**
  * Level 2 added the expiry of sessions. Level 3 added unions, the command ids of undos, which unions need, and edits that are merged.
  * Level 4 added takes and the past. Level 5 added commands with conditions.

@@ -35,6 +35,9 @@ const REST_TICK_MS: Millis = 5_000
 /** How long a tab without a copy asks one that has a copy. */
 const ASKED_MS: Millis = 10_000
 
+/** A checksum that differs again within this time points to a bug in the state machine, which reconciling would repeat for ever. */
+const MISMATCH_MS: Millis = 600_000
+
 export interface LivesWatch {
   /** Something may have changed. */
   readonly changed: () => void
@@ -65,10 +68,13 @@ export class Lives<R, M extends HostedReplica<R>> {
   /** A person decided here, and that tab has the copy with which to go on. */
   #asked: { readonly tab: TabId; readonly at: Millis } | null = null
   #cancelTick: (() => void) | null = null
+  #mismatchAt: Millis = -Infinity
 
   /** Call `begin` before anything else. */
   constructor(options: LifeOptions, kind: Kind<R, M>, watch: LivesWatch) {
-    this.#options = { ...options, transport: new Links(options.transport), asks: () => this.#asked?.tab }
+    const canReconcile = options.replication.levels.max >= UNION_LEVEL
+    const recovery = canReconcile ? { emptyReplica: () => kind.empty(), mayReconcile: () => this.#mayReconcile() } : undefined
+    this.#options = { ...options, transport: new Links(options.transport), asks: () => this.#asked?.tab, recovery }
     this.#kind = kind
     this.#watch = watch
     this.#moving = new Moving(() => {
@@ -229,6 +235,12 @@ export class Lives<R, M extends HostedReplica<R>> {
     if (next !== null) return this.#move(next)
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)
     if (unledFor >= UNLED_MS && !isVoting && !this.#led.isFresh(cluster, now) && this.#options.locks !== null) void this.#goBack()
+  }
+
+  #mayReconcile(): boolean {
+    const previous = this.#mismatchAt
+    this.#mismatchAt = this.#options.clock.now()
+    return this.#mismatchAt - previous >= MISMATCH_MS
   }
 
   #announceLevel(): void {

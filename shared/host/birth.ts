@@ -31,10 +31,16 @@ export function mint(disk: Disk, minting: Minting): Promise<Result<Alive, SaveEr
 }
 
 /** Continues a stored node as a new incarnation. Only under the node's lock. `remembered` is the newest start that the registry knows. */
-export async function reopen(disk: Disk, node: NodeId, nonce: string, remembered: number): Promise<Result<Alive, OpenError<Damage>>> {
+export async function reopen(
+  disk: Disk,
+  node: NodeId,
+  nonce: string,
+  remembered: number,
+  termsToSkip?: (saved: Replayed) => number,
+): Promise<Result<Alive, OpenError<Damage>>> {
   let saved: Replayed | null = null
   const opened = await disk.open(node, (records) => {
-    const started = beginStart(nonce, remembered)(records)
+    const started = beginStart(nonce, remembered, termsToSkip)(records)
     if (started.ok) saved = started.value.state
     return started
   })

@@ -1,8 +1,9 @@
 /** Runs the nodes of one tab for one list, and connects them with the other tabs. */
 import type { Message } from '../raft/messages.ts'
-import type { Input } from '../raft/step.ts'
+import type { Input, Step } from '../raft/step.ts'
 import type { RefusedProposal } from '../raft/turn.ts'
 import { configurationOf, type RaftNode } from '../raft/node.ts'
+import type { Index } from '../raft/types.ts'
 import { isVoter } from '../raft/quorum.ts'
 import { frameKind, type ClusterId } from '../wire/envelope.ts'
 import { decodeHello, encodeHello, type Hello } from '../wire/hello.ts'
@@ -11,6 +12,7 @@ import { Applying } from './applying.ts'
 import { Borrowing } from './borrowing.ts'
 import { Carets } from './carets.ts'
 import { CopiedProfiles } from './copied-profiles.ts'
+import { DivergenceDetector } from './divergence.ts'
 import { Elections } from './elections.ts'
 import { farewellFrames } from './farewell-frames.ts'
 import { Gate } from './gate.ts'
@@ -29,6 +31,7 @@ import { Routes } from './routes.ts'
 import { Runner, type Stopped } from './runner.ts'
 import { Traffic } from './traffic.ts'
 import type { Transition } from './transition.ts'
+import { TruncatedCommands } from './truncated-commands.ts'
 import { Watching } from './watching.ts'
 
 export class Host {
@@ -41,7 +44,14 @@ export class Host {
   readonly borrowing = new Borrowing(this, (snapshot) => this.#deliverToAll({ type: 'lent', snapshot }))
   readonly elections = new Elections()
   readonly carets = new Carets(this, () => this.#events.changed())
-  readonly #hearers = { borrow: new Lending(this), lend: this.borrowing, editing: this.carets, report: this.reports }
+  readonly #divergence = new DivergenceDetector(this, (index) => this.#handleMismatch(index))
+  readonly #hearers = {
+    borrow: new Lending(this),
+    lend: this.borrowing,
+    editing: this.carets,
+    report: this.reports,
+    checksum: this.#divergence,
+  }
   /** Feeds cluster panels in this tab and in others. */
   readonly watching: Watching = new Watching(this)
   readonly resting: Resting
@@ -55,6 +65,7 @@ export class Host {
   readonly #marks = new LogMarks()
   readonly #sender: CommandSender
   readonly #suspects: CopiedProfiles
+  readonly #truncated: TruncatedCommands
   #cluster: ClusterId | null
   #main: NodeId | null = null
   #hostedSince: Millis = 0
@@ -74,6 +85,7 @@ export class Host {
     this.#pilot = new Pilot(options.clock, this.resting.ticks, () => (this.#hasLeft ? undefined : this.sayAgain(true)))
     this.reads = new Reads(options.clock, () => options.replica.lastApplied)
     this.#sender = new CommandSender(this)
+    this.#truncated = new TruncatedCommands(options)
     this.#gate = new Gate(options.replica)
     options.transport.listen({
       up: (tab, hello) => this.#hello(tab, hello, true),
@@ -121,6 +133,7 @@ export class Host {
     const refused = (refusal: RefusedProposal): void => this.#sender.refused(refusal)
     const runner = new Runner(saved, journal, settings, clock, {
       admit: (node, inputs) => this.#gate.pass(node, inputs, refused, (message) => this.#send([message])),
+      accepts: (before, step) => this.#accepts(before, step),
       send: (messages) => this.#send(messages),
       restore: (snapshot) => (isMain ? this.#applying.restore(snapshot) : undefined),
       apply: (entries) => isMain && this.#applying.apply(entries),
@@ -144,8 +157,21 @@ export class Host {
 
   /** Sends waiting commands and reads to the leader, if there is one. Called after every submit and every read. */
   propose(): void {
-    const runner = this.#main === null ? undefined : this.#runners.get(this.#main)
+    const runner = this.#mainRunner
     if (runner !== undefined) this.#sender.send(runner)
+  }
+
+  /** Call a few times a second. */
+  tick(): void {
+    this.borrowing.look()
+    const runner = this.#mainRunner
+    if (runner === undefined || runner.node.isContradicted) return
+    this.#truncated.tick(runner)
+    this.#divergence.tick()
+  }
+
+  get #mainRunner(): Runner | undefined {
+    return this.#main === null ? undefined : this.#runners.get(this.#main)
   }
 
   call(person: HostOptions['person']): void {
@@ -233,7 +259,7 @@ export class Host {
     this.traffic.hear(bytes)
     const kind = frameKind(bytes)
     if (kind === 'watch' || kind === 'seen') return this.watching.receive(tab, kind, bytes)
-    if (kind === 'borrow' || kind === 'lend' || kind === 'editing' || kind === 'report') return this.#hearers[kind].hear(tab, bytes)
+    if (kind !== null && kind !== 'messages' && kind !== 'faults') return this.#hearers[kind].hear(tab, bytes)
     for (const message of this.traffic.open(bytes, this.#cluster)) {
       const runner = this.#runners.get(message.to)
       if (runner === undefined) this.traffic.count('unknown node')
@@ -253,13 +279,26 @@ export class Host {
     this.traffic.post(cluster, away)
   }
 
+  #accepts(before: RaftNode, step: Step): boolean {
+    if (this.#divergence.isDiverged(step)) return false
+    if (this.options.recovery !== undefined) this.#truncated.record(before, step)
+    return true
+  }
+
+  /** This tab's state differs from the leader's, so nothing that the main node says can be trusted, even if its log is right. */
+  #handleMismatch(index: Index): void {
+    const runner = this.#mainRunner
+    if (runner === undefined || runner.node.isContradicted) return
+    if (this.options.recovery?.mayReconcile() === true) runner.freeze()
+    else runner.stop({ why: 'disagrees', index })
+  }
+
   #changed(runner: Runner, before: RaftNode, after: RaftNode): void {
     const { replica, clock } = this.options
     const now = clock.now()
     const isMain = after.id === this.#main
     if (isMain) this.elections.look(before, after, now)
-    // This tab's state differs from the leader's, so nothing that the node says can be trusted, even if its log is right.
-    if (isMain && replica.stop?.type === 'checksum') return runner.stop({ why: 'disagrees', index: replica.stop.index })
+    if (isMain && replica.stop?.type === 'checksum') return this.#handleMismatch(replica.stop.index)
     const tabs = (): ReturnType<typeof tabsSeen> => tabsSeen(this.#say(), this.#hostedSince, this.routes.peers)
     const own = { level: replica.level, completing: replica.completing, editedBy: this.#gate.editedBy, cannotStore: runner.cannotStore }
     const advice = this.#pilot.advise(after, tabs, own, now)

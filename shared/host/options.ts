@@ -34,6 +34,16 @@ export interface HostOptions {
   readonly snapshotAfter?: number | undefined
   /** The cluster comes to rest after this time without use: ten seconds. */
   readonly restAfter?: Millis | undefined
+  /** Given by an owner that reconciles diverged nodes (G10). Without it, a node whose checksum differs stops for good (C11). */
+  readonly recovery?: Recovery | undefined
+}
+
+/** The owner looks for hosted nodes that are marked `isContradicted`. They take no more steps, and their journals stay as they were. */
+export interface Recovery {
+  /** A replica that has applied nothing, for inspecting a snapshot before it is installed. */
+  emptyReplica(): HostedReplica<unknown>
+  /** Called when a checksum differs. False if reconciling has not helped before, so that the node stops instead. */
+  mayReconcile(): boolean
 }
 
 export interface HostEvents {

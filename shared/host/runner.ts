@@ -4,7 +4,7 @@ import { start } from '../raft/node.ts'
 import type { RaftNode, Settings } from '../raft/node.ts'
 import type { Save } from '../raft/saves.ts'
 import { step } from '../raft/step.ts'
-import type { Input, Outgoing, Output } from '../raft/step.ts'
+import type { Input, Outgoing, Output, Step } from '../raft/step.ts'
 import type { RefusedProposal } from '../raft/turn.ts'
 import type { Entry, Index, Moment, NodeId, SaveNumber, Snapshot } from '../raft/types.ts'
 import { encodeRecord } from '../wire/record.ts'
@@ -28,6 +28,8 @@ export type Stopped =
 export interface RunnerEvents {
   /** Is given the inputs of a turn before the core, and may take some out. */
   admit(node: RaftNode, inputs: readonly Input[]): readonly Input[]
+  /** Called before a step takes effect. If it returns false, the step is discarded and the node is frozen as diverged. */
+  readonly accepts?: ((before: RaftNode, step: Step) => boolean) | undefined
   send(messages: readonly Message[]): void
   /** The state machine has to start from this snapshot. Called before `apply`. */
   restore(snapshot: Snapshot): void
@@ -56,6 +58,7 @@ export class Runner {
   #inbox: Input[] = []
   #cannotStore = false
   #isTurnDue = false
+  #isFrozen = false
   #held: Outgoing[] = []
   /**
    * The number of the newest record in the journal. It differs from the core's save numbers: hints are records too, and the core counts
@@ -96,11 +99,18 @@ export class Runner {
 
   /** Adds inputs for the next turn, which takes all that are waiting. */
   deliver(inputs: readonly Input[]): void {
-    if (this.#stopped !== null) return
+    if (this.#stopped !== null || this.#isFrozen) return
     for (const input of inputs) this.#inbox.push(input)
     if (this.#isTurnDue || this.#inbox.length === 0) return
     this.#isTurnDue = true
     void Promise.resolve().then(() => this.#turn())
+  }
+
+  /** Marks the node as diverged from its leader. It takes no more steps, so that its log stays as it is for reconciliation (G10). */
+  freeze(): void {
+    this.#isFrozen = true
+    this.#inbox = []
+    this.#node = { ...this.#node, isContradicted: true }
   }
 
   /** Stops for good. A save under way may still be completed. */
@@ -128,12 +138,13 @@ export class Runner {
 
   #turn(): void {
     this.#isTurnDue = false
-    if (this.#stopped !== null) return
+    if (this.#stopped !== null || this.#isFrozen) return
     const before = this.#node
     try {
       const inputs = this.#events.admit(before, this.#inbox)
       this.#inbox = []
       const { node, output } = step(before, inputs, this.#moment())
+      if (this.#events.accepts?.(before, { node, output }) === false) return this.freeze()
       this.#node = node
       // Send first: messages that need no save should leave before a save starts and before observers run.
       this.#sendNow(output.send)

@@ -55,6 +55,11 @@ export function afterLog<M extends HostedReplica<unknown>>(empty: M, { snapshot,
   if (snapshot !== null && !empty.restore(snapshot.bytes)) return null
   const left = entries.filter(({ index }) => index > empty.lastApplied)
   const batch = { first: left[0]?.index ?? 0, last: left.at(-1)?.index ?? 0 }
-  for (const entry of left) if (empty.stop === null) empty.apply(entry, batch)
+  for (const entry of left) if (empty.stop === null) empty.apply(withoutChecksum(entry), batch)
   return empty.stop === null ? empty : null
+}
+
+/** A diverged log fails its leader's checksums, and is the very log that has to be reconciled. */
+function withoutChecksum(entry: Entry): Entry {
+  return entry.body.type === 'checksum' ? { ...entry, body: { type: 'noop' } } : entry
 }

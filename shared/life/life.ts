@@ -253,7 +253,7 @@ export class Life<R, M extends HostedReplica<R>> {
     const now = clock.now()
     // After such a long gap the tab was frozen or throttled, or the computer was suspended.
     if (late > SLEPT_MS - TICK_MS) this.host.suspended()
-    this.host.borrowing.look()
+    this.host.tick()
     const { main } = this.host
     if (this.#options.locks === null || (main === null && this.#phase.at !== 'looking')) return
     const near = this.host.routes.peers.filter(({ hello }) => hello.machine === this.host.options.machine).map(({ tab }) => tab)

@@ -8,12 +8,12 @@ import type { NodeRecord } from './ports.ts'
 const NOTE_MS = 5_000
 
 export class NodeNotes {
-  readonly #options: Pick<LifeOptions, 'registry' | 'room' | 'epoch'>
+  readonly #options: Pick<LifeOptions, 'registry' | 'room' | 'epoch' | 'recovery'>
   readonly #host: Host
   readonly #noted = new Map<NodeId, string>()
   #notedAt: Millis = -Infinity
 
-  constructor(options: Pick<LifeOptions, 'registry' | 'room' | 'epoch'>, host: Host) {
+  constructor(options: Pick<LifeOptions, 'registry' | 'room' | 'epoch' | 'recovery'>, host: Host) {
     this.#options = options
     this.#host = host
   }
@@ -26,8 +26,10 @@ export class NodeNotes {
 
   /** Writes all changes at once. */
   keep(): void {
-    for (const { id: node, log } of this.#host.hosted) {
-      this.note({ node, lastTerm: log.lastTerm, lastIndex: log.lastIndex, retired: false })
+    for (const { id: node, log, isContradicted } of this.#host.hosted) {
+      // A diverged node must not run again, but its log is still to be reconciled.
+      const state = isContradicted && this.#options.recovery !== undefined ? { retired: true, isCopied: true } : { retired: false }
+      this.note({ node, lastTerm: log.lastTerm, lastIndex: log.lastIndex, ...state })
     }
   }
 

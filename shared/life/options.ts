@@ -1,5 +1,6 @@
 /** What a life is given, and its states. */
 import type { Clock, Disk, Millis, NodeId, SaveError, TabId, Transport } from '../host/ports.ts'
+import type { Recovery } from '../host/options.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { Stopped } from '../host/runner.ts'
 import type { Transition } from '../host/transition.ts'
@@ -47,6 +48,8 @@ export interface LifeOptions extends LifePorts {
   readonly isSeen?: (() => boolean) | undefined
   /** See `HostOptions`. */
   readonly shows?: (() => string) | undefined
+  /** See `HostOptions`. */
+  readonly recovery?: Recovery | undefined
 }
 
 /** The replica of a life and its special commands. `R` is the type of results. */

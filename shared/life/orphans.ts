@@ -16,6 +16,7 @@ import { nodesThatAre } from './node-state.ts'
 import type { LifeOptions, WhyStopped } from './options.ts'
 import type { NodeRecord } from './ports.ts'
 import type { Shortage } from './shortage.ts'
+import { termsToSkip } from './term-skip.ts'
 
 /** How long a reloaded page waits until the old document has released its node. */
 export const RELOAD_MS = 2_000
@@ -124,7 +125,7 @@ export class Orphans {
 
   /** Takes the lock, then opens the journal. Returns nothing if another tab runs the node or if it is retired. */
   async #open(record: NodeRecord, patience: Millis): Promise<OpenedOrphans> {
-    const { disk, registry, locks, mintId } = this.#options
+    const { disk, registry, locks, mintId, recovery } = this.#options
     const { node } = record
     if (!(await this.#held.take(nodeLock(node), 0))) {
       // If a document answers, it hosts the node, and this tab is a duplicate. If none does, the lock belongs to the document that this
@@ -132,7 +133,9 @@ export class Orphans {
       if (patience === 0 || locks === null || (await locks.ask(node))) return NONE
       if (!(await this.#held.take(nodeLock(node), patience))) return NONE
     }
-    const opened = await reopen(disk, node, mintId(), record.incarnation)
+    const opened = await reopen(disk, node, mintId(), record.incarnation, (saved) =>
+      recovery === undefined ? 0 : termsToSkip(saved, this.#options),
+    )
     if (opened.ok) return { alive: [opened.value], trouble: null }
     this.#held.release(nodeLock(node))
     const { error } = opened

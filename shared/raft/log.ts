@@ -58,6 +58,11 @@ export class Log {
     return index > this.base.index && index <= this.lastIndex ? this.#entry(index).term : null
   }
 
+  /** The log time at an index. Null where `termAt` is null. */
+  timeAt(index: Index): Millis | null {
+    return index === this.base.index ? this.base.time : (this.at(index)?.time ?? null)
+  }
+
   /** The entries from `from` to `to`, both included. Their sizes add up to at most `sizeMax`, but the first entry is always included. */
   slice(from: Index, to: Index = this.lastIndex, sizeMax = Infinity, size: (entry: Entry) => number = () => 0): readonly Entry[] {
     const entries: Entry[] = []

@@ -36,6 +36,8 @@ export interface AppendEntries extends Addressed {
   readonly type: 'AppendEntries'
   readonly prevLogIndex: Index
   readonly prevLogTerm: Term
+  /** The log time of that entry. Only in probes: it exposes a leader that was restored from a backup and used a term twice (R22). */
+  readonly prevLogTime?: Millis
   readonly entries: readonly Entry[]
   readonly leaderCommit: Index
   /** The leader's clock when it sent this. The reply repeats it, so that the leader knows how recent an answer is. */

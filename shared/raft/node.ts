@@ -13,7 +13,6 @@ import type {
   Moment,
   NodeId,
   PlacedConfiguration,
-  Position,
   SaveNumber,
   Snapshot,
   Term,
@@ -180,7 +179,7 @@ export interface RaftNode {
   readonly campaigns: readonly { readonly term: Term; readonly since: Millis }[]
   /** This node must not lead until its next start, because its state machine cannot go on. */
   readonly abstains: boolean
-  /** A leader had other entries than those committed here. So one of the two devices was restored from an old backup. */
+  /** This node's history differs from its leader's, so one of the two was restored from a backup (G10). */
   readonly isContradicted: boolean
   readonly saves: Saves
 }
@@ -271,14 +270,18 @@ export function mayCampaign(node: RaftNode): boolean {
   return isChangeInFlight(node) && previous !== undefined && isVoter(previous.configuration, node.id)
 }
 
-/** True if this entry is not in the log though its place is committed. The log of a correct leader has everything that is committed. */
+/**
+ * True if no correct leader can have this entry. Either another entry is committed at its index, which violates Leader Completeness, or
+ * this log has another entry with the same index and term, which violates Log Matching. Entries are told apart by their log time.
+ */
 export function contradicts(
   { log, commitIndex }: RaftNode,
-  { index, term, time }: Pick<Entry, 'index' | 'term'> & Partial<Position>,
+  { index, term, time }: Pick<Entry, 'index' | 'term'> & { readonly time?: Millis | undefined },
 ): boolean {
   // A snapshot replaced the entries before the base. Terms never decrease along a log.
   if (index < log.base.index) return term > log.base.term
-  return index <= commitIndex && (log.termAt(index) !== term || (time !== undefined && (log.at(index)?.time ?? time) !== time))
+  if (log.termAt(index) !== term) return index <= commitIndex
+  return time !== undefined && time !== log.timeAt(index)
 }
 
 export function leaderOf(node: RaftNode): NodeId | null {

@@ -22,7 +22,7 @@ export function answerAppend(turn: Turn, append: AppendEntries): void {
   const { node } = turn
   // 1. Reply false if term < currentTerm. The reply has the newer term, so that the old leader learns of it.
   if (append.term < node.currentTerm) return respond(turn, append, refusal(node, append))
-  const previous = { index: append.prevLogIndex, term: append.prevLogTerm }
+  const previous = { index: append.prevLogIndex, term: append.prevLogTerm, time: append.prevLogTime }
   const isRivalled = hasRival(node, append)
   keepPace(turn, append)
   hearLeader(turn, append, append.matches)
@@ -255,12 +255,14 @@ function sendAppend(turn: Turn, to: NodeId, entries: readonly Entry[], quiet = f
   const known = (node.role as Leader).progress.get(to)!
   // A member that waits for a snapshot refuses this heartbeat, but it hears its leader.
   const prevLogIndex = Math.max(known.nextIndex - 1, node.log.base.index)
+  const isProbe = known.state === 'probe'
   send(turn, {
     type: 'AppendEntries',
     to,
     term: node.currentTerm,
     prevLogIndex,
     prevLogTerm: node.log.termAt(prevLogIndex)!,
+    ...(isProbe && prevLogIndex > 0 ? { prevLogTime: node.log.timeAt(prevLogIndex)! } : {}),
     entries,
     leaderCommit: node.commitIndex,
     sentAt: moment.now,
@@ -270,7 +272,6 @@ function sendAppend(turn: Turn, to: NodeId, entries: readonly Entry[], quiet = f
     ...(node.rests ? { rests: true } : {}),
     from: node.id,
   })
-  const isProbe = known.state === 'probe'
   const last = prevLogIndex + entries.length
   let bytes = 0
   for (const entry of entries) bytes += entrySize(entry)

@@ -102,7 +102,7 @@ export function answerInstall(turn: Turn, chunk: InstallSnapshot): void {
   if (chunk.term < node.currentTerm) return reply(turn, chunk, 0)
   const isRivalled = hasRival(node, chunk)
   hearLeader(turn, chunk, node.role.name === 'follower' ? node.role.matches : [])
-  if (isRivalled || contradicts(node, { index: chunk.index, term: chunk.lastTerm })) {
+  if (isRivalled || contradicts(node, { index: chunk.index, term: chunk.lastTerm, time: chunk.lastTime })) {
     node.isContradicted = true
     return
   }

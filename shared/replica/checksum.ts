@@ -72,7 +72,7 @@ export class Checksums {
     this.#own = this.#own.filter((one) => one.index > index)
     if (own === undefined) return true
     const isLong = last - first >= this.#hashing.every
-    if (!isLong || this.#owed !== null) return isSame(own.hash(), hash)
+    if (!isLong || this.#owed !== null) return isSameHash(own.hash(), hash)
     this.#owed = { own, hash, until: last }
     return true
   }
@@ -82,7 +82,7 @@ export class Checksums {
     const owed = this.#owed
     if (owed === null || index <= owed.until) return null
     this.#owed = null
-    return isSame(owed.own.hash(), owed.hash) ? null : owed.own.index
+    return isSameHash(owed.own.hash(), owed.hash) ? null : owed.own.index
   }
 
   /** The state was replaced, so earlier checksums mean nothing. */
@@ -92,6 +92,6 @@ export class Checksums {
   }
 }
 
-function isSame(one: Uint8Array, other: Uint8Array): boolean {
+export function isSameHash(one: Uint8Array, other: Uint8Array): boolean {
   return one.length === other.length && one.every((byte, at) => byte === other[at])
 }

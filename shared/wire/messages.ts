@@ -121,12 +121,13 @@ function putAppend(to: unknown[], message: AppendEntries): void {
   const { from, to: receiver, term, prevLogIndex, prevLogTerm, leaderCommit, sentAt, entries, matches, pace, quiet, rests } = message
   const all = packEntries(entries, prevLogIndex)
   to.push(from, receiver, term, prevLogIndex, prevLogTerm, leaderCommit, sentAt, all, matches.flat(), pace)
-  if (quiet || rests === true) to.push(quiet)
-  if (rests === true) to.push(true)
+  if (message.prevLogTime !== undefined) to.push(quiet, rests === true, message.prevLogTime)
+  else if (rests === true) to.push(quiet, true)
+  else if (quiet) to.push(true)
 }
 
 function takeAppend(from: readonly unknown[]): AppendEntries {
-  const all = fieldsAndMore(from, 'AppendEntries', 11, 2)
+  const all = fieldsAndMore(from, 'AppendEntries', 11, 3)
   const term = field.uint(all[3], 'term')
   const prevLogIndex = field.uint(all[4], 'prevLogIndex')
   const prevLogTerm = field.uint(all[5], 'prevLogTerm')
@@ -146,7 +147,8 @@ function takeAppend(from: readonly unknown[]): AppendEntries {
     matches: readMatches(all[9]),
     pace: field.uint(all[10], 'pace'),
     quiet: readQuiet(all[11], entries, all.length === 12),
-    ...readRests(all[12]),
+    ...(all.length === 14 && all[12] === false ? {} : readRests(all[12])),
+    ...(all.length === 14 ? { prevLogTime: field.uint(all[13], 'prevLogTime') } : {}),
   }
 }
 

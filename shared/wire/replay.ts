@@ -245,23 +245,37 @@ export interface Started {
 
 /**
  * For `Disk.open`: replays the journal and adds a start with incarnation + 1 and this nonce. After more than
- * LIMITS.journalRecordsBeforeRewrite records it rewrites the whole journal instead.
+ * LIMITS.journalRecordsBeforeRewrite records it rewrites the whole journal instead. `termsToSkip` may raise the term in the same
+ * transaction (G11).
  */
-export function beginStart(nonce: string, remembered = 0): (records: readonly RawRecord[]) => Result<Started, Damage> {
+export function beginStart(
+  nonce: string,
+  remembered = 0,
+  termsToSkip: (saved: Replayed) => number = () => 0,
+): (records: readonly RawRecord[]) => Result<Started, Damage> {
   return (found) => {
     const replayed = replay(found)
     if (!replayed.ok) return replayed
     // Check this before writing. A new start would hide that others are missing.
     const { incarnation } = replayed.value
     if (incarnation < remembered) return reject({ type: 'rolled-back', incarnation, remembered })
-    const state = { ...replayed.value, incarnation: incarnation + 1, nonce }
+    const skipped = termsToSkip(replayed.value)
+    const vote = skipped === 0 ? {} : { term: replayed.value.term + skipped, votedFor: null }
+    const state = { ...replayed.value, ...vote, incarnation: incarnation + 1, nonce }
     const number = state.last + 1
     const replace = state.records > LIMITS.journalRecordsBeforeRewrite
-    const records = replace ? rewrite(state, number) : [encodeRecord(number, { kind: 'start', incarnation: state.incarnation, nonce })]
+    const records = replace ? [...rewrite(state, number)] : [encodeRecord(number, { kind: 'start', incarnation: state.incarnation, nonce })]
+    if (skipped > 0 && !replace) records.push(termRecord(number + 1, state))
     return accept({
       records,
       replace,
-      state: { ...state, records: replace ? records.length : found.length + 1, last: state.last + records.length },
+      state: { ...state, records: replace ? records.length : found.length + records.length, last: state.last + records.length },
     })
   }
+}
+
+/** A save that changes only term and vote. */
+function termRecord(number: number, { term, votedFor, commitIndex, entries, compaction }: Replayed): Uint8Array {
+  const lastIndex = (entries.at(-1) ?? compaction?.base ?? BEGINNING).index
+  return encodeRecord(number, { kind: 'save', term, votedFor, commitIndex, from: lastIndex + 1, entries: [] })
 }

@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from 'vitest'
 import { packCommand, unpackCommand } from '../../shared/wire/commands.ts'
+import { decodeChecksum, encodeChecksum } from '../../shared/wire/checksum-frame.ts'
 import { decodeEditing, encodeEditing } from '../../shared/wire/editing.ts'
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
 import { decodeHello, encodeHello } from '../../shared/wire/hello.ts'
@@ -13,7 +14,7 @@ import { decodeLend, encodeLend } from '../../shared/wire/lending.ts'
 import { decodeMessage, encodeMessage } from '../../shared/wire/messages.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
 import { decodeReport, encodeReport } from '../../shared/wire/report.ts'
-import { CLUSTER, EDITING, FAULTS, HELLO, LEND, MESSAGES, REPORT, SEEN, WATCH } from '../wire/samples.ts'
+import { CHECKSUM, CLUSTER, EDITING, FAULTS, HELLO, LEND, MESSAGES, REPORT, SEEN, WATCH } from '../wire/samples.ts'
 import { mutate, type Dice } from './dice.ts'
 import { damaged, outcomeOf, type Fuzzed } from './formats.ts'
 import { INPUTS, PATIENCE, rounds } from './rounds.ts'
@@ -137,6 +138,16 @@ const CARETS: Fuzzed<Parameters<typeof encodeEditing>[0]> = {
   encode: encodeEditing,
 }
 
+const CHECKSUMS: Fuzzed<Parameters<typeof encodeChecksum>[0]> = {
+  ...SEEN_EVENTS,
+  name: 'checksum frames',
+  seed: 13,
+  share: 0.05,
+  good: [encodeChecksum(CHECKSUM), encodeChecksum({ ...CHECKSUM, hash: null })],
+  decode: decodeChecksum,
+  encode: encodeChecksum,
+}
+
 /** In addition to the million: the parts of all of these, and the contents of an entry. */
 const COMMAND: Fuzzed<unknown> = {
   name: 'bytes of commands',
@@ -172,6 +183,7 @@ describe('W1: any bytes end in a value or a typed refusal', () => {
     WATCHES,
     FAULTS_OF_PRACTICE,
     CARETS,
+    CHECKSUMS,
     COMMAND,
     PLAIN,
   ] as readonly Fuzzed<unknown>[]

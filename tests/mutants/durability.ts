@@ -243,8 +243,12 @@ const RUNNERS: readonly Mutant[] = [
   mutant(
     'a node goes on after it was stopped',
     'ours',
-    runner('if (this.#stopped !== null) return\n    for (const input of inputs)', 'for (const input of inputs)', 'deliver'),
-    runner('this.#isTurnDue = false\n    if (this.#stopped !== null) return\n', 'this.#isTurnDue = false\n', '#turn'),
+    runner(
+      'if (this.#stopped !== null || this.#isFrozen) return\n    for (const input of inputs)',
+      'for (const input of inputs)',
+      'deliver',
+    ),
+    runner('this.#isTurnDue = false\n    if (this.#stopped !== null || this.#isFrozen) return\n', 'this.#isTurnDue = false\n', '#turn'),
     runner('if (this.#stopped !== null) return\n    const due', 'const due', '#release'),
     runner('if (this.#stopped !== null) return\n    const first', 'const first', '#write'),
     runner('    this.#cancelWake?.()\n    this.#journal.close()\n', '', 'stop'),

@@ -181,11 +181,7 @@ const REPLAYS: readonly Mutant[] = [
 ]
 
 const STARTS: readonly Mutant[] = [
-  mutant(
-    'a start is no new incarnation',
-    'ours',
-    replay('{ ...replayed.value, incarnation: incarnation + 1, nonce }', '{ ...replayed.value, incarnation, nonce }', 'beginStart'),
-  ),
+  mutant('a start is no new incarnation', 'ours', replay('incarnation: incarnation + 1, nonce }', 'incarnation, nonce }', 'beginStart')),
   mutant('a start takes no number', 'ours', replay(START, ': []', 'beginStart')),
   mutant(
     'a start continues under the last number of its predecessor',

@@ -15,7 +15,7 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'a replica that disagrees goes on',
     'ours',
-    checksums('return isSame(own.hash(), hash)', 'return isSame(own.hash(), own.hash()) || hash.length < 0', 'agrees'),
+    checksums('return isSameHash(own.hash(), hash)', 'return isSameHash(own.hash(), own.hash()) || hash.length < 0', 'agrees'),
   ),
   mutant(
     'a replica without a checksum to compare counts as different',
@@ -25,7 +25,7 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'checksums that arrive in a long batch are never compared',
     'ours',
-    checksums('return isSame(owed.own.hash(), owed.hash) ?', 'return isSame(owed.own.hash(), owed.own.hash()) ?', 'overdue'),
+    checksums('return isSameHash(owed.own.hash(), owed.hash) ?', 'return isSameHash(owed.own.hash(), owed.own.hash()) ?', 'overdue'),
   ),
   mutant(
     'checksums that arrive in a long batch are compared after a snapshot is stored',
@@ -37,7 +37,11 @@ export const MACHINE: readonly Mutant[] = [
     'ours',
     checksums('    this.#own = []\n    this.#owed = null', '    this.#own = []', 'clear'),
   ),
-  mutant('only the beginning of a hash is compared', 'ours', checksums('one.length === other.length && one.every', 'one.every', 'isSame')),
+  mutant(
+    'only the beginning of a hash is compared',
+    'ours',
+    checksums('one.length === other.length && one.every', 'one.every', 'isSameHash'),
+  ),
   mutant(
     'a checksum from before a snapshot is compared after it',
     'ours',
@@ -63,11 +67,7 @@ export const MACHINE: readonly Mutant[] = [
     'thesis 3.10',
     proposal("role.name === 'leader' && role.transfer === null) append", "role.name === 'leader') append", 'mark'),
   ),
-  mutant(
-    'a replica that differs goes on',
-    'ours',
-    host("return runner.stop({ why: 'disagrees', index: replica.stop.index })", 'void runner.stop', '#changed'),
-  ),
+  mutant('a replica that differs goes on', 'ours', host('return this.#handleMismatch(replica.stop.index)', 'void runner.stop', '#changed')),
   mutant(
     'the level is raised beyond what a learner can apply',
     'ours',

@@ -42,6 +42,10 @@ describe('R17: a leader whose log contradicts what is committed here is not answ
     ['an entry of another term', { entries: [noop(2, 2, 0)] }],
     ['an entry of the same term and another time', { entries: [noop(2, 1, 1)] }],
     ['the entry before the new ones', { prevLogIndex: 2, prevLogTerm: 2 }],
+    [
+      'R22: a probe whose previous entry has the same term and another time',
+      { prevLogIndex: 2, prevLogTerm: 1, prevLogTime: 1, entries: [] },
+    ],
   ])('%s', (_, more) => {
     const { node, output } = hear(follower(), { ...append, ...more })
     expect([node.log.at(2), node.isContradicted]).toEqual([ENTRIES[1], true])

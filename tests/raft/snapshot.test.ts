@@ -133,7 +133,7 @@ describe('installing one', () => {
 
   test('I5: a node that has its last entry keeps the log after it, and learns that the entry is committed', () => {
     const longer = draw('A follower t5  1 1 | 2 2 4 4 5', ABC)
-    const { node, output } = hear(longer, install())
+    const { node, output } = hear(longer, install({ lastTime: longer.log.timeAt(6)! }))
     expect(node.log).toBe(longer.log)
     expect(node.commitIndex).toBe(6)
     expect(output.restore).toBe(null)
@@ -142,9 +142,11 @@ describe('installing one', () => {
 
   test('I5: one of what is committed here already rolls nothing back, and says so', () => {
     const ahead = draw('A follower t5  1 1 2 2 4 4 4 |', ABC)
-    const { node, output } = hear(ahead, install())
+    const { node, output } = hear(ahead, install({ lastTime: ahead.log.timeAt(6)! }))
     expect([node.log, node.commitIndex, output.restore]).toEqual([ahead.log, 7, null])
-    expect(said(hear(ahead, install({ index: 3, lastTerm: 2 })))).toMatchObject([{ result: { success: true, matchIndex: 3 } }])
+    expect(said(hear(ahead, install({ index: 3, lastTerm: 2, lastTime: ahead.log.timeAt(3)! })))).toMatchObject([
+      { result: { success: true, matchIndex: 3 } },
+    ])
   })
 
   test('I5: a log that differs at its last entry goes, all of it', () => {
@@ -272,7 +274,7 @@ describe('sending one', () => {
 
   test('I7: AppendEntries from before what a snapshot covers are taken for what follows it', () => {
     const { log } = draw('A follower t4  1 1 2 2 4 4 4 |', ABC)
-    const { node } = hear(draw('A follower t4 |', ABC), install())
+    const { node } = hear(draw('A follower t4 |', ABC), install({ lastTime: log.timeAt(6)! }))
     const late = hear(node, appendEntries({ prevLogIndex: 3, prevLogTerm: 2, entries: log.slice(4), leaderCommit: 7 }))
     expect([late.node.log.lastIndex, late.node.commitIndex]).toEqual([7, 7])
     expect(late.output.send.map(({ message }) => message)).toContainEqual(

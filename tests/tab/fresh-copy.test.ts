@@ -5,7 +5,7 @@ import { ListLives } from '../../shared/open-list/list-lives.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine, ROOM } from '../life/machine.ts'
 
-test('all that is stored here and nobody else runs is retired, and edits stay in the outbox', async () => {
+test('G10: a fresh copy retires the nodes that no other tab runs, and keeps their list and the outbox', async () => {
   const machine = await Machine.withList()
   await machine.newcomer('second')
   await machine.newcomer('elsewhere')
@@ -22,7 +22,8 @@ test('all that is stored here and nobody else runs is retired, and edits stay in
   expect(retired.toSorted()).toEqual(['founder', 'second'])
   expect((await options.outbox.sessions(ROOM)).flatMap(({ commands }) => commands)).toHaveLength(1)
   const next = await ListLives.open(machine.options('t3'), () => {})
-  expect([next.phase.at, next.hadStored]).toEqual(['looking', false])
+  expect([next.phase.at, next.replica.agreed.name]).toEqual(['here', 'Camping'])
+  expect(['founder', 'second']).not.toContain(next.host.main!.id)
 })
 
 test('a copy from another cluster of the list stays: it may have edits that the list never saw', async () => {

@@ -1,6 +1,7 @@
 /** The formats as bytes. If one of these changes, the format needs a new version, and the old one must still be read. */
 import { describe, expect, test } from 'vitest'
 import { packCommand } from '../../shared/wire/commands.ts'
+import { decodeChecksum, encodeChecksum } from '../../shared/wire/checksum-frame.ts'
 import { decodeEditing, encodeEditing } from '../../shared/wire/editing.ts'
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
 import { decodeHello, encodeHello } from '../../shared/wire/hello.ts'
@@ -9,7 +10,8 @@ import { decodeRecord, encodeRecord } from '../../shared/wire/record.ts'
 import { decodeFaults, decodeSeen, decodeWatch, encodeFaults, encodeSeen, encodeWatch } from '../../shared/wire/lab.ts'
 import { decodeBorrow, decodeLend, encodeBorrow, encodeLend } from '../../shared/wire/lending.ts'
 import { decodeReport, encodeReport } from '../../shared/wire/report.ts'
-import { CLUSTER, EDITING, FAULTS, HELLO, LEND, MESSAGES, RECORDS, REPORT, SEEN, WATCH } from './samples.ts'
+import { inProtocol } from '../../shared/wire/protocol.ts'
+import { CHECKSUM, CLUSTER, EDITING, FAULTS, HELLO, LEND, MESSAGES, RECORDS, REPORT, SEEN, WATCH } from './samples.ts'
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const unhex = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 'hex'))
@@ -141,6 +143,23 @@ describe('the formats stay as they are', () => {
     expect(decodeEditing(unhex(GOLDEN_EDITING))).toEqual({ ok: true, value: EDITING })
     expect(hex(encodeEditing(nowhere))).toBe(GOLDEN_NOT_EDITING)
     expect(decodeEditing(unhex(GOLDEN_NOT_EDITING))).toEqual({ ok: true, value: nowhere })
+  })
+
+  test.each([
+    ['request', { ...CHECKSUM, hash: null }, '089401c410000102030405060708090a0b0c0d0e0fcd012cc0'],
+    ['answer', CHECKSUM, '089401c410000102030405060708090a0b0c0d0e0fcd012cc4080102030405060708'],
+  ])('a checksum %s has the documented bytes', (_, frame, golden) => {
+    expect(hex(encodeChecksum(frame))).toBe(golden)
+    expect(decodeChecksum(unhex(golden))).toEqual({ ok: true, value: frame })
+  })
+
+  test('a probe ends with quiet, rests and prevLogTime, which tabs below protocol 8 are not sent', () => {
+    const addressed = { type: 'AppendEntries', from: 'a', to: 'b', term: 3, sentAt: 0, pace: 150, quiet: false } as const
+    const heartbeat = { ...addressed, prevLogIndex: 7, prevLogTerm: 2, leaderCommit: 6, entries: [], matches: [] }
+    const probe = { ...heartbeat, prevLogTime: 300 }
+    expect(hex(encodeMessage(probe))).toBe('9e02a161a16203070206009090cc96c2c2cd012c')
+    expect(decodeMessage(encodeMessage(probe))).toEqual({ ok: true, value: probe })
+    expect([inProtocol(probe, 8), inProtocol(probe, 7)]).toStrictEqual([probe, heartbeat])
   })
 
   test('the bytes of a command', () => {

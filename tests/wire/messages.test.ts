@@ -49,7 +49,7 @@ describe('a message is read field by field', () => {
     ['a quiet that is a number', sample('AppendEntries, quiet'), [11], false, 'quiet: not true'],
     ['quiet entries', { ...APPEND, quiet: true }, [11], true, 'quiet: with entries'],
     ['a rest that is a number', sample('AppendEntries at rest'), [12], 1, 'rests: not true'],
-    ['more after rest', sample('AppendEntries at rest'), [13], 1, 'AppendEntries: has 14 fields, not 11'],
+    ['a field after prevLogTime', { ...APPEND, prevLogTime: 5 }, [14], 1, 'AppendEntries: has 15 fields, not 11'],
     ['more after the rest of a reply', sample('AppendEntriesReply at rest'), [9], 1, 'AppendEntriesReply: has 10 fields, not 8'],
     ['half a pair', APPEND, [9], ['a'], 'matches: not pairs'],
     ['a node that matches twice', APPEND, [9], ['a', 1, 'a', 2], 'matches: names a node twice'],

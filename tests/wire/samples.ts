@@ -3,6 +3,7 @@ import type { Message } from '../../shared/raft/messages.ts'
 import type { Body, Entry, Member } from '../../shared/raft/types.ts'
 import type { Hello } from '../../shared/wire/hello.ts'
 import type { RecordContent } from '../../shared/wire/record.ts'
+import type { ChecksumFrame } from '../../shared/wire/checksum-frame.ts'
 import type { EditingFrame } from '../../shared/wire/editing.ts'
 import type { FaultsFrame, SeenEvents, WatchRequest } from '../../shared/wire/lab.ts'
 import type { Lend } from '../../shared/wire/lending.ts'
@@ -251,3 +252,5 @@ export const SEEN: SeenEvents = {
 export const FAULTS: FaultsFrame = { cluster: CLUSTER, by: 'Ana', cut: ['tab2'], paused: false, slow: 250, lose: 10 }
 
 export const EDITING: EditingFrame = { cluster: CLUSTER, caret: { item: 'sess.7', at: 300 } }
+
+export const CHECKSUM: ChecksumFrame = { cluster: CLUSTER, index: 300, hash: Uint8Array.of(1, 2, 3, 4, 5, 6, 7, 8) }

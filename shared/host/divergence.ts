@@ -1,0 +1,105 @@
+/**
+ * Detects that this tab's history differs from its leader's, as it does after a disk was restored from a backup (G10). The core compares
+ * log entries (R17, R22). This file covers what entries cannot show: a snapshot that lacks commands applied here (I10), and a state
+ * whose hash differs from the leader's (C23).
+ */
+import { TIMES } from '../limits.ts'
+import { leaderOf, type RaftNode } from '../raft/node.ts'
+import type { Step } from '../raft/step.ts'
+import type { Index, Snapshot } from '../raft/types.ts'
+import { isSameHash, type Checksum } from '../replica/checksum.ts'
+import { decodeChecksum, encodeChecksum } from '../wire/checksum-frame.ts'
+import { checksum } from '../wire/hash.ts'
+import { DIVERGENCE_PROTOCOL } from '../wire/protocol.ts'
+import type { InnerHost } from './inner-host.ts'
+import type { Millis, TabId } from './ports.ts'
+
+interface ChecksumRequest extends Checksum {
+  readonly leader: TabId
+  readonly at: Millis
+}
+
+export class DivergenceDetector {
+  readonly #host: InnerHost
+  readonly #onMismatch: (index: Index) => void
+  /** The newest hash computed here. A leader gives it to every follower that asks. */
+  #own: Checksum | null = null
+  #request: ChecksumRequest | null = null
+  #verified: ChecksumRequest | null = null
+  #appliedAtLastTick: Index = 0
+
+  /** `onMismatch`: the state after the entry at this index differs from the leader's. */
+  constructor(host: InnerHost, onMismatch: (index: Index) => void) {
+    this.#host = host
+    this.#onMismatch = onMismatch
+  }
+
+  /** True if this step would go on from, or install, a history that lacks what is committed here. */
+  isDiverged({ node, output }: Step): boolean {
+    if (this.#host.options.recovery === undefined) return false
+    return node.isContradicted || (output.restore !== null && node.id === this.#host.main?.id && this.#lacksCommands(output.restore))
+  }
+
+  /** Call periodically. Asks a leader for its checksum once after meeting it, and whenever the cluster has gone idle after a change. */
+  tick(): void {
+    const { main, cluster, options, traffic } = this.#host
+    const { lastApplied } = options.replica
+    // Two states can be compared only at the same index, so wait for a pause between entries.
+    const isQuiet = lastApplied === main?.log.lastIndex && (lastApplied === this.#appliedAtLastTick || main.rests)
+    this.#appliedAtLastTick = lastApplied
+    const leader = main !== null && isQuiet && options.recovery !== undefined ? this.#leaderTab(main) : null
+    if (leader === null || cluster === null) return
+    const isVerified = this.#verified?.leader === leader && (this.#verified.index === lastApplied || !main!.rests)
+    const now = options.clock.now()
+    if (isVerified || now - (this.#request?.at ?? -Infinity) < TIMES.resend) return
+    const own = this.#checksum()
+    if (own === null) return
+    this.#request = { ...own, leader, at: now }
+    traffic.send(leader, encodeChecksum({ cluster, index: own.index, hash: null }))
+  }
+
+  /** Handles a checksum frame. A leader that has applied more in the meantime does not answer, and is asked again. */
+  hear(tab: TabId, bytes: Uint8Array): void {
+    const { cluster, options, traffic } = this.#host
+    const read = decodeChecksum(bytes)
+    if (!read.ok) return traffic.count('checksum')
+    if (read.value.cluster !== cluster) return
+    const { index, hash } = read.value
+    if (hash === null) {
+      const own = index === options.replica.lastApplied ? this.#checksum() : null
+      if (own !== null) traffic.send(tab, encodeChecksum({ cluster, ...own }))
+      return
+    }
+    const request = this.#request
+    if (request === null || request.leader !== tab || request.index !== index) return
+    this.#request = null
+    if (isSameHash(request.hash, hash)) this.#verified = request
+    else this.#onMismatch(index)
+  }
+
+  /** The other tab that hosts the leader. Null if there is none, or if its build does not know checksum frames. */
+  #leaderTab(main: RaftNode): TabId | null {
+    const { routes } = this.#host
+    const leader = leaderOf(main)
+    const tab = leader === null ? null : routes.tabOf(leader)
+    return tab !== null && (routes.peer(tab)?.hello.protocol.max ?? 0) >= DIVERGENCE_PROTOCOL ? tab : null
+  }
+
+  /** Null if the replica has stopped. */
+  #checksum(): Checksum | null {
+    const { replica } = this.#host.options
+    if (this.#own?.index === replica.lastApplied) return this.#own
+    const state = replica.snapshot()
+    this.#own = state === null ? null : { index: replica.lastApplied, hash: checksum(state) }
+    return this.#own
+  }
+
+  /** A snapshot replaces the log, so no entries are left to compare. But its session table must cover every command applied here. */
+  #lacksCommands({ bytes }: Snapshot): boolean {
+    const { replica, recovery } = this.#host.options
+    const { sessions } = replica.table
+    if (sessions.length === 0) return false
+    const theirs = recovery!.emptyReplica()
+    return theirs.restore(bytes) && sessions.some(([session, last]) => theirs.lastSeq(session) < last && !theirs.isExpired(session))
+  }
+}

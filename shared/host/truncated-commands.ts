@@ -1,0 +1,46 @@
+/**
+ * Proposes commands again that a leader cut off this tab's logs (G12). Normally they were never committed, and their clients resend
+ * them. But the commit index is stored late (S11): after a reload, an agreed command can look uncommitted, and a leader that was restored
+ * from a backup overwrites it. Sessions apply each command once, so proposing one too many is harmless.
+ */
+import { LIMITS, TIMES } from '../limits.ts'
+import { leaderOf, type RaftNode } from '../raft/node.ts'
+import type { Step } from '../raft/step.ts'
+import type { Command } from '../raft/types.ts'
+import type { HostOptions } from './options.ts'
+import type { Millis } from './ports.ts'
+import type { Runner } from './runner.ts'
+
+/** A leader may refuse a command for good, for example at a lower level. */
+const ATTEMPTS_MAX = 30
+
+export class TruncatedCommands {
+  readonly #options: Pick<HostOptions, 'clock' | 'replica'>
+  #commands: readonly Command[] = []
+  #attempts = 0
+  #proposedAt: Millis = -Infinity
+
+  constructor(options: Pick<HostOptions, 'clock' | 'replica'>) {
+    this.#options = options
+  }
+
+  /** Call for every step that takes effect. */
+  record({ log, commitIndex }: RaftNode, { node }: Step): void {
+    if (log.lastIndex <= commitIndex || node.log.termAt(log.lastIndex) === log.lastTerm) return
+    const commands = log.slice(commitIndex + 1).flatMap(({ body }) => (body.type === 'command' ? [body.command] : []))
+    this.#commands = [...this.#commands, ...commands]
+    this.#attempts = 0
+  }
+
+  /** Call periodically, with the runner of the main node. */
+  tick(main: Runner): void {
+    const { clock, replica } = this.#options
+    if (this.#commands.length === 0) return
+    this.#commands = this.#commands.filter(({ header: { session, seq } }) => seq > replica.lastSeq(session) && !replica.isExpired(session))
+    if (this.#attempts >= ATTEMPTS_MAX) this.#commands = []
+    if (this.#commands.length === 0 || leaderOf(main.node) === null || clock.now() - this.#proposedAt < TIMES.resend) return
+    this.#attempts++
+    this.#proposedAt = clock.now()
+    main.deliver([{ type: 'proposal', commands: this.#commands.slice(0, LIMITS.proposalsInFlight) }])
+  }
+}

@@ -1,0 +1,205 @@
+/** A keeper, the only voter, is restored from a backup while nobody has the list open. Its visitors then have different histories. */
+import { describe, expect, test } from 'vitest'
+import { retireNodes } from '../../shared/copies/retire-nodes.ts'
+import type { LifeOptions } from '../../shared/life/options.ts'
+import { ListLives } from '../../shared/open-list/list-lives.ts'
+import { decodeRecord, encodeRecord } from '../../shared/wire/record.ts'
+import { Machine, ROOM } from '../life/machine.ts'
+import { add } from '../life/replicas.ts'
+import { Scene, texts } from '../life/scene.ts'
+
+const sorted = (list: ListLives): string => texts(list).toSorted().join()
+
+class KeptList {
+  readonly scene: Scene
+  /** What the keeper draws for the number of terms to skip. The same number twice makes it reuse a term. */
+  draw = 0.5
+  keeper!: ListLives
+  readonly #options: Partial<LifeOptions>
+  readonly #tabs = new Map<ListLives, string>()
+
+  private constructor(scene: Scene, options: Partial<LifeOptions>) {
+    this.scene = scene
+    this.#options = options
+  }
+
+  static async create(options: Partial<LifeOptions> = {}): Promise<KeptList> {
+    const kept = new KeptList(await Scene.open(1), options)
+    await kept.startKeeper()
+    await kept.scene.give(kept.keeper, add('tent'))
+    return kept
+  }
+
+  async startKeeper(): Promise<void> {
+    const { clock } = this.scene.laptop
+    const drawn = { now: () => clock.now(), wall: () => clock.wall(), wake: clock.wake.bind(clock), random: () => this.draw }
+    this.keeper = await this.open(this.scene.laptop, { device: 'server', clock: drawn })
+    await this.scene.until(() => this.keeper.status.leader !== null)
+  }
+
+  async open(machine: Machine, options: Partial<LifeOptions> = {}): Promise<ListLives> {
+    const tab = `tab${this.#tabs.size}`
+    const opening = ListLives.open({ ...this.scene.options(machine, tab), isSeen: () => true, ...this.#options, ...options }, () => {})
+    await this.scene.pass(50)
+    this.#tabs.set(await opening, tab)
+    return opening
+  }
+
+  async close(list: ListLives): Promise<void> {
+    list.leave()
+    await this.scene.pass(50)
+    this.scene.laptop.net.crash(this.#tabs.get(list)!)
+  }
+
+  /** Opens the list, adds these items and leaves it open. */
+  async visit(machine: Machine, ...items: readonly string[]): Promise<ListLives> {
+    const list = await this.open(machine)
+    await this.scene.until(() => list.status.leader !== null)
+    for (const item of items) await this.scene.give(list, add(item))
+    return list
+  }
+
+  /** Restarts the keeper around a backup. The result restarts it from that backup. */
+  async backUp(): Promise<(draw: number) => Promise<void>> {
+    await this.close(this.keeper)
+    const { journals, nodes } = this.scene.laptop.storage
+    const backup = structuredClone({ journals, nodes })
+    await this.startKeeper()
+    return async (draw) => {
+      await this.close(this.keeper)
+      journals.clear()
+      nodes.clear()
+      for (const [node, records] of backup.journals) journals.set(node, new Map(records))
+      for (const [node, record] of backup.nodes) nodes.set(node, record)
+      this.draw = draw
+      await this.startKeeper()
+    }
+  }
+
+  expectAll(lists: readonly ListLives[], items: string): Promise<void> {
+    return this.scene.until(() => [this.keeper, ...lists].every((list) => sorted(list) === items && !list.isMoving))
+  }
+}
+
+describe('a sole voter that starts from its disk', () => {
+  test('G11: a keeper that starts twice from the same backup leads in different terms', async () => {
+    const kept = await KeptList.create()
+    const restore = await kept.backUp()
+    const before = kept.keeper.status.term
+    await restore(0.25)
+    expect(kept.keeper.status.term).not.toBe(before)
+  })
+
+  test.each([
+    ['skips terms once the list has been on another device', true],
+    ['goes on with the next term if the list has never left it', false],
+  ])('G11: a browser %s', async (_, isShared) => {
+    const scene = await Scene.open()
+    const laptop = await scene.tab(scene.laptop, 'a')
+    await scene.give(laptop, add('milk'))
+    if (isShared) {
+      const guest = await scene.tab(scene.phone, 'b', () => {}, {}, null)
+      await scene.until(() => texts(guest).length === 1)
+      guest.leave()
+    }
+    laptop.leave()
+    const reloaded = await scene.tab(scene.laptop, 'c')
+    await scene.give(reloaded, add('salt'))
+    expect(reloaded.status.term > laptop.status.term + 1).toBe(isShared)
+  })
+})
+
+describe.each([
+  ['a higher term', 0.75],
+  ['a lower term', 0.25],
+  ['the same term', 0.5],
+])('a keeper is restored from a backup and leads in %s', (_, draw) => {
+  test.each([
+    ['shorter than', []],
+    ['as long as', ['rope', 'salt']],
+    ['longer than', ['rope', 'salt', 'stove', 'tea']],
+  ])('G10 R22: both histories are merged if its new log is %s the old one', async (_, later) => {
+    const kept = await KeptList.create()
+    const restore = await kept.backUp()
+    const ann = new Machine()
+    await kept.close(await kept.visit(ann, 'lamp', 'map'))
+    await restore(draw)
+    await kept.scene.pass(1_000)
+    const others = later.length === 0 ? [] : [await kept.visit(new Machine(), ...later)]
+    const returned = await kept.visit(ann, 'pan')
+    await kept.expectAll([returned, ...others], ['lamp', 'map', 'pan', ...later, 'tent'].join())
+    expect(returned.phase.at).toBe('here')
+  })
+
+  test('G10 I10: its snapshot does not replace the agreed edits of a returning browser', async () => {
+    const { settings } = new Machine().options('any')
+    const kept = await KeptList.create({ snapshotAfter: 1, settings: { ...settings, logTail: 0 } })
+    const restore = await kept.backUp()
+    const ann = new Machine()
+    await kept.close(await kept.visit(ann, 'lamp'))
+    await restore(draw)
+    const later = Array.from({ length: 30 }, (_, k) => `rope ${k}`).toSorted()
+    const ben = await kept.visit(new Machine(), ...later)
+    expect(kept.keeper.host.main!.log.base.index).toBeGreaterThan(15)
+    await kept.expectAll([await kept.visit(ann), ben], ['lamp', ...later, 'tent'].join())
+  })
+})
+
+test('G12: an agreed edit survives a restore although its browser had not stored the commit index', async () => {
+  const kept = await KeptList.create()
+  const restore = await kept.backUp()
+  const ann = new Machine()
+  const first = await kept.visit(ann, 'lamp')
+  await kept.close(first)
+  // Simulate a crash before any commit index of this visit was stored: the journal keeps the entries, but knows of no commit.
+  for (const records of ann.storage.journals.values()) {
+    for (const [number, bytes] of records) {
+      const read = decodeRecord(number, bytes)
+      if (read.ok && 'commitIndex' in read.value) records.set(number, encodeRecord(number, { ...read.value, commitIndex: 0 }))
+    }
+  }
+  await restore(0.75)
+  await kept.expectAll([await kept.visit(ann)], 'lamp,tent')
+})
+
+describe('a follower whose state differs although its log matches', () => {
+  /** Changes the state behind the log's back, as a bug in the state machine would. */
+  const corrupt = (list: ListLives): unknown => list.replica.agreed.apply(list.replica.level, add('ghost'), { id: 't0_ghost.1' })
+
+  test('C23: it is detected when the cluster goes idle, and rebuilt from the logs', async () => {
+    const kept = await KeptList.create()
+    const ann = await kept.visit(new Machine(), 'lamp')
+    await kept.scene.pass(3_000)
+    corrupt(ann)
+    await kept.scene.give(ann, add('map'))
+    await kept.expectAll([ann], 'lamp,map,tent')
+  })
+
+  test('C23: it is detected when it meets its leader, without waiting for an idle cluster', async () => {
+    const kept = await KeptList.create({ restAfter: Infinity })
+    const ann = await kept.visit(new Machine(), 'lamp')
+    await kept.close(kept.keeper)
+    corrupt(ann)
+    await kept.startKeeper()
+    await kept.expectAll([ann], 'lamp,tent')
+  })
+
+  test('C11: it stops if it differs again soon, and a fresh copy keeps what only its log has', async () => {
+    const kept = await KeptList.create()
+    const machine = new Machine()
+    const ann = await kept.visit(machine, 'lamp')
+    corrupt(ann)
+    await kept.expectAll([ann], 'lamp,tent')
+    const restore = await kept.backUp()
+    await kept.scene.give(ann, add('map'))
+    corrupt(ann)
+    await kept.scene.give(ann, add('pan'))
+    await kept.scene.until(() => ann.phase.at === 'stopped')
+    expect(ann.phase).toMatchObject({ why: { why: 'disagrees' } })
+
+    await kept.close(ann)
+    await retireNodes(machine.options('any'), ROOM, ann.host.cluster)
+    await restore(0.75)
+    await kept.expectAll([await kept.visit(machine)], 'lamp,map,pan,tent')
+  })
+})
