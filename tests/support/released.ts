@@ -2,7 +2,7 @@
  * What released builds stored in a Chromium. The page created a list and six items; one was ticked, one moved, one deleted, one edited, and
  * the list was renamed. 3,000 further commands caused a snapshot. A second machine joined, voted and crashed. Then an item was added and
  * another ticked, and these two edits wait in the outbox. Each file has every store of `flotilla`, every record of the journal (bytes as
- * base64), and the status of the page. In the later builds, the other machine also edited an item. In d7a43f6 an edit was undone, and in c2ae9ae an item was taken.
+ * base64), and the status of the page. In the later builds, the other machine also edited an item. In d7a43f6 an edit was undone, and from c2ae9ae on an item was taken.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -26,11 +26,16 @@ export interface Released {
   readonly journals: Readonly<Record<string, StoredRows>>
 }
 
-/** By commit. The first one is 0.1.0 (protocol 3), the second begins lists at level 3, and the third is of protocol 6 and level 4. */
-export const BUILDS = ['d1d1027', 'd7a43f6', 'c2ae9ae'] as const
+/** By commit. The first one is 0.1.0 (protocol 3), the second begins lists at level 3, the third is of protocol 6 and level 4, and the fourth of protocol 7. */
+export const BUILDS = ['d1d1027', 'd7a43f6', 'c2ae9ae', '17beb1e'] as const
 export type Build = (typeof BUILDS)[number]
 
-const FILES: { readonly [build in Build]: string } = { d1d1027: 'released', d7a43f6: 'released-3', c2ae9ae: 'released-4' }
+const FILES: { readonly [build in Build]: string } = {
+  d1d1027: 'released',
+  d7a43f6: 'released-3',
+  c2ae9ae: 'released-4',
+  '17beb1e': 'released-5',
+}
 
 export function released(build: Build = 'd1d1027'): Released {
   return JSON.parse(gunzipSync(readFileSync(join(import.meta.dirname, `${FILES[build]}.json.gz`))).toString()) as Released
