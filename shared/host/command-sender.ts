@@ -1,6 +1,7 @@
 /** Sends waiting commands and reads to the leader, and again when their time has come. */
 import { leaderOf } from '../raft/node.ts'
 import type { RefusedProposal } from '../raft/turn.ts'
+import type { Command } from '../raft/types.ts'
 import { TIMES } from '../limits.ts'
 import type { InnerHost } from './inner-host.ts'
 import type { Millis } from './ports.ts'
@@ -15,6 +16,8 @@ type SendingHost = Pick<InnerHost, 'cluster' | 'options' | 'routes'> & { readonl
 export class CommandSender {
   readonly #host: SendingHost
   #cancelResend: (() => void) | null = null
+  /** The node that sends again once a linearizable read has answered. Null if none is in flight. */
+  #awaitsRead: Runner | null = null
 
   constructor(host: SendingHost) {
     this.#host = host
@@ -41,20 +44,50 @@ export class CommandSender {
     return mayBring ? BRINGS_MS : TIMES.resend
   }
 
-  send(runner: Runner): void {
+  /** `isCurrent`: a linearizable read has just answered. */
+  send(runner: Runner, isCurrent = false): void {
     const { reads, options } = this.#host
     const { replica, proposals, clock } = options
     reads.ask(runner)
     const now = clock.now()
     const leader = leaderOf(runner.node)
-    const commands = proposals.due(leader, runner.node.currentTerm, now, {
+    const due = proposals.due(leader, runner.node.currentTerm, now, {
       is: (command) => replica.isEarly(command),
       patience: this.#patience,
     })
+    const commands = this.#checked(due, runner, isCurrent)
     if (commands.length > 0) runner.deliver([{ type: 'proposal', commands }])
     this.#cancelResend?.()
     // Without a leader no timer is needed: the turn that finds one calls this again.
     const at = leader === null ? Infinity : proposals.wakeAt(now)
     this.#cancelResend = at === Infinity ? null : clock.wake(at, () => this.send(runner))
+  }
+
+  /**
+   * Conditions that the cluster cannot check are checked here, each time that they are sent (C31). A tab that was offline knows its leader
+   * before it has caught up, so such a command and those behind it wait for a linearizable read.
+   */
+  #checked(due: readonly Command[], runner: Runner, isCurrent: boolean): readonly Command[] {
+    const { replica } = this.#host.options
+    const first = due.findIndex(({ bytes }) => replica.needsCheck(bytes))
+    if (first < 0) return due
+    if (isCurrent) return replica.checked(due)
+    this.#sendAfterRead(runner)
+    return due.slice(0, first)
+  }
+
+  #sendAfterRead(runner: Runner): void {
+    const { reads, options } = this.#host
+    const isAsked = this.#awaitsRead !== null
+    this.#awaitsRead = runner
+    if (isAsked) return
+    const sendAll = (): void => {
+      const newest = this.#awaitsRead ?? runner
+      this.#awaitsRead = null
+      options.proposals.resend(options.clock.now())
+      this.send(newest, true)
+    }
+    void reads.linearizable(() => null).then(sendAll)
+    reads.ask(runner)
   }
 }

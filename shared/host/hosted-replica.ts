@@ -1,5 +1,5 @@
 /** A replica of any state machine as a host needs it: its snapshots are bytes, and it judges commands before they are in the log. */
-import type { Entry, Index, Levels } from '../raft/types.ts'
+import type { Command, Entry, Index, Levels } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
 import type { StateMachine } from '../replica/machine.ts'
 import { Replica } from '../replica/replica.ts'
@@ -72,6 +72,16 @@ export class HostedReplica<R> extends Replica<R> {
   /** A command of this page that the level in force does not know, without what is new in it. Null if that is not possible. */
   reworded(_bytes: Uint8Array): Uint8Array | null {
     return null
+  }
+
+  /** True if the command has a condition that the level in force cannot check, so that its sender must. */
+  needsCheck(_bytes: Uint8Array): boolean {
+    return false
+  }
+
+  /** What to send in place of these waiting commands: each that `needsCheck` loses its condition if that holds, and is skipped if not. */
+  checked(commands: readonly Command[]): readonly Command[] {
+    return commands
   }
 
   /** True if the command builds on another one that was not applied here yet. */

@@ -1,5 +1,5 @@
 /** The commands of a list and their results. The log decides the order of commands. */
-import { PAST_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../limits.ts'
+import { CONDITION_LEVEL, PAST_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../limits.ts'
 
 /** `<session>.<seq>` of a command. An added item has the id of its command, so the id is known before the command is agreed. */
 export type CommandId = string
@@ -23,8 +23,15 @@ export interface Back {
 /** Minutes since 1970, by the clock of the device on which somebody did something. That clock may be wrong. */
 export type Minutes = number
 
-/** From level 4 on, a command can say when it was given. */
-export type Command = Untimed & { readonly at?: Minutes }
+/** Holds while the item is not deleted, its text has this hash, and, with `done`, it is done. See conditions.ts. */
+export interface Condition {
+  readonly id: ItemId
+  readonly textHash: number
+  readonly done?: true
+}
+
+/** From level 4 on, a command can say when it was given. From level 5 on, it can have conditions, which must all hold. */
+export type Command = Untimed & { readonly at?: Minutes; readonly if?: readonly Condition[] }
 
 type Untimed =
   | { readonly type: 'add'; readonly after: Anchor; readonly text: string }
@@ -59,7 +66,7 @@ type Untimed =
 export type Settable = 'text' | 'done' | 'place' | 'presence' | 'holder' | 'name'
 
 /** The fields of a command besides its type; those with a question mark may be left out. */
-type FieldsOf<C> = C extends Command ? readonly Exclude<keyof C, 'type' | 'at'>[] : never
+type FieldsOf<C> = C extends Command ? readonly Exclude<keyof C, 'type' | 'at' | 'if'>[] : never
 
 interface CommandKind<C extends Command> {
   /** The level that introduced it. At lower levels it is unknown, even to new builds. */
@@ -87,19 +94,21 @@ export const COMMANDS = {
 /** The fields that came later than the command, each with its level. Below it they are unknown. */
 export function laterFields(type: Command['type']): Readonly<Record<string, number>> {
   const kind = COMMANDS[type]
-  return { ...('later' in kind && kind.later), at: PAST_LEVEL }
+  return { ...('later' in kind && kind.later), at: PAST_LEVEL, if: CONDITION_LEVEL }
 }
 
 /** The items that must exist before this command can be applied. */
 export function itemsOf(command: Command): readonly ItemId[] {
   const after = 'after' in command && command.after !== null && command.after !== END ? [command.after] : []
-  return 'id' in command ? [command.id, ...after] : after
+  const others = [...after, ...(command.if ?? []).map(({ id }) => id)]
+  return 'id' in command ? [command.id, ...others] : others
 }
 
-/** The command without the fields that this level does not know. */
+/** The command without the fields that this level does not know. Its conditions stay, because its sender then checks them (C31). */
 export function forLevel(level: number, command: Command): Command {
   const later = laterFields(command.type)
-  return Object.fromEntries(Object.entries(command).filter(([field]) => (later[field] ?? 0) <= level)) as unknown as Command
+  const kept = Object.entries(command).filter(([field]) => field === 'if' || (later[field] ?? 0) <= level)
+  return Object.fromEntries(kept) as unknown as Command
 }
 
 export type Refusal =
@@ -111,7 +120,7 @@ export type Refusal =
   | 'too-long'
   /** The list has LIMITS.items items. */
   | 'full'
-  /** Somebody has since changed what the undo would revert, or somebody else was first to take the item. */
+  /** A condition no longer holds, somebody has since changed what the undo would revert, or somebody else was first to take the item. */
   | 'changed'
   /** The command was lost and its number was given up. It was not applied and never will be. */
   | 'skipped'

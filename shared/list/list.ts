@@ -3,6 +3,7 @@ import { LIMITS, PAST_LEVEL, UNION_LEVEL } from '../limits.ts'
 import { assert, unreachable } from '../assert.ts'
 import { COMMANDS, END } from './commands.ts'
 import type { Anchor, Command, CommandId, CommandResult, ItemId, Refusal } from './commands.ts'
+import { conditionsHold } from './conditions.ts'
 import { hasChanged, isUntouched, mark } from './marks.ts'
 import type { Given } from './marks.ts'
 import { edited } from './merge.ts'
@@ -92,6 +93,7 @@ export class List {
   /** `id` is the command's own id and must be new. A refused command changes nothing. */
   apply(level: number, command: Command, { id }: { readonly id: CommandId }): CommandResult {
     assert(level >= COMMANDS[command.type].since, 'a command is applied at a level that has it')
+    if (!conditionsHold(this.#order, command)) return refused('changed')
     const slot = 'id' in command ? this.#order.find(command.id) : null
     const before = slot === null ? null : { item: slot.item, deleted: slot.deleted }
     const result = this.#carryOut(command, { id, level })

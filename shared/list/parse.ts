@@ -1,6 +1,6 @@
 /** Reads any value as a command of a level, or says why it is none. The result has only checked parts. */
 import { COMMANDS, END, laterFields } from './commands.ts'
-import type { Back, Command } from './commands.ts'
+import type { Back, Command, Condition } from './commands.ts'
 
 export type Parsed<T, E> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: E }
 
@@ -10,6 +10,7 @@ export type CommandError =
 
 /** In UTF-16 units. Real ids are much shorter: a session has at most 40 characters. */
 const ID_MAX = 128
+const CONDITIONS_MAX = 8
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -20,8 +21,9 @@ export function parseCommand(value: unknown, level: number): Parsed<Command, Com
   if (typeof type !== 'string') return malformed('type')
   if (!isType(type) || COMMANDS[type].since > level) return { ok: false, error: { type: 'unknown-command', got: type.slice(0, ID_MAX) } }
   const later = laterFields(type)
-  const fields = ([...COMMANDS[type].fields, 'at'] as const).filter((field) => (later[field] ?? 0) <= level)
-  const stranger = strangerIn(value, ['type', ...fields]) ?? strangerIn(own(value, 'back'), ['from', 'to'])
+  const fields = ([...COMMANDS[type].fields, 'at', 'if'] as const).filter((field) => (later[field] ?? 0) <= level)
+  const stranger =
+    strangerIn(value, ['type', ...fields]) ?? strangerIn(own(value, 'back'), ['from', 'to']) ?? strangerInConditions(own(value, 'if'))
   if (stranger !== null) return { ok: false, error: { type: 'unknown-command', got: `${type}.${stranger.slice(0, ID_MAX)}` } }
   const wrong = fields.find((field) => !CHECKS[field](own(value, field)))
   if (wrong !== undefined) return malformed(wrong)
@@ -65,6 +67,7 @@ const CHECKS = {
   untouched: (value: unknown) => value === undefined || value === true,
   back: (value: unknown) => value === undefined || isBack(value),
   at: (value: unknown) => value === undefined || isCount(value),
+  if: (value: unknown) => value === undefined || areConditions(value),
 }
 
 function isType(value: unknown): value is Command['type'] {
@@ -77,12 +80,28 @@ function isBack(value: unknown): value is Back {
   return isId(own(value, 'from')) && (to === null || isId(to))
 }
 
+function areConditions(value: unknown): value is readonly Condition[] {
+  return Array.isArray(value) && value.length <= CONDITIONS_MAX && value.every(isCondition)
+}
+
+function isCondition(value: unknown): value is Condition {
+  if (!isFields(value)) return false
+  const done = own(value, 'done')
+  return isId(own(value, 'id')) && isCount(own(value, 'textHash')) && (done === undefined || done === true)
+}
+
+function strangerInConditions(value: unknown): string | null {
+  const strangers = Array.isArray(value) ? value.map((one) => strangerIn(one, ['id', 'textHash', 'done'])) : []
+  return strangers.find((field) => field !== null) ?? null
+}
+
 function strangerIn(value: unknown, known: readonly string[]): string | null {
   return isFields(value) ? (Object.keys(value).find((field) => !known.includes(field)) ?? null) : null
 }
 
 /** Copies only the expected parts of a field that is an object. */
 function copied(value: unknown): unknown {
+  if (areConditions(value)) return value.map(({ id, textHash, done }) => ({ id, textHash, ...(done && { done }) }))
   return isBack(value) ? { from: value.from, to: value.to } : value
 }
 

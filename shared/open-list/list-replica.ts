@@ -2,15 +2,17 @@
 import type { PendingCommand } from '../host/proposals.ts'
 import { HostedReplica } from '../host/hosted-replica.ts'
 import type { AppliedEntry, ReplicaSettings } from '../host/hosted-replica.ts'
-import { commandId, forLevel, itemsOf, sessionOf } from '../list/commands.ts'
+import { CONDITION_LEVEL } from '../limits.ts'
+import { commandId, COMMANDS, forLevel, itemsOf, sessionOf } from '../list/commands.ts'
 import type { Command, CommandId, CommandResult, ItemId } from '../list/commands.ts'
+import { conditionsHold, withoutConditions } from '../list/conditions.ts'
 import type { Item, List } from '../list/list.ts'
 import { ListMachine } from '../list/machine.ts'
 import { parseCommand } from '../list/parse.ts'
 import { traceOf } from '../list/trace.ts'
 import { parseUnion } from '../list/union.ts'
 import type { UnionPart } from '../list/union.ts'
-import type { Entry, Index } from '../raft/types.ts'
+import type { Command as Proposal, Entry, Index } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
 import { packCommand, unpackCommand } from '../wire/commands.ts'
 import { RecentEdits } from './recent-edits.ts'
@@ -72,15 +74,35 @@ export class ListReplica extends HostedReplica<CommandResult> {
 
   /** The list may go on in a cluster that an older build keeps at a lower level. */
   override reworded(bytes: Uint8Array): Uint8Array | null {
-    const unpacked = this.#unpack(bytes)
-    const parsed = unpacked.ok && this.read(bytes) === null ? parseCommand(unpacked.value, this.levels.max) : null
-    const older = parsed?.ok === true ? packCommand(forLevel(this.level, parsed.value)) : null
-    return older !== null && this.read(older) !== null ? older : null
+    const older = this.read(bytes) === null ? this.#downgraded(bytes) : null
+    return older === null ? null : packCommand(older)
   }
 
   /** Reads a command of this page. Its tab may have moved here from a cluster at a higher level. */
   readOwn(bytes: Uint8Array): Command | null {
-    return this.read(this.reworded(bytes) ?? bytes)
+    return this.read(bytes) ?? this.#downgraded(bytes)
+  }
+
+  #downgraded(bytes: Uint8Array): Command | null {
+    const unpacked = this.#unpack(bytes)
+    const parsed = unpacked.ok ? parseCommand(unpacked.value, this.levels.max) : null
+    return parsed?.ok === true && COMMANDS[parsed.value.type].since <= this.level ? forLevel(this.level, parsed.value) : null
+  }
+
+  override needsCheck(bytes: Uint8Array): boolean {
+    return this.level < CONDITION_LEVEL && this.readOwn(bytes)?.if !== undefined
+  }
+
+  /** Each condition is checked against the agreed list as the commands before it will leave it. */
+  override checked(proposals: readonly Proposal[]): readonly Proposal[] {
+    const list = this.agreed.clone()
+    return proposals.map(({ header, bytes }) => {
+      const command = this.readOwn(bytes)
+      if (command === null) return { header, bytes }
+      if (!conditionsHold(list.order, command)) return { header, bytes: SKIP }
+      list.apply(this.level, command, { id: commandId(header.session, header.seq) })
+      return { header, bytes: command.if === undefined ? bytes : packCommand(withoutConditions(command)) }
+    })
   }
 
   /** The items of a command can be in a copy of the list that is still being added. */

@@ -12,6 +12,7 @@ vi.mock('../../shared/limits.ts', () => ({
   UNION_LEVEL: 3,
   TAKE_LEVEL: 4,
   PAST_LEVEL: 4,
+  CONDITION_LEVEL: 5,
   LIMITS: { items: 5, tombstones: 3, itemText: 5, listName: 5, pastDeeds: 6, pastText: 60 },
 }))
 
