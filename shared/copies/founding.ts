@@ -68,7 +68,9 @@ async function foundAfter(
 ): Promise<boolean> {
   const state = afterLog(empty(), log)
   if (state === null) return false
-  return (await storeFounder(options, place, (minting) => beginWith(options.disk, minting, state)))?.ok === true
+  // The log may reach further back than the history in the state (O7).
+  const tail = state.hasHistory ? log.entries.filter(({ index }) => index > state.lastApplied - options.settings.logTail) : []
+  return (await storeFounder(options, place, (minting) => beginWith(options.disk, minting, state, tail)))?.ok === true
 }
 
 /**

@@ -23,6 +23,8 @@ export interface Bringing<R, M extends HostedReplica<R>> extends Copy<M> {
   readonly enteredAt: Millis
   /** The name of a session that nobody has used. */
   readonly newSession: () => Promise<string>
+  /** The commands of this session are dropped if the tab switches to another cluster before they are agreed. */
+  readonly bindToCluster: (session: string) => void
 }
 
 /** Events of a log are reported once, though the tab meets them again in another cluster. */

@@ -121,7 +121,7 @@ export class OldCopies<R, M extends HostedReplica<R>> {
         const isAsked = host.reads.linearizable(() => null)
         host.propose()
         await isAsked
-        for (const [node, copy] of this.#copies) if (copy.in === null && copy.sessions.size === 0) await this.#bring(node, copy)
+        for (const [node, copy] of this.#copies) if (copy.in === null && !this.#isInFlight(copy)) await this.#bring(node, copy)
         host.propose()
       }
       this.#lookedAt = clock.now()
@@ -168,13 +168,12 @@ export class OldCopies<R, M extends HostedReplica<R>> {
   /** Returns true if the command only brought something in. Those are not edits of the user. */
   settled({ session, seq }: PendingCommand): boolean {
     if (session === this.#raising) return true
-    const copy = [...this.#copies.values()].find(({ sessions }) => sessions.has(session))
-    if (copy === undefined) return false
-    if (seq < copy.sessions.get(session)!) return true
-    copy.sessions.delete(session)
+    // Several copies of a room may have commands of one session.
+    const copies = [...this.#copies.values()].filter(({ sessions }) => sessions.has(session))
+    for (const { sessions } of copies) if (seq >= sessions.get(session)!) sessions.delete(session)
     // If somebody changed the list in the meantime, the next comparison will show it.
-    if (copy.sessions.size === 0) void this.look()
-    return true
+    if (copies.some(({ sessions }) => sessions.size === 0)) void this.look()
+    return copies.length > 0
   }
 
   /** The page is closing, or the list goes on in another cluster. */
@@ -258,12 +257,20 @@ export class OldCopies<R, M extends HostedReplica<R>> {
     return left !== undefined && left.incarnation >= stored.incarnation ? left : storedLog(stored)
   }
 
+  /** Asks the replica, because a command that arrives within a snapshot is not always reported to `settled`. */
+  #isInFlight({ sessions }: OldCopy<M>): boolean {
+    const { replica } = this.#life
+    return [...sessions].some(([session, last]) => replica.lastSeq(session) < last && !replica.isExpired(session))
+  }
+
   async #bring(node: NodeId, copy: OldCopy<M>): Promise<void> {
     const { replica, proposals } = this.#life
     const { clock } = this.#options
     const { log, replica: old, isSecondHand } = copy
     const to = { options: this.#options, life: this.#life, enteredAt: this.#enteredAt, newSession: this.#newSession }
-    const missing = await this.#kind.bring({ node, log, replica: old, isSecondHand, ...to })
+    const bindToCluster = (session: string): void => void this.#made.add(session)
+    const missing = await this.#kind.bring({ node, log, replica: old, isSecondHand, bindToCluster, ...to })
+    copy.sessions.clear()
     if (missing?.length === 0) copy.in = { at: clock.now(), index: replica.lastApplied, level: replica.level }
     for (const kept of missing ?? []) {
       copy.sessions.set(kept.session, kept.last)

@@ -9,7 +9,6 @@ import type { Step } from '../raft/step.ts'
 import type { Index, Snapshot } from '../raft/types.ts'
 import { isSameHash, type Checksum } from '../replica/checksum.ts'
 import { decodeChecksum, encodeChecksum } from '../wire/checksum-frame.ts'
-import { checksum } from '../wire/hash.ts'
 import { DIVERGENCE_PROTOCOL } from '../wire/protocol.ts'
 import type { InnerHost } from './inner-host.ts'
 import type { Millis, TabId } from './ports.ts'
@@ -89,8 +88,8 @@ export class DivergenceDetector {
   #checksum(): Checksum | null {
     const { replica } = this.#host.options
     if (this.#own?.index === replica.lastApplied) return this.#own
-    const state = replica.snapshot()
-    this.#own = state === null ? null : { index: replica.lastApplied, hash: checksum(state) }
+    const hash = replica.stateHash()
+    this.#own = hash === null ? null : { index: replica.lastApplied, hash }
     return this.#own
   }
 

@@ -79,7 +79,7 @@ export class Proposals<R> {
     const before = this.#older.find((line) => line.session === session)
     this.abandon(session)
     const last = Math.max(kept.last, appliedUpTo, before?.last ?? 0)
-    const line: SessionLine = { ...lineOf(session), isFirst, settled: kept.settled, last }
+    const line: SessionLine = { ...lineOf(session), isFirst: isFirst || before?.isFirst === true, settled: kept.settled, last }
     for (const [seq, waiting] of allIn(kept, since, before)) if (seq > appliedUpTo) line.waiting.set(seq, waiting)
     if (line.waiting.size === 0) return this.#store.drop(session)
     // Commands that were never stored are lost. Fill all their numbers now, or the leader would ask for them one by one.

@@ -13,18 +13,25 @@ import type { LifeOptions } from './options.ts'
 /**
  * Stores a node that begins with a state: that of a new room, or of a list that can no longer agree on anything. It is the only voter, and
  * durable before anybody learns of it. An old cluster does not change: what others still have of it is added later. Null if the state
- * machine has stopped or applied nothing.
+ * machine has stopped or applied nothing. `tail`: the last entries that the state has applied. Their commands stay in the log.
  */
-export async function beginWith(disk: Disk, minting: Minting, state: HostedReplica<unknown>): Promise<Result<Alive, SaveError> | null> {
+export async function beginWith(
+  disk: Disk,
+  minting: Minting,
+  state: HostedReplica<unknown>,
+  tail: readonly Entry[] = [],
+): Promise<Result<Alive, SaveError> | null> {
   const bytes = state.snapshot()
   if (bytes === null || state.lastApplied === 0) return null
   const { node, machine, at: createdAt } = minting
   const founder: Member = { node, machine, levels: state.levels, votes: true }
-  const base = { index: state.lastApplied, term: 1, time: Math.floor(state.time) }
-  const configuration = { index: base.index, configuration: { voters: [founder], learners: [] } }
-  const level: Entry = { ...base, index: base.index + 1, body: { type: 'level', level: state.levels.max } }
-  const compaction = { snapshot: { ...base, configuration, bytes, hash: hashOf(bytes) }, base }
-  const born = { term: 1, votedFor: node, commitIndex: level.index, compaction, entries: [level] }
+  const last = { index: state.lastApplied, term: 1, time: Math.floor(state.time) }
+  const configuration = { index: last.index, configuration: { voters: [founder], learners: [] } }
+  const level: Entry = { ...last, index: last.index + 1, body: { type: 'level', level: state.levels.max } }
+  const covered = tail.map(({ index, body }): Entry => ({ ...last, index, body: body.type === 'command' ? body : { type: 'noop' } }))
+  const base = { ...last, index: last.index - covered.length }
+  const compaction = { snapshot: { ...last, configuration, bytes, hash: hashOf(bytes) }, base }
+  const born = { term: 1, votedFor: node, commitIndex: level.index, compaction, entries: [...covered, level] }
   return store(disk, node, rewrite({ ...minting, createdAt, incarnation: 1, ...born }, 1))
 }
 

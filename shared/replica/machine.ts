@@ -40,6 +40,14 @@ export interface StateMachine<R> {
   restore(snapshot: unknown): boolean
   /** Checks a result from a snapshot, and returns it with its keys in the order that `apply` gives them. Null if it is not a result. */
   readResult(value: unknown): R | null
+  readonly history?: MachineHistory
+}
+
+/** How a state came about. Snapshots carry it, but checksums do not cover it, so replicas may remember more or less of it. */
+export interface MachineHistory {
+  snapshot(): unknown
+  /** Gets undefined if the snapshot has no history. */
+  restore(snapshot: unknown): void
 }
 
 /** The part of a log entry that a replica reads. */

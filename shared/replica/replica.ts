@@ -43,6 +43,7 @@ export class Replica<R> {
   readonly levels: ReplicaLevels
   readonly #machine: StateMachine<R>
   readonly #limits: SessionLimits
+  readonly #hashing: Hashing
   readonly #checksums: Checksums
   #sessions: Sessions<R>
   #lastApplied = 0
@@ -52,11 +53,17 @@ export class Replica<R> {
 
   constructor(machine: StateMachine<R>, levels: ReplicaLevels, hashing: Hashing, limits: SessionLimits) {
     this.#machine = machine
+    this.#hashing = hashing
     this.#checksums = new Checksums(hashing)
     this.levels = levels
     this.#limits = limits
     this.#sessions = new Sessions(limits)
     if (this.#level >= limits.from) this.#sessions.beginExpiry()
+  }
+
+  /** True if the machine remembers its commands, to run them again in another cluster. */
+  get hasHistory(): boolean {
+    return this.#machine.history !== undefined
   }
 
   get lastApplied(): number {
@@ -134,12 +141,18 @@ export class Replica<R> {
     if (other !== null) this.#stop ??= { type: 'checksum', index: other }
   }
 
-  /** The state as plain values. Replicas that applied the same log return the same values, so their hashes can be compared. */
+  /** The state as plain values. Replicas that applied the same log return the same values, apart from a machine's `history`. */
   snapshot(): unknown {
-    return this.#state()
+    const { history } = this.#machine
+    return history === undefined ? this.#state() : { ...this.#state(), history: history.snapshot() }
   }
 
-  #state(): unknown {
+  /** Equal on all replicas that applied the same log. Null once the replica has stopped. */
+  stateHash(): Uint8Array | null {
+    return this.#stop === null ? this.#hashing.hash(this.#state()) : null
+  }
+
+  #state(): object {
     return {
       version: 1,
       lastApplied: this.#lastApplied,
@@ -156,11 +169,14 @@ export class Replica<R> {
    * once.
    */
   restore(snapshot: unknown): boolean {
-    const { version, lastApplied, level, time, sessions, forgottenAt, machine } = Object(snapshot) as Readonly<Record<string, unknown>>
+    const { version, lastApplied, level, time, sessions, forgottenAt, machine, history } = Object(snapshot) as Readonly<
+      Record<string, unknown>
+    >
     if (version !== 1 || !isCount(lastApplied) || !isCount(level) || level < FIRST_LEVEL || !isTime(time)) return false
     if (level >= this.#limits.from !== (forgottenAt !== undefined)) return false
     const restored = Sessions.restore({ sessions, forgottenAt }, this.#limits, (value) => this.#machine.readResult(value))
     if (restored === null || !this.#machine.restore(machine)) return false
+    this.#machine.history?.restore(history)
     this.#sessions = restored
     this.#lastApplied = lastApplied
     this.#level = level

@@ -2,10 +2,12 @@
  * Rooms as `Lives` needs them. What another cluster agreed on, and this one never saw, is run again: the same commands under the same numbers,
  * so it does not matter how many tabs bring them.
  */
-import type { Kind, Copy } from '../copies/kind.ts'
+import type { Kind } from '../copies/kind.ts'
 import type { KeptSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import { birthOf } from '../replica/session-name.ts'
+import type { NumberedCall } from './history.ts'
+import { isRetry, missingCommands } from './missing-commands.ts'
 import { RoomReplica, type Rules } from './room-replica.ts'
 import { packGiven, readGiven, type RoomAnswer } from './payload.ts'
 
@@ -17,9 +19,10 @@ export function roomKind(replication: ReplicaSettings, rules: Rules, by: string)
     empty,
     content: () => ({ replica: empty(), filler: own(null), tooLong: [1, 'too long'], wordsOf: (bytes) => readGiven(bytes)?.name ?? '' }),
     raising: own,
-    hasAll: (now, copy) => unseenIn(copy, now).length === 0,
-    async bring({ log, replica, life, newSession }) {
-      const unseen = unseenIn({ log, replica }, life.replica)
+    hasAll: (now, copy) => missingCommands(copy, now).length === 0,
+    async bring({ log, replica, life, newSession, bindToCluster }) {
+      const unseen = bySession(missingCommands({ log, replica }, life.replica), life.replica)
+      for (const { session } of unseen) if (isRetry(session)) bindToCluster(session)
       const latest = Math.max(0, ...unseen.map(({ session }) => birthOf(session)))
       if (latest <= life.replica.time) return unseen
       // Until then, these sessions seem to come from the future.
@@ -28,15 +31,13 @@ export function roomKind(replication: ReplicaSettings, rules: Rules, by: string)
   }
 }
 
-/** The commands that `now` has not seen. */
-function unseenIn({ log }: Copy<RoomReplica>, now: RoomReplica): readonly KeptSession[] {
+/** `place` keeps the order of commands across sessions. */
+function bySession(calls: readonly NumberedCall[], now: RoomReplica): readonly KeptSession[] {
   const sessions = new Map<string, KeptSession['commands'][number][]>()
-  for (const { index, body } of log.entries) {
-    if (body.type !== 'command') continue
-    const { session, seq } = body.command.header
-    const given = readGiven(body.command.bytes)
-    if (given === null || seq <= now.lastSeq(session) || now.isExpired(session)) continue
-    sessions.set(session, [...(sessions.get(session) ?? []), { seq, command: packGiven(given), place: index }])
+  for (const [place, call] of calls.entries()) {
+    const commands = sessions.get(call.session) ?? []
+    commands.push({ seq: call.seq, command: packGiven(call), place })
+    sessions.set(call.session, commands)
   }
   return [...sessions].map(([session, commands]) => ({ session, settled: now.lastSeq(session), last: commands.at(-1)!.seq, commands }))
 }

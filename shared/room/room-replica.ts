@@ -6,9 +6,10 @@ import type { Completing } from '../host/hosted-replica.ts'
 import type { Millis } from '../host/ports.ts'
 import { HostedReplica, type ReplicaSettings } from '../host/hosted-replica.ts'
 import { LIMITS } from '../limits.ts'
-import type { Applied, StateMachine } from '../replica/machine.ts'
+import type { Applied, CommandContext, StateMachine } from '../replica/machine.ts'
 import { packState } from '../wire/snapshot.ts'
 import { edit, isBranch, isFrozenWithin, TOO_DEEP, type Edited } from './draft.ts'
+import { CommandHistory } from './history.ts'
 import { compare, fits, patched, type Patch } from './patch.ts'
 import { isAnswer, packCompleted, readCompleted, readGiven, type RoomAnswer, type RoomCall } from './payload.ts'
 
@@ -79,6 +80,10 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     return this.#shown.state
   }
 
+  get history(): CommandHistory {
+    return this.#machine.history
+  }
+
   /** A leader of this version has not changed the state yet. */
   get isOutdated(): boolean {
     return this.lastApplied > 0 && this.#machine.kept[2] < this.#rules.version
@@ -117,8 +122,8 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     if (!patch.every(fits) || !isFrozenWithin(answer, LIMITS.roomDepth + 1))
       return this.#entered(kept, given, [], [1, `The state ${TOO_DEEP}`])
     const bytes = packCompleted({ ...given, patch, answer })
-    // The argument alone fits.
-    if (bytes.length > LIMITS.entryBytes) return this.#entered(kept, { ...given, argument: null }, [], [1, tooMuch(bytes.length)])
+    // The refusal may not fit beside the argument. The name goes with it, or another cluster would run the command without its argument.
+    if (bytes.length > LIMITS.entryBytes) return this.#entered(kept, { ...given, name: '', argument: null }, [], [1, tooMuch(bytes.length)])
     return { bytes, state: this.#machine.complete(kept, bytes, patch) }
   }
 
@@ -165,6 +170,7 @@ const messageOf = (error: unknown): string => (error instanceof Error ? error.me
 /** The part that is the same in all versions of all apps: it takes over what a leader has written. */
 class KeptState implements StateMachine<RoomAnswer> {
   kept = NOTHING
+  readonly history = new CommandHistory()
   /** What is known of commands that this tab has completed and not applied yet. */
   readonly #ahead = new WeakMap<Uint8Array, { readonly from: Kept; readonly to: Kept }>()
 
@@ -179,12 +185,13 @@ class KeptState implements StateMachine<RoomAnswer> {
     return known?.from === kept ? known.to : keptAfter(kept, readCompleted(bytes)?.patch ?? [])
   }
 
-  apply(_level: number, bytes: Uint8Array): Applied<RoomAnswer> {
+  apply(_level: number, bytes: Uint8Array, { session, seq }: CommandContext): Applied<RoomAnswer> {
     const completed = readCompleted(bytes)
     if (completed === null) return { known: true, result: LOST }
     this.kept = this.after(this.kept, bytes)
     // Every entry would keep a state alive.
     this.#ahead.delete(bytes)
+    this.history.add(session, seq, completed)
     const { name, argument: time, answer } = completed
     if (name !== '' || typeof time !== 'number') return { known: true, result: answer }
     return { known: true, union: { time, tables: [], apply: () => true, results: { done: answer, refused: answer } } }

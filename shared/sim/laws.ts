@@ -57,6 +57,8 @@ export class Laws {
   /** For each term and index, the entry and the term of the one before it. If these agree everywhere, Log Matching follows by induction. */
   readonly #book = new Map<Term, Map<Index, Noted>>()
   readonly #committed: Committed[] = []
+  /** Entries up to here were committed in a previous cluster, and `#committed` has placeholders for them. */
+  #inheritedUpTo: Index = 0
   #configuration: Configuration = NO_CONFIGURATION
   /** The hash of the snapshot at each index. */
   readonly #snapshots = new Map<Index, number>()
@@ -82,6 +84,7 @@ export class Laws {
   begin({ index, term, time, configuration }: Covered): void {
     for (let at = 1; at <= index; at++) this.#committed.push({ entry: { index: at, term, time, body: { type: 'noop' } }, knownIn: term })
     this.#configuration = configuration.configuration
+    this.#inheritedUpTo = index
   }
 
   get lastCommitted(): Index {
@@ -202,7 +205,7 @@ export class Laws {
     const entry = node.log.at(index)!
     const known = this.#committed[index - 1]
     if (known !== undefined) {
-      if (isSameEntry(known.entry, entry)) return
+      if (index <= this.#inheritedUpTo || isSameEntry(known.entry, entry)) return
       return this.#fail('State Machine Safety', `${index} is ${printOf(known.entry)}, but ${node.id} has ${printOf(entry)}`)
     }
     this.#learn(entry, node.currentTerm)

@@ -38,11 +38,12 @@ export class Rooms {
     return { ...this.#rules, version, wall: () => this.first.clock.wall() + skew }
   }
 
-  /** `skew`: by how much the clock of this tab's computer is ahead. */
-  async tab(browser: Machine, name: string, { version = 1, skew = 0 } = {}): Promise<RoomTab> {
+  /** `skew`: by how much the clock of this tab's computer is ahead. `isGuest`: it has no storage. */
+  async tab(browser: Machine, name: string, { version = 1, skew = 0, isGuest = false } = {}): Promise<RoomTab> {
     const { clock, net } = this.first
     const replication = replicationOf(version, REPLICA)
-    const options = { ...browser.options(name), replication, clock, transport: net.open(name), mintId: () => `${name}-${++this.#ids}` }
+    const ports = { ...browser.options(name), ...(isGuest && { locks: null }) }
+    const options = { ...ports, replication, clock, transport: net.open(name), mintId: () => `${name}-${++this.#ids}` }
     const opened = new Lives(options, roomKind(replication, this.rules(version, skew), name), { changed: () => {} }).begin()
     await this.pass(50)
     return opened

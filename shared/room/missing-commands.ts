@@ -1,0 +1,55 @@
+/** Finds the commands of a previous cluster that a room has not run (O5, O8). */
+import type { Copy } from '../copies/kind.ts'
+import { birthOf, sessionName } from '../replica/session-name.ts'
+import { checksum } from '../wire/hash.ts'
+import { pack } from '../wire/msgpack.ts'
+import type { NumberedCall } from './history.ts'
+import { readGiven } from './payload.ts'
+import type { RoomReplica } from './room-replica.ts'
+
+const RETRY = '_retry-'
+
+/** In the order in which the copy ran them, each with the session and number under which to submit it. */
+export function missingCommands(copy: Copy<RoomReplica>, now: RoomReplica): readonly NumberedCall[] {
+  const calls = callsIn(copy)
+  const filled = new Set(now.history.calls.filter(isFiller).map(idOf))
+  return [...calls.values()].flatMap((numbered) => {
+    // A retry counts as the command whose number was filled, because `now` may have that one under its own number.
+    if (isRetry(numbered.session)) return []
+    const { session, seq } = numbered
+    const call = (isFiller(numbered) ? calls.get(idOf(retryOf(numbered))) : undefined) ?? numbered
+    const number = filled.has(idOf(numbered)) && !isFiller(call) ? retryOf(numbered) : { session, seq }
+    return number.seq <= now.lastSeq(number.session) || now.isExpired(number.session) ? [] : [{ ...call, ...number }]
+  })
+}
+
+export function isRetry(session: string): boolean {
+  return session.includes(RETRY)
+}
+
+type CommandNumber = Pick<NumberedCall, 'session' | 'seq'>
+
+/**
+ * A member that lacked a command may have filled its number to get later ones through (C6). The command then gets a session of its own,
+ * which every member derives alike, so it still runs once.
+ */
+function retryOf({ session, seq }: CommandNumber): CommandNumber {
+  const digits = Array.from(checksum(pack([session, seq])), (byte) => byte.toString(16).padStart(2, '0'))
+  return { session: sessionName(birthOf(session), RETRY.slice(1) + digits.join('')), seq: 1 }
+}
+
+/** The history and the log end with the same command, and either may reach further back. */
+function callsIn({ log, replica }: Copy<RoomReplica>): ReadonlyMap<string, NumberedCall> {
+  const logged = new Map<string, NumberedCall>()
+  for (const { body } of log.entries) {
+    if (body.type !== 'command') continue
+    const { session, seq } = body.command.header
+    const given = readGiven(body.command.bytes)
+    if (given !== null) logged.set(idOf({ session, seq }), { ...given, session, seq })
+  }
+  const earlier = replica.history.calls.map((call) => [idOf(call), call] as const).filter(([id]) => !logged.has(id))
+  return new Map([...earlier, ...logged])
+}
+
+const idOf = ({ session, seq }: CommandNumber): string => `${session} ${seq}`
+const isFiller = ({ name }: NumberedCall): boolean => name === ''

@@ -1,0 +1,105 @@
+/** The commands that a room's snapshot carries, and which of them another cluster is missing. Replicas only, without nodes. */
+import { expect, test } from 'vitest'
+import type { Copy } from '../../shared/copies/kind.ts'
+import { LIMITS, REPLICA } from '../../shared/limits.ts'
+import type { Entry } from '../../shared/raft/types.ts'
+import { plain } from '../../shared/room/draft.ts'
+import { HISTORY_BYTES, type NumberedCall } from '../../shared/room/history.ts'
+import { missingCommands } from '../../shared/room/missing-commands.ts'
+import { packGiven } from '../../shared/room/payload.ts'
+import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
+import { packState, unpackState } from '../../shared/wire/snapshot.ts'
+
+interface Talk {
+  said: unknown[]
+}
+const commands = { say: (state: Talk, word: unknown) => void state.said.push(word), ignore: () => {} }
+const empty = (): RoomReplica => new RoomReplica(replicationOf(1, REPLICA), { version: 1, commands, wall: () => 0 })
+
+function roomAfter(...calls: readonly NumberedCall[]): RoomReplica {
+  const room = empty()
+  room.begin(plain({ said: [] }, 'start'), 0)
+  run(room, calls)
+  return room
+}
+
+function run(room: RoomReplica, calls: readonly NumberedCall[]): readonly Entry[] {
+  return calls.map(({ session, seq, ...call }) => {
+    const { bytes } = room.completing.complete(room.completing.applied(), packGiven(call))
+    const body = { type: 'command', command: { header: { session, seq, settled: seq - 1 }, bytes } } as const
+    const entry = { index: room.lastApplied + 1, term: 1, time: 0, body }
+    room.apply(entry)
+    return entry
+  })
+}
+
+function callOf(session: string, seq: number, argument: unknown, name = 'say'): NumberedCall {
+  return { session: `t0_${session}`, seq, name, argument, by: session, version: 1 }
+}
+
+const filler = (session: string, seq: number): NumberedCall => callOf(session, seq, null, '')
+
+/** What a member has that got this state as a snapshot, without the log. `history` replaces the one in the snapshot. */
+function stateOnly(room: RoomReplica, replaced?: { readonly history: unknown }): Copy<RoomReplica> {
+  const read = unpackState(room.snapshot()!)
+  const bytes = packState({ ...Object(read.ok && read.value), ...replaced })
+  const replica = empty()
+  expect(replica.restore(bytes)).toBe(true)
+  return { log: { snapshot: { bytes }, entries: [] }, replica }
+}
+
+test('O7: a snapshot alone gives the missing commands, in their order and with their callers', () => {
+  const calls = [callOf('ann', 1, 'one'), callOf('ben', 1, { deep: [2] }), callOf('ann', 2, 'three')]
+  expect(missingCommands(stateOnly(roomAfter(...calls)), roomAfter(calls[0]!))).toEqual(calls.slice(1))
+})
+
+test.each([undefined, 7, [[], [[0, 1, new Uint8Array(1)]]], [[null], [null]]])(
+  'O7: a snapshot whose history is %j gives the same state and the same hash',
+  (history) => {
+    const room = roomAfter(callOf('ann', 1, 'one'))
+    const { replica } = stateOnly(room, { history })
+    expect(replica.agreed).toEqual({ said: ['one'] })
+    expect(replica.stateHash()).toEqual(room.stateHash())
+    expect(replica.history.calls).toEqual([])
+  },
+)
+
+test('O7: the history keeps the last 10,000 commands, in less than 16 bytes each if their arguments are small', () => {
+  const room = roomAfter()
+  for (let seq = 1; seq <= LIMITS.roomTail + 5; seq++) room.history.add('t0_ann', seq, callOf('ann', seq, seq))
+  const { calls } = stateOnly(room).replica.history
+  expect([calls.length, calls[0]!.seq]).toEqual([LIMITS.roomTail, 6])
+  expect(room.snapshot()!.length).toBeLessThan(16 * LIMITS.roomTail)
+})
+
+test('O7: large commands shorten the history, and the log supplies the earlier ones', () => {
+  const calls = Array.from({ length: 120 }, (_, k) => callOf('ann', k + 1, 'x'.repeat(10_000), 'ignore'))
+  const room = roomAfter()
+  const entries = run(room, calls)
+  expect(room.snapshot()!.length).toBeLessThan(HISTORY_BYTES + 4_096)
+  const missing = missingCommands({ log: { snapshot: null, entries }, replica: room }, roomAfter())
+  expect(missing.map(({ seq }) => seq)).toEqual(calls.map(({ seq }) => seq))
+})
+
+test('O5: a command that was refused for its size is not run elsewhere without its argument', () => {
+  const [refused, other] = [roomAfter(callOf('ann', 1, 'x'.repeat(10_000))), roomAfter()]
+  run(other, missingCommands(stateOnly(refused), other))
+  expect(other.agreed).toEqual({ said: [] })
+})
+
+test('O8: a command whose number was filled is run once, however many members have it', () => {
+  const complete = stateOnly(roomAfter(callOf('ann', 1, 'one'), callOf('ann', 2, 'two')))
+  const room = roomAfter(filler('ann', 1), callOf('ann', 2, 'two'))
+  const missing = missingCommands(complete, room)
+  run(room, [...missing, ...missing])
+  expect(room.agreed).toEqual({ said: ['two', 'one'] })
+  expect(missingCommands(complete, room)).toEqual([])
+})
+
+test('O8: a command that ran after its number was filled counts as the original in a third cluster', () => {
+  const calls = [callOf('ann', 1, 'one'), callOf('ann', 2, 'two')]
+  const room = roomAfter(filler('ann', 1), calls[1]!)
+  run(room, missingCommands(stateOnly(roomAfter(...calls)), room))
+  expect(missingCommands(stateOnly(room), roomAfter(...calls))).toEqual([])
+  expect(missingCommands(stateOnly(room), roomAfter())).toEqual(calls)
+})

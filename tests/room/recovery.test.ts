@@ -1,0 +1,70 @@
+/** Commands that were agreed before a forced new cluster, when that cluster is itself reconciled with another one. */
+import { expect, test } from 'vitest'
+import { Machine } from '../life/machine.ts'
+import { Rooms, type RoomTab } from './rooms.ts'
+
+interface Talk {
+  said: string[]
+}
+const RULES = { commands: { say: (state: Talk, { word }: { word: string }) => void state.said.push(word) } }
+const said = (tab: RoomTab): readonly string[] => (tab.replica.agreed as Talk).said
+const cut = (tab: RoomTab, ...others: string[]): void => tab.host.options.transport.cut(others)
+
+async function forceNewCluster(rooms: Rooms, tab: RoomTab): Promise<void> {
+  await rooms.until(() => tab.canGoOn)
+  await tab.goOn()
+  await rooms.until(() => tab.status.role === 'leader' && !tab.isMoving)
+}
+
+/**
+ * Ben is cut off from everybody and forces a cluster with a low id. Ann agrees on `words` with two others, loses them for good, and
+ * forces a cluster with a high id. So her side switches to Ben's when they meet.
+ */
+async function bothForced(words: readonly string[], padding = ''): Promise<{ rooms: Rooms; ann: RoomTab; ben: RoomTab }> {
+  const rooms = await Rooms.begin({ said: [] }, RULES)
+  const [ann, ben] = [await rooms.tab(rooms.first, 'ann'), await rooms.tab(new Machine(), 'ben')]
+  await rooms.until(() => ben.status.voters.length === 2 && ann.status.role === 'leader')
+  cut(ben, 'ann', 'ann2', 'cleo', 'dan', 'eve')
+  await forceNewCluster(rooms, ben)
+  const others = [await rooms.tab(new Machine(), 'cleo'), await rooms.tab(new Machine(), 'dan')]
+  await rooms.until(() => ann.status.voters.length === 3 && others.every(({ status }) => status.voters.length === 3))
+  for (const word of words) void rooms.give(ann, 'say', { word, padding })
+  await rooms.until(() => said(ann).length === words.length)
+  cut(ann, 'cleo', 'dan')
+  for (const tab of others) tab.leave()
+  await forceNewCluster(rooms, ann)
+  await rooms.until(() => ann.areCopiesIn)
+  return { rooms, ann, ben }
+}
+
+async function meet(rooms: Rooms, tab: RoomTab, ben: RoomTab): Promise<void> {
+  ben.host.options.transport.heal()
+  await rooms.until(() => tab.host.cluster === ben.host.cluster && tab.areCopiesIn && said(ben).length === said(tab).length)
+}
+
+test('O5: a command from before a forced new cluster is run again when that cluster meets another, also after a reload', async () => {
+  const { rooms, ann, ben } = await bothForced(['before'])
+  await rooms.ask(ann, 'say', { word: 'after' })
+  ann.leave()
+  await meet(rooms, await rooms.tab(rooms.first, 'ann2'), ben)
+  expect(said(ben)).toEqual(['before', 'after'])
+})
+
+test('O7: the founder of a cluster runs more commands again than its snapshot has space for', async () => {
+  const words = Array.from({ length: 80 }, (_, k) => `word ${k}`)
+  const { rooms, ann, ben } = await bothForced(words, 'x'.repeat(15_000))
+  await meet(rooms, ann, ben)
+  expect(said(ben)).toEqual(words)
+})
+
+test.each([
+  ['a browser', false],
+  ['a guest', true],
+])('O7: %s that got only a snapshot runs its commands again after their author has gone', async (_, isGuest) => {
+  const { rooms, ann, ben } = await bothForced(['one', 'two'])
+  const eve = await rooms.tab(new Machine(), 'eve', { isGuest })
+  await rooms.until(() => eve.replica.lastApplied > 0)
+  ann.leave()
+  await meet(rooms, eve, ben)
+  expect(said(ben)).toEqual(['one', 'two'])
+})
