@@ -1,4 +1,5 @@
 /** Worlds with a room in which people count. */
+import type * as Recovery from '../../shared/sim/counted/recovery-run.ts'
 import type * as Counted from '../../shared/sim/counted/run.ts'
 import type { Patch } from '../mutants/mutant.ts'
 import { plantIn } from '../mutants/plant.ts'
@@ -20,4 +21,20 @@ export async function searchCounted(
     if (isFirstEnough && broken.length > 0) break
   }
   return { broken, answered }
+}
+
+/** Runs the recovery simulation of rooms for `count` seeds from `first` on. With patches, it stops at the first violation. */
+export async function searchRecovery(
+  patches: readonly Patch[],
+  first: number,
+  count: number,
+): Promise<readonly Recovery.RoomRecoveryResult[]> {
+  const { runRecoverySeed } = await plantIn<typeof Recovery>('shared/sim/counted/recovery-run.ts', patches)
+  const results: Recovery.RoomRecoveryResult[] = []
+  for (let seed = first; seed < first + count; seed++) {
+    const result = await runRecoverySeed({ seed })
+    results.push(result)
+    if (patches.length > 0 && result.violation !== null) break
+  }
+  return results
 }

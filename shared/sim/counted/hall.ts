@@ -1,39 +1,42 @@
-/** Browsers with a room whose only command counts. Its answers are numbers, and each may be given once (O1). */
+/** Browsers with a room whose only command counts. While there is one history, each number may be given once (O1). */
 import { Lives } from '../../copies/lives.ts'
-import type { NodeId } from '../../host/ports.ts'
+import { isLed } from '../../host/hosted-nodes.ts'
+import type { Millis, NodeId } from '../../host/ports.ts'
 import { beginWith, storeFounder } from '../../life/new-nodes.ts'
-import { plain } from '../../room/draft.ts'
+import type { RaftNode } from '../../raft/node.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../room/room-replica.ts'
-import { packGiven, type RoomAnswer } from '../../room/payload.ts'
+import type { RoomAnswer } from '../../room/payload.ts'
 import { roomKind } from '../../room/room-kind.ts'
 import type { SimMachine } from '../machine.ts'
 import { SimPage } from '../page.ts'
 import { Browsers, FIRST } from '../parted/fleet.ts'
+import { addCommand, COMMANDS, counterOf, START } from './counter.ts'
+import { CommandChecker, DivergenceChecker, type ActiveMember } from './invariants.ts'
 
-interface Counter {
-  count: number
-}
+export const UNIQUE_ANSWERS = 'no two answers are the same number'
 
-const START = plain<Counter>({ count: 0 }, 'start')
-const COMMANDS: Rules['commands'] = { add: (state: Counter) => ++state.count }
-const ADD = packGiven({ name: 'add', argument: null, by: 'somebody', version: 1 })
+const COMPARE_EVERY: Millis = 250
 /** A page gives no more commands while this many wait. */
 const WAITING_MAX = 20
 
 export class Hall extends Browsers {
   readonly answers = new Set<unknown>()
+  readonly commands = new CommandChecker(this.world, this.machines, () => this.#replicaWith(() => 0))
+  readonly #divergence = new DivergenceChecker(this.world)
   readonly #lives = new WeakMap<SimPage, Lives<RoomAnswer, RoomReplica>>()
+  #given = 0
 
   async foundRoom(machine: SimMachine): Promise<void> {
     const seat = machine.newTab(null)
     const page = new SimPage(this, machine, seat)
     const { disk, clock } = page.options
-    const state = new RoomReplica(this.#replication, this.#rulesOf(page))
+    const state = this.#replicaWith(() => clock.wall())
     state.begin(START, Math.round(clock.wall()))
     this.world.answered()
     await storeFounder(page.options, { cluster: FIRST }, (minting) => beginWith(disk, minting, state))
     page.crash()
     this.open(machine, seat)
+    this.#compareStates()
   }
 
   /** Somebody gives the command in this page. */
@@ -41,7 +44,19 @@ export class Hall extends Browsers {
     page.deliver(() => {
       const life = this.lifeOf(page)
       if (life === null || life.proposals.count >= WAITING_MAX) return
-      void life.submit(ADD).then((answer) => this.#answered(page, answer))
+      const id = `c${++this.#given}`
+      this.world.trace(page.name, `gives ${id} as ${life.proposals.session}.${life.proposals.nextSeq}`)
+      void life.submit(addCommand(id)).then((answer) => this.#answered(page, answer))
+    })
+  }
+
+  /** The app calls `goOn` in this page. */
+  forceNewCluster(page: SimPage): void {
+    page.deliver(() => {
+      const life = this.lifeOf(page)
+      if (life?.canGoOn !== true) return
+      this.world.trace(page.name, 'forces a new cluster')
+      void life.goOn()
     })
   }
 
@@ -51,27 +66,49 @@ export class Hall extends Browsers {
 
   /** What each page shows. */
   get counts(): readonly number[] {
-    return this.pages.map((page) => (this.lifeOf(page)?.replica.agreed as Counter | undefined)?.count ?? 0)
+    return this.pages.map((page) => counterOf(this.lifeOf(page)?.replica).count)
+  }
+
+  override changed(page: SimPage, nodes: readonly RaftNode[]): void {
+    super.changed(page, nodes)
+    this.commands.handleState(page, counterOf(this.lifeOf(page)?.replica))
+  }
+
+  override died(page: SimPage): void {
+    super.died(page)
+    this.commands.handlePageGone(page)
   }
 
   override stopped(page: SimPage, node: NodeId): void {
     this.world.after(1, () => {
       const phase = this.lifeOf(page)?.phase
-      if (phase?.at === 'stopped') this.world.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
+      if (phase?.at !== 'stopped' || (this.restored > 0 && phase.why.why === 'copied')) return
+      this.world.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
     })
   }
 
   protected override load(page: SimPage): void {
-    const replication = this.#replication
+    const [replication, rules] = [this.#replication, rulesWith(() => page.clock.wall())]
     page.load(
-      (changed) => new Lives({ ...page.options, replication }, roomKind(replication, this.#rulesOf(page), page.name), { changed }).begin(),
+      (changed) => new Lives({ ...page.options, replication }, roomKind(replication, rules, page.name), { changed }).begin(),
       (life) => this.#lives.set(page, life),
     )
   }
 
+  #compareStates(): void {
+    const members = this.pages.flatMap((page): readonly ActiveMember[] => {
+      const life = this.lifeOf(page)
+      if (life === null || life.isMoving || page.isFrozen) return []
+      const { cluster, main, routes } = life.host
+      return [{ page, cluster, replica: life.replica, peers: routes.peers.map(({ tab }) => tab), hasLeader: isLed(main) }]
+    })
+    this.#divergence.check(members, this.restored > 0)
+    this.world.after(COMPARE_EVERY, () => this.#compareStates())
+  }
+
   #answered(page: SimPage, [isRefused, answer]: RoomAnswer): void {
     if (isRefused === 1) return
-    if (this.answers.has(answer)) this.world.fail('no two answers are the same number', `${page.name} was given ${String(answer)}, too`)
+    if (this.answers.has(answer)) this.world.fail(UNIQUE_ANSWERS, `${page.name} was given ${String(answer)}, too`)
     this.answers.add(answer)
   }
 
@@ -80,7 +117,9 @@ export class Hall extends Browsers {
     return replicationOf(1, { checksumEvery, sessions })
   }
 
-  #rulesOf({ clock }: SimPage): Rules {
-    return { version: 1, commands: COMMANDS, wall: () => clock.wall() }
+  #replicaWith(wall: Rules['wall']): RoomReplica {
+    return new RoomReplica(this.#replication, rulesWith(wall))
   }
 }
+
+const rulesWith = (wall: Rules['wall']): Rules => ({ version: 1, commands: COMMANDS, wall })

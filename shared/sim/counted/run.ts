@@ -6,6 +6,7 @@ import type { SimPage } from '../page.ts'
 import type { Verdict } from '../verdict.ts'
 import { World } from '../world.ts'
 import type { Trace } from '../world.ts'
+import { counterOf } from './counter.ts'
 import { Hall } from './hall.ts'
 
 export type CountedVerdict = Pick<Verdict, 'seed' | 'violation' | 'steps' | 'answered'>
@@ -77,6 +78,7 @@ async function demandSameCount(hall: Hall): Promise<void> {
   while (world.violation === null && !isDone() && world.now < end) await world.run(world.now + 100)
   if (world.violation !== null) return
   if (!isDone()) return world.fail('all come to the same count', hall.counts.join())
+  hall.commands.checkFinal(counterOf(hall.lifeOf(hall.pages[0]!)?.replica))
   const most = Math.max(...[...hall.answers].map(Number))
   if (hall.counts[0]! < most) world.fail('no answer is lost', `${most} was answered, and the count is ${hall.counts[0]!}`)
 }
