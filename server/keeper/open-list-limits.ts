@@ -9,6 +9,8 @@ export interface OpenListLimits {
   readonly listBytes: number
   /** The size of all open lists together. */
   readonly openBytes: number
+  /** The binary buffers of the whole process. They include what no journal shows yet, such as snapshots that are half received. */
+  readonly bufferBytes: number
   /** With this many bytes in the folder, `smallListBytes` takes the place of `listBytes`. */
   readonly fullFolderBytes: number
   readonly smallListBytes: number
@@ -19,6 +21,7 @@ export const OPEN_LIST_LIMITS: OpenListLimits = {
   // The largest list has a snapshot of 36 MB, a log that grows to the same size, and a second journal while two clusters are reconciled.
   listBytes: 3 * LIMITS.snapshotBytes,
   openBytes: 4 * LIMITS.snapshotBytes,
+  bufferBytes: 1_024 * MEGABYTE,
   fullFolderBytes: 2_048 * MEGABYTE,
   smallListBytes: 8 * MEGABYTE,
 }

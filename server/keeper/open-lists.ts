@@ -8,6 +8,7 @@ import type { EditSecret } from '../../shared/wire/link.ts'
 import { reasonOf, type Logger } from '../log.ts'
 import type { TakeSeat } from '../residents.ts'
 import { Backoff, type Delays } from './backoff.ts'
+import { BufferGuard } from './buffer-guard.ts'
 import { MeteredDisk } from './metered-disk.ts'
 import { listToEvict, listToShed, OPEN_LIST_LIMITS, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
 import { portsOn } from './ports.ts'
@@ -36,6 +37,8 @@ interface OpenList {
   /** Null until it is loaded. */
   member: ServedList | null
   bytes: number
+  /** The bytes of all signals since it was opened: an upper bound of what it holds in unfinished messages. */
+  received: number
   /** Set while no tab is in the room. */
   cancelIdleClose: (() => void) | null
 }
@@ -68,6 +71,7 @@ export class OpenLists {
   /** Lists are loaded one at a time, because the size of each is known only once it has been read. */
   readonly #loading = new Queues()
   readonly #backoff: Backoff
+  readonly #buffers: BufferGuard
   /** Lists that were closed for their size. A tab that enters does not open them before their next retry. */
   readonly #oversized = new Map<string, LimitRefusal>()
   #folder: { readonly bytes: number; readonly at: Millis } = { bytes: 0, at: -Infinity }
@@ -78,6 +82,7 @@ export class OpenLists {
     this.#clock = clock
     this.#openPorts = portsOn(options.storage, clock)
     this.#backoff = new Backoff(clock)
+    this.#buffers = new BufferGuard(this.#options.limits.bufferBytes)
   }
 
   get size(): number {
@@ -122,7 +127,16 @@ export class OpenLists {
       return Promise.resolve(null)
     }
     const loaded = this.#loading.run('lists', () => this.#load(list))
-    const list: OpenList = { room, address, openedAt: this.#clock.now(), loaded, member: null, bytes: 0, cancelIdleClose: null }
+    const list: OpenList = {
+      room,
+      address,
+      openedAt: this.#clock.now(),
+      loaded,
+      member: null,
+      bytes: 0,
+      received: 0,
+      cancelIdleClose: null,
+    }
     this.#open.set(room, list)
     return loaded
   }
@@ -135,13 +149,14 @@ export class OpenLists {
   }
 
   async #load(list: OpenList): Promise<ServedList | null> {
-    const { storage, secretOf, takeSeat, log } = this.#options
+    const { storage, secretOf, log } = this.#options
     const secret = secretOf(list.room)
     if (secret === undefined || !this.#isOpen(list)) return null
     const opening = this.#openPorts()
     const measure = (): void => this.#resize(list, disk.bytes)
     const disk: MeteredDisk = new MeteredDisk(opening.ports.disk, measure)
-    const introduceBy = (request: JoinRequest): Introduce => seatedBy(takeSeat, request, this.#clock, () => this.#closeWhenIdle(list))
+    const introduceBy = (request: JoinRequest): Introduce =>
+      seatedBy(this.#meteredSeat(list), request, this.#clock, () => this.#closeWhenIdle(list))
     const inTrouble = (trouble: ReasonToClose): void => void this.#giveUp(list, trouble)
     const beforeLoad = (): void => {
       measure()
@@ -159,6 +174,28 @@ export class OpenLists {
       log('not-opened', { why: reasonOf(error) })
       void this.#suspend(list, 0, RETRY)
       return null
+    }
+  }
+
+  #meteredSeat(list: OpenList): TakeSeat {
+    return (request, hears) =>
+      this.#options.takeSeat(request, {
+        ...hears,
+        signal: (signal) => {
+          list.received += signal.bytes.byteLength
+          hears.signal(signal)
+          this.#free(this.#buffers.excess(this.#clock.now()))
+        },
+      })
+  }
+
+  /** Closes lists until they may have held this many bytes together. */
+  #free(bytes: number): void {
+    const weigh = (list: OpenList): number => list.bytes + list.received
+    for (let left = bytes; left > 0 && this.size > 0;) {
+      const list = this.#open.get(listToShed(this.#usage(weigh)))!
+      left -= weigh(list)
+      this.#evict(list, 'open-lists-too-large')
     }
   }
 
@@ -237,13 +274,13 @@ export class OpenLists {
     this.#folder = { bytes: await this.#options.storage.size().catch(() => this.#folder.bytes), at }
   }
 
-  #usage(): readonly ListUsage[] {
-    return [...this.#open.values()].map(({ room, address, bytes, member, cancelIdleClose: cancel }) => ({
-      room,
-      address,
-      bytes,
-      isIdle: cancel !== null,
-      isEmpty: member !== null && !hasCopy(member.life.host) && !this.isReceiving(room),
+  #usage(weigh = (list: OpenList): number => list.bytes): readonly ListUsage[] {
+    return [...this.#open.values()].map((list) => ({
+      room: list.room,
+      address: list.address,
+      bytes: weigh(list),
+      isIdle: list.cancelIdleClose !== null,
+      isEmpty: list.member !== null && !hasCopy(list.member.life.host) && !this.isReceiving(list.room),
     }))
   }
 

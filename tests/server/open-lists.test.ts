@@ -5,6 +5,8 @@ import { OPEN_LIST_LIMITS, type OpenListLimits } from '../../server/keeper/open-
 import { OpenLists } from '../../server/keeper/open-lists.ts'
 import { portsOn } from '../../server/keeper/ports.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
+import { MEGABYTE } from '../../server/limits.ts'
+import type { ServerToClient } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { mintSecret, type EditSecret } from '../../shared/wire/link.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
@@ -16,6 +18,7 @@ class Fixture {
   readonly counted: string[] = []
   /** The rooms in which the keeper has a member. Each also has a socket that says nothing. */
   readonly joined = new Set<string>()
+  readonly handlers = new Map<string, ServerToClient>()
   readonly lists: OpenLists
   readonly #secrets = new Map<string, EditSecret>()
 
@@ -25,7 +28,8 @@ class Fixture {
         storage: this.storage,
         limits: { ...OPEN_LIST_LIMITS, ...limits },
         secretOf: (room) => this.#secrets.get(room),
-        takeSeat: ({ room }) => {
+        takeSeat: ({ room }, handlers) => {
+          this.handlers.set(room, handlers)
           this.joined.add(room)
           return { joined: { tabs: ['socket'], ice: [] }, signal() {}, leave: () => void this.joined.delete(room) }
         },
@@ -92,6 +96,25 @@ test('K21: open lists that are too large together lose one of the address that u
   for (const room of [small, medium]) await fixture.lists.open(room, 'greedy')
   expect(await fixture.lists.open(large, 'modest')).not.toBeNull()
   expect([fixture.joined, fixture.counted]).toEqual([new Set([small, large]), ['refused:open-lists-too-large']])
+})
+
+test('K21: when the buffers of the process exceed their limit, the list that received the most is closed, and only that one', async () => {
+  const fixture = new Fixture({ bufferBytes: 100 * MEGABYTE })
+  const { lists, clock, handlers } = fixture
+  const [quiet, flooded] = [await fixture.stored(2), await fixture.stored(1)]
+  for (const room of [quiet, flooded]) await lists.open(room, room)
+  const signal = { from: 'socket', bytes: new Uint8Array(16_000) }
+  handlers.get(flooded)!.signal(signal)
+  const usage = { ...process.memoryUsage(), arrayBuffers: 100 * MEGABYTE + 1_000 }
+  const measured = vi.spyOn(process, 'memoryUsage').mockReturnValue(usage)
+  onTestFinished(() => measured.mockRestore())
+  // The second time, the closed list has not been garbage-collected yet.
+  for (let time = 0; time < 2; time++) {
+    clock.jump(1_000)
+    handlers.get(quiet)!.signal({ ...signal, bytes: new Uint8Array(1) })
+  }
+  expect([lists.size, fixture.counted]).toEqual([1, ['refused:open-lists-too-large']])
+  expect(await lists.open(quiet)).not.toBeNull()
 })
 
 test('K21: while the folder is full, only small lists are opened', async () => {
