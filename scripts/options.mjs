@@ -2,7 +2,7 @@
 // else.
 import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 
 const OPTIONS = {
@@ -10,31 +10,48 @@ const OPTIONS = {
   host: { type: 'string' },
   keep: { type: 'string' },
   'no-keep': { type: 'boolean' },
+  trust: { type: 'string', multiple: true },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'v' },
+}
+
+/** What follows each command, and how many of them. */
+const COMMANDS = {
+  keep: { needs: 'the link of a list', min: 1, max: Infinity },
+  lists: { needs: 'nothing after it', min: 0, max: 0 },
+  delete: { needs: 'the id or the link of one list', min: 1, max: 1 },
+  backup: { needs: 'the name of one file', min: 1, max: 1 },
+  restore: { needs: 'the name of one file', min: 1, max: 1 },
+  repair: { needs: 'nothing after it', min: 0, max: 0 },
 }
 
 const help = (command) => `Serves Flotilla: a shared list that lives in the browser tabs which have it open.
 
 Usage: ${command} [options]
-       ${command} keep <link>…   keeps lists of another server on this computer
+       ${command} keep <link>…      keeps lists of another server on this computer
+       ${command} lists             shows the lists in the folder
+       ${command} delete <id|link>  deletes one of them
+       ${command} backup <file>     writes all of them to a file, also while the server runs
+       ${command} restore <file>    replaces them by a backup, and sets the previous ones aside
+       ${command} repair            rebuilds a damaged folder from what can be read
 
   -p, --port <number>   where to listen (PORT, 3000)
       --host <address>  on which address (HOST, all of them)
       --keep <folder>   where it stores lists that people ask it to keep (KEEP, ~/.flotilla/lists)
       --no-keep         keeps no lists
+      --trust <sha-256> for keep: trusts the certificate with this fingerprint
   -h, --help            prints this
   -v, --version         prints the version
 
 Further settings are environment variables, such as HTTPS_PORT, PUBLIC_URL and TURN_URLS: see docs/running.md.`
 
 /**
- * Copies the options to the environment. Returns the links after `keep`, none without it. Ends the process after --help, --version and
- * unknown options.
+ * Copies the options to the environment. Returns the program to run, as its path in `server` without the extension, and its arguments.
+ * Ends the process after --help, --version and unknown options.
  */
 export function readOptions(command) {
   const { values, positionals } = parse(command)
-  const { port, host, keep, 'no-keep': keepsNone, ...asked } = values
+  const { port, host, keep, 'no-keep': keepsNone, trust, ...asked } = values
   if (asked.help || asked.version) {
     const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'))
     console.log(asked.help ? help(command) : version)
@@ -44,18 +61,29 @@ export function readOptions(command) {
   if (host !== undefined) process.env.HOST = host
   if (keep !== undefined) process.env.KEEP = keep
   if (keepsNone) process.env.KEEP = 'off'
-  const [word, ...links] = positionals
-  // The folder of a server on this computer may be in use. "off" is meant for that server.
-  if (word === 'keep' && ['', 'off'].includes(process.env.KEEP?.trim() ?? '')) process.env.KEEP = join(homedir(), '.flotilla', 'kept')
-  return links
+  if (trust !== undefined) process.env.TRUST_CERTIFICATES = trust.join(',')
+  const [word, ...rest] = positionals
+  if (word === undefined) return { program: 'main', args: [] }
+  if (word === 'keep') {
+    // The folder of a server on this computer may be in use. "off" is meant for that server.
+    if (['', 'off'].includes(process.env.KEEP?.trim() ?? '')) process.env.KEEP = join(homedir(), '.flotilla', 'kept')
+    return { program: 'keeper/main', args: rest }
+  }
+  // `npm start` runs in the checkout, wherever it was typed.
+  const typedIn = (process.env.npm_lifecycle_event === 'start' && process.env.INIT_CWD) || '.'
+  return { program: 'keeper/commands', args: [word, ...rest.map((arg) => (word === 'delete' ? arg.trim() : resolve(typedIn, arg)))] }
 }
 
 function parse(command) {
   try {
-    const parsed = parseArgs({ options: OPTIONS, allowPositionals: true })
-    const [word, ...links] = parsed.positionals
-    if (word === 'keep' && links.length === 0) throw new Error('keep needs the link of a list.')
-    if (word !== undefined && word !== 'keep') throw new Error(`Unexpected: ${parsed.positionals.join(' ')}`)
+    // An id may begin with a dash. With a space before it, it is not taken for an option.
+    const args = process.argv.slice(2).map((arg, at, all) => (all[at - 1] === 'delete' && /^-[\w-]{21}$/.test(arg) ? ` ${arg}` : arg))
+    const parsed = parseArgs({ args, options: OPTIONS, allowPositionals: true })
+    const [word, ...rest] = parsed.positionals
+    if (word === undefined) return parsed
+    if (!Object.hasOwn(COMMANDS, word)) throw new Error(`Unexpected: ${parsed.positionals.join(' ')}`)
+    const { needs, min, max } = COMMANDS[word]
+    if (rest.length < min || rest.length > max) throw new Error(`${word} needs ${needs}.`)
     return parsed
   } catch (error) {
     console.error(`${error.message}\n\n${help(command)}`)

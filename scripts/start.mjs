@@ -7,14 +7,14 @@ import { install } from './install.mjs'
 import { readOptions } from './options.mjs'
 import { ROOT } from './run.mjs'
 
-const links = readOptions('npm start --')
+const { program, args } = readOptions('npm start --')
 stopWithNpm()
-if (!(await install()) || !(await build())) process.exit(1)
+if (!(await install()) || (program === 'main' && !(await build()))) process.exit(1)
 
 // The server runs in this process, so that signals reach it and no child can keep the port.
 process.chdir(ROOT)
-const server = join(ROOT, 'server', ...(links.length > 0 ? ['keeper'] : []), 'main.ts')
-process.argv.splice(1, Infinity, server, ...links)
+const server = join(ROOT, 'server', `${program}.ts`)
+process.argv.splice(1, Infinity, server, ...args)
 const { register } = await import('tsx/esm/api')
 register()
 await import(pathToFileURL(server).href)

@@ -1,34 +1,51 @@
 /** What programs ask that watch the server: `/healthz` whether it runs, `/readyz` whether it takes new tabs, `/metrics` for Prometheus. */
-import type { ServerResponse } from 'node:http'
-import { metricsOf } from './metrics.ts'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { metricsOf, type MetricSources, type Metrics } from './metrics.ts'
 import { tabCount } from './rooms.ts'
+import { pathOf } from './site.ts'
 import type { Switchboard } from './switchboard.ts'
 
+interface HealthOptions extends Pick<MetricSources, 'service' | 'problems' | 'failures'> {
+  readonly switchboard: Switchboard
+}
+
 export class Health {
-  readonly #switchboard: Switchboard
-  readonly #metrics: ReturnType<typeof metricsOf>
+  readonly #options: HealthOptions
+  readonly #metrics: Metrics
   readonly #startedAt = Date.now()
   /** The server is ending, and its tabs go to another one. */
   isEnding = false
 
-  constructor(switchboard: Switchboard, keeper: Parameters<typeof metricsOf>[0]['keeper']) {
-    this.#switchboard = switchboard
-    this.#metrics = metricsOf({ rooms: switchboard.rooms, counts: () => switchboard.counts(), keeper })
+  constructor(options: HealthOptions) {
+    const { switchboard } = options
+    this.#options = options
+    this.#metrics = metricsOf({ ...options, rooms: switchboard.rooms, counts: () => switchboard.counts() })
   }
 
-  /** Returns false for any other path. */
-  answer(path: string, response: ServerResponse): boolean {
-    if (path === '/healthz') answerJson(response, this.#state())
-    else if (path === '/readyz') answerJson(response, { ready: !this.isEnding }, this.isEnding ? 503 : 200)
-    else if (path === '/metrics') void this.#tellMetrics(response)
-    else return false
+  /**
+   * Returns false for any other path. A problem changes the status only with `?strict`: a restart cures none of them, and a probe that
+   * fails would take signaling away from every list.
+   */
+  answer(request: IncomingMessage, response: ServerResponse): boolean {
+    const path = pathOf(request)
+    if (path === '/metrics') void this.#tellMetrics(response)
+    else if (path === '/healthz' || path === '/readyz') {
+      const problems = this.#options.problems.current
+      const ok = Object.keys(problems).length === 0
+      const passes = ok || !/[?&]strict(?:[=&]|$)/.test(request.url ?? '')
+      const ready = passes && !this.isEnding
+      if (path === '/healthz') answerJson(response, { ok, problems, ...this.#state() }, passes ? 200 : 503)
+      else answerJson(response, ok ? { ready } : { ready, problems }, ready ? 200 : 503)
+    } else return false
     return true
   }
 
   #state(): object {
-    const { rooms } = this.#switchboard
+    const { switchboard } = this.#options
+    const { rooms } = switchboard
     const seconds = Math.floor((Date.now() - this.#startedAt) / 1_000)
-    return { ok: true, rooms: rooms.size, tabs: tabCount(rooms), seconds, counts: this.#switchboard.counts() }
+    const failures = Object.fromEntries([...this.#options.failures].filter(([, count]) => count > 0))
+    return { rooms: rooms.size, tabs: tabCount(rooms), seconds, counts: switchboard.counts(), failures }
   }
 
   async #tellMetrics(response: ServerResponse): Promise<void> {

@@ -1,23 +1,28 @@
 /** Starts the server with settings from the environment. Everything else is in server.ts, which tests start in their own process. */
+import { X509Certificate } from 'node:crypto'
 import { join } from 'node:path'
 import { addressesOutside, localName } from './addresses.ts'
 import { ownCertificate, type Certificate } from './certificate.ts'
 import { logToStdout, reasonOf } from './log.ts'
 import { startServer } from './server.ts'
 import { readSettings, type ServerSettings } from './settings.ts'
+import { closeOnSignals } from './shutdown.ts'
 import { whyNoPort } from './ways-in.ts'
 
-const END_WITHIN_MS = 4_500
-
+// LevelDB creates its files with the default mode, and they hold the links of lists.
+process.umask(0o077)
 const settings = readSettings(process.env, join(import.meta.dirname, '../dist'))
 if ('wrong' in settings) fail(...settings.wrong)
 const { port, host, httpsPort, stunPort } = settings
+const https = httpsPort === 'off' ? undefined : { port: httpsPort, ...(settings.certificate ?? (await madeCertificate(settings))) }
+if (https !== undefined) logToStdout('certificate', { fingerprint: new X509Certificate(https.cert).fingerprint256 })
 const server = await startServer({
   ...settings,
   stun: stunPort === 'off' ? undefined : stunPort,
-  https: httpsPort === 'off' ? undefined : { port: httpsPort, ...(settings.certificate ?? (await madeCertificate(settings))) },
+  https,
   log: logToStdout,
 }).catch((error: unknown) => fail(`Flotilla cannot start: ${whyNoPort(error, { setting: 'PORT', port, host })}.`))
+closeOnSignals(() => server.close())
 
 const others = server.addresses().filter((address) => address !== server.here)
 if (server.noHttps !== null) {
@@ -26,18 +31,10 @@ if (server.noHttps !== null) {
 }
 if (server.noKeeper !== null) {
   say(`This server keeps no lists: ${settings.keep} cannot be used (${reasonOf(server.noKeeper)}).`)
-  say('Another server may be using it. KEEP can name another folder.')
+  say('It goes on trying. KEEP can name another folder.')
 }
 say('On this computer:', `Flotilla is at ${server.here}`)
 if (others.length > 0) say('On phones and other computers:', ...others.map((address) => `Flotilla is at ${address}`))
-for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void end())
-
-/** Whatever the tabs do, the process ends. */
-async function end(): Promise<void> {
-  setTimeout(() => process.exit(0), END_WITHIN_MS).unref()
-  await server.close()
-  process.exit(0)
-}
 
 /** Kept in a folder if possible, because browsers warn again for each new certificate. */
 async function madeCertificate({ certificates, ...outside }: ServerSettings): Promise<Certificate> {

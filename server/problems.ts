@@ -5,11 +5,25 @@ import { marker, type Logger } from './log.ts'
 export const PROBLEM_KINDS = ['no-keeper', 'disk-full', 'write-failed', 'folder-lost', 'damaged-folder', 'damaged-list'] as const
 export type ProblemKind = (typeof PROBLEM_KINDS)[number]
 
+const FAILURE_EVENTS: readonly string[] = ['not-kept', 'not-opened', 'not-stored', 'not-forgotten', 'damaged-record', ...PROBLEM_KINDS]
+
+/** A logger that also counts the events that are failures. They begin at 0, so that a monitor sees the first one as an increase. */
+export function countingFailures(log: Logger): { readonly log: Logger; readonly failures: ReadonlyMap<string, number> } {
+  const failures = new Map(FAILURE_EVENTS.map((event) => [event, 0]))
+  const counting: Logger = (event, fields) => {
+    const count = failures.get(event)
+    if (count !== undefined) failures.set(event, count + 1)
+    log(event, fields)
+  }
+  return { log: counting, failures }
+}
+
 export class Problems {
   readonly #log: Logger
   readonly #mark = marker()
   /** The rooms that have each problem. The empty string stands for the whole server. */
   readonly #current = new Map<ProblemKind, Set<string>>()
+  readonly #warned = new Set<string>()
 
   constructor(log: Logger) {
     this.#log = log
@@ -27,9 +41,21 @@ export class Problems {
     if (this.#current.get(kind)?.delete(room) === true) this.#log('resolved', { problem: kind, ...this.#fieldsOf(room) })
   }
 
+  /** Logs something that needs no remedy or has no end, and only the first time. */
+  warn(event: 'damaged-record' | 'not-private', why: string, room = ''): void {
+    const key = `${event} ${room} ${why}`
+    if (!this.#warned.has(key)) this.#log(event, { ...this.#fieldsOf(room), why })
+    this.#warned.add(key)
+  }
+
   /** How many lists have this problem, or 1 if the whole server has it. */
   count(kind: ProblemKind): number {
     return this.#current.get(kind)?.size ?? 0
+  }
+
+  /** The counts that are not 0. */
+  get current(): Readonly<Partial<Record<ProblemKind, number>>> {
+    return Object.fromEntries(PROBLEM_KINDS.filter((kind) => this.count(kind) > 0).map((kind) => [kind, this.count(kind)]))
   }
 
   #fieldsOf(room: string): { readonly room?: string } {

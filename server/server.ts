@@ -1,16 +1,16 @@
 /** The signaling server as an object that can be started and closed. It does not read the environment or end the process. */
-import { existsSync } from 'node:fs'
 import { createServer, type Server as HttpServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { ROOMS, type IceServer } from '../shared/signaling.ts'
 import { addressHere, addressesOutside, isFromHere, localName } from './addresses.ts'
 import { answerJson, Health } from './health.ts'
-import type { Keeper, KeeperLimits } from './keeper/keeper.ts'
+import type { KeeperLimits } from './keeper/keeper.ts'
+import type { KeeperService } from './keeper/service.ts'
 import type { Neighbours } from './neighbours.ts'
 import type { TakeSeat } from './residents.ts'
 import { SERVER_LIMITS, type ServerLimits } from './limits.ts'
 import { logNothing, type Logger } from './log.ts'
-import { Problems } from './problems.ts'
+import { countingFailures, Problems } from './problems.ts'
 import { contentSecurityPolicy, originsOf, pathOf, readSite, withItsHash } from './site.ts'
 import { startStun, type StunServer } from './stun.ts'
 import { Switchboard } from './switchboard.ts'
@@ -49,7 +49,7 @@ export interface RunningServer {
   readonly here: string
   /** Why there is no https, although it was asked for. Otherwise null. */
   readonly noHttps: unknown
-  /** Why no lists are kept, although a folder was named. Otherwise null. */
+  /** Why no lists are kept now, although a folder was named. Otherwise null. */
   readonly noKeeper: unknown
   /** Where other devices can open the page, the best address first. */
   readonly addresses: () => readonly string[]
@@ -64,20 +64,15 @@ const KEEP_ALIVE_MS = 620_000
 
 /** Rejects if the port is not available. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const { ice = [], trustProxy = false, log = logNothing, host } = options
+  const { ice = [], trustProxy = false, host } = options
+  const { log, failures } = countingFailures(options.log ?? logNothing)
   const http = createServer({ keepAliveTimeout: KEEP_ALIVE_MS })
   const hangUp = socketsOf(http)
   const limits = { ...SERVER_LIMITS, ...options.limits }
   const stun = await openStun(options, log)
   const neighbours = await findNeighbours(options, log)
   const problems = new Problems(log)
-  let noKeeper: unknown = null
-  const takeSeat: TakeSeat = (request, hears) => switchboard.seat(request, hears)
-  const keeper = await openKeeper(options, log, problems, takeSeat, neighbours).catch((error: unknown) => {
-    noKeeper = error
-    problems.report('no-keeper', String(error))
-    return null
-  })
+  const service = await openKeeper(options, { log, problems, neighbours, switchboard: () => switchboard })
   // Requests can arrive as soon as https listens. There is no await before the handlers below are added, so none is missed.
   let noHttps: unknown = null
   const https = await openHttpsToo(http, options, log).catch((error: unknown) => {
@@ -86,15 +81,15 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   })
   const httpsPort = https?.port ?? null
   const publicUrl = noHttps !== null && isOwnPort(options) ? undefined : options.publicUrl
-  const switchboard = new Switchboard({ http, limits, ice, stun: stun?.port ?? null, trustProxy, keeper, neighbours, log })
+  const switchboard: Switchboard = switchboardWith(service, { http, limits, ice, stun: stun?.port ?? null, trustProxy, neighbours, log })
   let { port } = options
   const here = (): string => addressHere({ host, port })
   const addresses = (): readonly string[] => addressesOutside({ host, publicUrl, port, httpsPort })
   const folder = options.publicUrl === undefined ? '/' : new URL(options.publicUrl).pathname
-  const health = new Health(switchboard, keeper)
+  const health = new Health({ switchboard, service, problems, failures })
   serveHttp(http, switchboard, health, { ...options, publicUrl, folder, httpsPort, here, addresses })
   port = await listen(http, options).catch(async (error: unknown) => {
-    await Promise.all([https?.close(), stun?.close(), keeper?.close()])
+    await Promise.all([https?.close(), stun?.close(), service?.close()])
     throw error
   })
   log('listening', { port, https: httpsPort, stun: stun?.port ?? null })
@@ -104,13 +99,15 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     port,
     here: here(),
     noHttps,
-    noKeeper,
+    get noKeeper() {
+      return service?.failure ?? null
+    },
     addresses,
     counts: () => switchboard.counts(),
     close: () => {
       health.isEnding = true
       // The keeper hands its lists over while the tabs are still connected.
-      closed ??= Promise.resolve(keeper?.close())
+      closed ??= Promise.resolve(service?.close())
         .then(() => Promise.all([hangUp(switchboard.close()), https?.close(), stun?.close()]))
         .then(() => neighbours?.end())
         .then(() => log('closed'))
@@ -141,19 +138,44 @@ async function findNeighbours({ redis }: ServerOptions, log: Logger): Promise<Ne
   return Neighbours.connect(redis, log)
 }
 
+/** The keeper may come later than the switchboard, when its folder has become usable. */
+function switchboardWith(
+  service: KeeperService | null,
+  options: Omit<ConstructorParameters<typeof Switchboard>[0], 'keeper'>,
+): Switchboard {
+  const switchboard = new Switchboard({
+    ...options,
+    get keeper() {
+      return service?.keeper ?? null
+    },
+  })
+  service?.start((keeper) => {
+    options.neighbours?.keepWith(keeper, switchboard)
+    for (const room of switchboard.rooms.keys()) keeper.entered(room)
+  })
+  return switchboard
+}
+
+interface KeeperContext {
+  readonly log: Logger
+  readonly problems: Problems
+  readonly neighbours: Neighbours | null
+  /** It is created after the keeper, which needs it only once a tab has come. */
+  readonly switchboard: () => Switchboard
+}
+
 /** Its code is loaded only where a folder is named. */
 async function openKeeper(
   { keep, publicUrl, keeperLimits }: ServerOptions,
-  log: Logger,
-  problems: Problems,
-  takeSeat: TakeSeat,
-  neighbours: Neighbours | null,
-): Promise<Keeper | null> {
+  { log, problems, neighbours, switchboard }: KeeperContext,
+): Promise<KeeperService | null> {
   if (keep === undefined) return null
-  const { Keeper, KEEPER_LIMITS } = await import('./keeper/keeper.ts')
+  const [{ KEEPER_LIMITS }, { KeeperService }] = await Promise.all([import('./keeper/keeper.ts'), import('./keeper/service.ts')])
   const name = publicUrl === undefined ? (localName() ?? 'localhost') : new URL(publicUrl).hostname
   const limits = { ...KEEPER_LIMITS, ...keeperLimits }
-  return Keeper.open({ folder: keep, name, limits, redis: neighbours?.redis ?? null, takeSeat, log, problems }, !existsSync(keep))
+  const takeSeat: TakeSeat = (request, hears) => switchboard().seat(request, hears)
+  const count = (event: string): void => switchboard().count(event)
+  return KeeperService.open({ folder: keep, name, limits, redis: neighbours?.redis ?? null, takeSeat, count, log, problems })
 }
 
 /** In most networks tabs connect without STUN, so a port that is in use is no reason to stop. */
@@ -180,7 +202,7 @@ function serveHttp(http: HttpServer, switchboard: Switchboard, health: Health, o
   http.on('request', (request, response) => {
     const path = pathOf(request)
     if (path.startsWith('/socket.io/')) return undefined
-    if (health.answer(path, response)) return undefined
+    if (health.answer(request, response)) return undefined
     if (path === '/addresses') {
       if (!isFromHere(request)) return void response.writeHead(204).end()
       // Browsers keep the data of each address apart, so a page that was opened by another name wants to know this one, too.

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path'
 import { systemClock } from '../../library/clock.ts'
 import { reasonOf } from '../log.ts'
+import { Problems } from '../problems.ts'
 import { portsOn, type OpenPorts } from './ports.ts'
 import { KeeperStorage } from './storage.ts'
 
@@ -42,7 +43,7 @@ export async function useFolder(given: string): Promise<RoomInFolder> {
   }
   const lists = await registry.lists().catch(async (error: unknown) => {
     await close()
-    throw new Error(`The folder ${path} cannot be used: ${reasonOf(error)}. Another process may be using it.`, { cause: error })
+    throw new Error(`The folder ${path} cannot be used: ${reasonOf(error)}.`, { cause: error })
   })
   return {
     opening,
@@ -53,7 +54,10 @@ export async function useFolder(given: string): Promise<RoomInFolder> {
 }
 
 function begin(path: string): Folder {
-  const [storage, clock] = [new KeeperStorage(path), systemClock()]
+  const problems = new Problems((event, { why } = {}) => {
+    if (why !== undefined) process.emitWarning(`${path}: ${why}`, { type: 'FlotillaWarning', code: event })
+  })
+  const [storage, clock] = [new KeeperStorage(path, problems), systemClock()]
   const close = async (): Promise<void> => {
     await storage.close()
     clock.close()

@@ -3,66 +3,87 @@
  * others over that server.
  */
 import { hostname } from 'node:os'
-import { introducedAt } from '../../client/mesh/introducer.ts'
 import { systemClock } from '../../library/clock.ts'
 import { isLink, readLink } from '../../shared/wire/wrapped-link.ts'
 import { reasonOf } from '../log.ts'
+import { Problems } from '../problems.ts'
+import { closeOnSignals } from '../shutdown.ts'
 import { portsOn } from './ports.ts'
 import { KeeperRegistry } from './registry.ts'
-import { TROUBLES } from './open-lists.ts'
-import { serveList, type ServedList } from './served-list.ts'
-import { HAND_OVER_WITHIN, type ReasonToClose } from './server-member.ts'
+import { RemoteList, type RemoteListState } from './remote-list.ts'
+import { RemoteServer } from './remote-server.ts'
 import { KeeperStorage } from './storage.ts'
 
-const links = process.argv.slice(2)
+process.umask(0o077)
 const folder = process.env['KEEP'] ?? ''
+const trusted = (process.env['TRUST_CERTIFICATES'] ?? '').split(',')
+const links = [
+  ...new Map(
+    process.argv
+      .slice(2)
+      .map(readAddress)
+      .map((link) => [link.secret, link]),
+  ).values(),
+]
 const clock = systemClock()
-const storage = new KeeperStorage(folder)
+const problems = new Problems((event, { why } = {}) => void (why === undefined || warn(`${event} in ${folder}: ${why}.`)))
+const storage = new KeeperStorage(folder, problems)
 const openPorts = portsOn(storage, clock)
+
+await new KeeperRegistry(storage)
+  .setPersonName(hostname())
+  .catch((error: unknown) => fail(`Lists cannot be kept in ${folder}: ${reasonOf(error)}.`, '--keep can name another folder.'))
+const lists = links.map(({ url, secret }, at) => {
+  const prefix = links.length > 1 ? `Link ${at + 1}: ` : ''
+  const server = new RemoteServer(url, trusted)
+  return new RemoteList({ server, secret, clock, openPorts, onState: (state) => show(state, url, prefix) })
+})
+closeOnSignals(close)
+await Promise.all(lists.map((list) => list.run()))
+// Each list runs until it is closed, or until its server turns out to be unreachable before any copy has arrived.
+if (lists.every((list) => list.hasGivenUp)) {
+  await close()
+  fail('Nothing is kept.')
+}
+
+function show(state: RemoteListState, url: string, prefix: string): void {
+  switch (state.is) {
+    case 'kept':
+      return say(`${prefix}This computer keeps a list of ${url} in ${folder}, as long as this program runs.`)
+    case 'waiting':
+      return say(`${prefix}Connected to ${url}. There is no copy here yet: it arrives when a device with the list has it open.`)
+    case 'unreachable':
+      return warn(`${prefix}Cannot connect to ${url}: ${state.why}`)
+    case 'failed':
+      return warn(`${prefix}The list of ${url} is closed for now: ${state.why}. It will be opened again.`)
+  }
+}
 
 /** The address of the server, with a slash at the end, and the secret. */
 function readAddress(link: string): { readonly url: string; readonly secret: string } {
   const [address = ''] = link.split('#')
   const read = readLink(link, { host: '' })
-  if (!isLink(read) || !URL.canParse(address)) fail(`${link} is no link of a list. It looks like https://example.org/#…`)
+  const isWebAddress = /^\s*https?:/i.test(address) && URL.canParse(address)
+  if (!isLink(read) || !isWebAddress) fail(`${link} is no link of a list. It looks like https://example.org/#…`)
   const { origin, pathname } = new URL(address)
   return { url: origin + pathname.replace(/[^/]*$/, ''), secret: read.link.secret }
 }
 
-const lists = new Map<string, ServedList>()
-
-async function keep(link: string): Promise<ServedList> {
-  const { url, secret } = readAddress(link)
-  const list = await serveList(openPorts(), secret, introducedAt(url, clock), false, (trouble) => void giveUp(link, trouble))
-  lists.set(link, list)
-  return list
-}
-
-async function giveUp(link: string, trouble: ReasonToClose): Promise<void> {
-  if (trouble !== 'copied') fail(`Nothing more is kept in ${folder}: ${TROUBLES[trouble]}.`)
-  await lists.get(link)?.close(0)
-  ;(await keep(link)).goOn()
-}
-
-const wanted = links.map((link) => ({ link, ...readAddress(link) }))
-await new KeeperRegistry(storage)
-  .setPersonName(hostname())
-  .catch((error: unknown) =>
-    fail(`Lists cannot be kept in ${folder}: ${reasonOf(error)}.`, 'Another process may be using it. --keep can name another folder.'),
-  )
-await Promise.all(links.map(keep))
-for (const { url } of wanted) process.stdout.write(`This computer keeps a list of ${url} in ${folder}, as long as this program runs.\n`)
-
-for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void end())
-
 /** The tabs that are there go on. */
-async function end(): Promise<void> {
-  await Promise.all([...lists.values()].map((list) => list.close(HAND_OVER_WITHIN)))
+async function close(): Promise<void> {
+  await Promise.all(lists.map((list) => list.close()))
   await storage.close()
-  process.exit(0)
+}
+
+function say(line: string): void {
+  process.stdout.write(`${line}\n`)
+}
+
+function warn(line: string): void {
+  process.stderr.write(`${line}\n`)
 }
 
 function fail(...lines: readonly string[]): never {
-  for (const line of lines) process.stderr.write(`${line}\n`)
+  lines.forEach(warn)
   process.exit(1)
 }

@@ -57,4 +57,8 @@ export class KeeperOutbox implements Outbox {
   }
 }
 
-const numberIn = (value: Uint8Array): number => Number(new TextDecoder().decode(value))
+/** A damaged number counts as 0. Commands that are sent again are still applied once. */
+function numberIn(value: Uint8Array): number {
+  const number = Number(new TextDecoder().decode(value))
+  return Number.isSafeInteger(number) ? number : 0
+}

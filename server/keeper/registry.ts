@@ -1,8 +1,13 @@
-/** The Registry adapter of a keeper. Records are JSON. The lists are those that it keeps. */
+/** The Registry adapter of a keeper. Records are JSON. The lists are those that it keeps. A damaged record affects only its own list. */
 import { mintId } from '../../client/disk/id.ts'
+import { conflictsOf } from '../../shared/copies/stored-nodes.ts'
 import type { MachineId, NodeId } from '../../shared/host/ports.ts'
 import type { ListRecord, NodeRecord, Person, Registry } from '../../shared/life/ports.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { isSecret } from '../../shared/wire/link.ts'
 import type { KeyChange, KeeperStorage } from './storage.ts'
+
+type Unchecked<T> = { readonly [K in keyof T]?: unknown }
 
 const LISTS = 'list/'
 const nodesOf = (room: string): string => `node/${room}/`
@@ -29,25 +34,39 @@ export class KeeperRegistry implements Registry {
   }
 
   async lists(): Promise<readonly ListRecord[]> {
-    const lists = (await this.#storage.under(LISTS)).map(([, value]) => read(value) as ListRecord)
+    const lists = (await this.#storage.under(LISTS)).flatMap(([room, value]) => {
+      const record = readListRecord(room, value)
+      if (record === null) this.#storage.problems.report('damaged-list', 'its link is lost, until somebody asks to keep it again', room)
+      return record ?? []
+    })
     return lists.toSorted((a, b) => b.visitedAt - a.visitedAt)
   }
 
-  putList(record: ListRecord): Promise<void> {
-    return this.#storage.write([put(LISTS + record.room, record)])
+  async putList(record: ListRecord): Promise<void> {
+    const before = await this.#storage.get(LISTS + record.room)
+    await this.#storage.write([put(LISTS + record.room, record)])
+    if (before !== undefined && readListRecord(record.room, before) === null) this.#storage.problems.resolve('damaged-list', record.room)
   }
 
   async forgetList(room: string): Promise<void> {
-    const [nodes, waiting] = await Promise.all([this.nodes(room), this.#storage.keysUnder(`outbox/${room}/`)])
+    const [nodes, waiting] = await Promise.all([this.#storage.keysUnder(nodesOf(room)), this.#storage.keysUnder(`outbox/${room}/`)])
     await this.#storage.write([
       { type: 'del', key: LISTS + room },
-      ...nodes.flatMap(({ node }) => recordsOf(node, room)),
+      ...nodes.flatMap((node) => recordsOf(node, room)),
       ...waiting.map((key): KeyChange => ({ type: 'del', key: `outbox/${room}/${key}` })),
     ])
+    this.#storage.problems.resolve('damaged-list', room)
   }
 
   async nodes(room: string): Promise<readonly NodeRecord[]> {
-    return (await this.#storage.under(nodesOf(room))).map(([, value]) => read(value) as NodeRecord)
+    return (await this.#storage.under(nodesOf(room))).flatMap(([node, value]) => {
+      const record = readNodeRecord(room, node, value)
+      if (record !== null) return record
+      this.#storage.problems.warn('damaged-record', 'the record of a node cannot be read, so its journal decides', room)
+      if (node.startsWith(conflictsOf(''))) return []
+      // These are only hints. A last index of 0 would say that the journal is empty.
+      return { node, room, lastTerm: 0, lastIndex: 1, incarnation: 0, retired: false }
+    })
   }
 
   putNode(record: NodeRecord): Promise<void> {
@@ -56,14 +75,24 @@ export class KeeperRegistry implements Registry {
   }
 
   async removeNode(node: NodeId): Promise<void> {
-    const room = await this.#storage.get(roomOf(node))
-    if (room !== undefined) await this.#storage.write(recordsOf(node, read(room) as string))
+    const stored = await this.#storage.get(roomOf(node))
+    if (stored === undefined) return
+    const named = read(stored)
+    const room = typeof named === 'string' ? named : await this.#findRoomOf(node)
+    await this.#storage.write(recordsOf(node, room))
+  }
+
+  async #findRoomOf(node: NodeId): Promise<string> {
+    const keys = await this.#storage.keysUnder('node/')
+    return keys.find((key) => key.endsWith(`/${node}`))?.split('/')[0] ?? ''
   }
 
   #minted(key: 'machine' | 'person'): Promise<Person> {
     return this.#storage.inTurn(key, async () => {
       const known = await this.#storage.get(key)
-      if (known !== undefined) return read(known) as Person
+      const person: Unchecked<Person> = known === undefined ? {} : fieldsOf(known)
+      if (typeof person.id === 'string' && typeof person.name === 'string') return person as Person
+      if (known !== undefined) this.#storage.problems.warn('damaged-record', `the id of the ${key} is replaced by a new one`)
       const minted = { id: mintId(), name: '' }
       await this.#storage.write([put(key, minted)])
       return minted
@@ -77,5 +106,33 @@ const recordsOf = (node: NodeId, room: string): readonly KeyChange[] => [
 ]
 
 const put = (key: string, value: unknown): KeyChange => ({ type: 'put', key, value: new TextEncoder().encode(JSON.stringify(value)) })
-/** Only this file writes these records. */
-const read = (value: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(value))
+
+/** Null if it is damaged. */
+export function readListRecord(room: string, value: Uint8Array): ListRecord | null {
+  const record: Unchecked<ListRecord> = fieldsOf(value)
+  const { secret, visitedAt } = record
+  if (record.room !== room || typeof visitedAt !== 'number' || typeof secret !== 'string' || !isSecret(secret)) return null
+  // The port allows any name for a room. One that has the form of a derived id must be derived from this secret.
+  return isSecret(room) && keysOf(secret).room !== room ? null : (record as ListRecord)
+}
+
+/** Null if it is damaged. */
+export function readNodeRecord(room: string, node: NodeId, value: Uint8Array): NodeRecord | null {
+  const record: Unchecked<NodeRecord> = fieldsOf(value)
+  const hasNumbers = [record.lastTerm, record.lastIndex, record.incarnation].every((field) => typeof field === 'number')
+  return record.room === room && record.node === node && hasNumbers && typeof record.retired === 'boolean' ? (record as NodeRecord) : null
+}
+
+function fieldsOf(value: Uint8Array): Readonly<Record<string, unknown>> {
+  const record = read(value)
+  return typeof record === 'object' && record !== null ? { ...record } : {}
+}
+
+/** Null if it is no JSON. */
+function read(value: Uint8Array): unknown {
+  try {
+    return JSON.parse(new TextDecoder().decode(value))
+  } catch {
+    return null
+  }
+}

@@ -1,15 +1,15 @@
 /**
  * The database of a keeper: one for all its lists, in one folder that a single process uses at a time. A change is on the disk when its
- * promise resolves. Only this file uses LevelDB.
+ * promise resolves.
  */
 import { statfs } from 'node:fs/promises'
-import { ClassicLevel } from 'classic-level'
 import type { SaveError } from '../../shared/host/ports.ts'
 import { logNothing, reasonOf } from '../log.ts'
 import { Problems } from '../problems.ts'
+import { inspectFolder, makePrivate, removeStaging } from './folder-files.ts'
+import { FolderInUse, isCorruption, isInUse, openDatabase, type Database } from './leveldb/database.ts'
 import { Queues } from './queues.ts'
-
-type Database = ClassicLevel<string, Uint8Array>
+import { repairFolder } from './salvage.ts'
 
 export type KeyChange =
   | { readonly type: 'put'; readonly key: string; readonly value: Uint8Array }
@@ -17,8 +17,8 @@ export type KeyChange =
 
 /** Of docs/formats.md. A newer one is not opened. */
 const VERSION = '1'
-const VERSION_KEY = 'version'
-const ROOM_BYTES = 32 * 1024 * 1024
+export const VERSION_KEY = 'version'
+const FREE_BYTES_MIN = 32 * 1024 * 1024
 /** Greater than every character of a key. */
 const END = '\u{ffff}'
 /** Less than every key. */
@@ -26,6 +26,8 @@ const FIRST = '\0'
 /** Changes nothing, but overlaps every table. */
 const ENCLOSING: readonly KeyChange[] = [FIRST, END].map((key) => ({ type: 'del', key }))
 const PURGE = Symbol('purge')
+export const INCOMPLETE =
+  'its file CURRENT is missing, as after an incomplete copy. Copy the folder again, or use `flotilla restore` or `flotilla repair`'
 
 export class KeeperStorage {
   /** Where everything that uses this folder reports what is wrong. */
@@ -33,6 +35,9 @@ export class KeeperStorage {
   readonly #folder: string
   /** Null after a failed write: LevelDB accepts no other one until it is opened again. */
   #opening: Promise<Database> | null = null
+  /** LevelDB has to be closed before it is opened again. */
+  #closing: Promise<void> = Promise.resolve()
+  #areTablesVerified = false
   readonly #queues = new Queues()
   readonly #reads = new Queues()
   /** A purge that has not begun yet, and so covers everything that is deleted until then. */
@@ -100,9 +105,8 @@ export class KeeperStorage {
   }
 
   /** False if the disk is nearly full. Even reading a list takes some room, and other programs need it, too. */
-  async hasRoom(): Promise<boolean> {
-    const { bavail, bsize } = await statfs(this.#folder)
-    return bavail * bsize >= ROOM_BYTES
+  hasRoom(): Promise<boolean> {
+    return hasFreeSpace(this.#folder)
   }
 
   /** Resolves when all writes that were asked for so far have ended, also those that read first. */
@@ -111,7 +115,14 @@ export class KeeperStorage {
   }
 
   #read<T>(read: (database: Database) => Promise<T>): Promise<T> {
-    return this.#reads.run(Symbol('read'), async () => read(await this.#database()))
+    return this.#reads.run(Symbol('read'), async () => {
+      const database = await this.#database()
+      return read(database).catch(async (error: unknown) => {
+        if (!isCorruption(error)) throw error
+        await this.#discard(database, error)
+        return read(await this.#database())
+      })
+    })
   }
 
   async #write(changes: readonly KeyChange[]): Promise<void> {
@@ -121,10 +132,18 @@ export class KeeperStorage {
       this.problems.resolve('write-failed')
     } catch (error) {
       this.problems.report('write-failed', reasonOf(error))
-      this.#opening = null
-      await database.close().catch(() => {})
+      await this.#discard(database, error)
       throw error
     }
+  }
+
+  /** The next use opens the database again, and repairs it if necessary. */
+  #discard(database: Database, error: unknown): Promise<void> {
+    if (database.status !== 'open') return this.#closing
+    if (isCorruption(error)) this.#areTablesVerified = false
+    this.#opening = null
+    this.#closing = database.close().catch(() => {})
+    return this.#closing
   }
 
   /** Runs what reads before it writes, one after the other for each topic. */
@@ -139,28 +158,54 @@ export class KeeperStorage {
     const opening = this.#opening
     this.#opening = null
     await opening?.then((database) => database.close()).catch(() => {})
+    await this.#closing
   }
 
   #database(): Promise<Database> {
     if (this.#isClosed) return Promise.reject(new Error('the folder is closed'))
-    this.#opening ??= openAt(this.#folder).catch((error: unknown) => {
+    this.#opening ??= this.#open().catch((error: unknown) => {
       this.#opening = null
       throw error
     })
     return this.#opening
   }
+
+  async #open(): Promise<Database> {
+    await this.#closing
+    const folder = this.#folder
+    const contents = await inspectFolder(folder)
+    if (contents.database === 'incomplete') throw new Error(INCOMPLETE)
+    if (contents.database === 'present') {
+      if (await isInUse(folder)) throw new FolderInUse()
+      const repaired = await repairFolder(folder, this.#areTablesVerified ? 'logs' : 'all')
+      if (repaired !== null) this.problems.report('damaged-folder', repaired)
+    }
+    this.#areTablesVerified = true
+    const exposed = await makePrivate(folder, contents)
+    if (exposed !== null) this.problems.warn('not-private', exposed)
+    const database = await openDatabase(folder, { createIfMissing: contents.database === 'none' })
+    try {
+      const version = await database.get(VERSION_KEY)
+      if (version === undefined) await database.put(VERSION_KEY, new TextEncoder().encode(VERSION), { sync: true })
+      else checkVersion(version)
+      await removeStaging(folder, contents)
+    } catch (error) {
+      await database.close()
+      throw error
+    }
+    return database
+  }
 }
 
-async function openAt(folder: string): Promise<Database> {
-  const database: Database = new ClassicLevel(folder, { keyEncoding: 'utf8', valueEncoding: 'view' })
-  await database.open()
-  const version = new TextDecoder().decode(await database.get(VERSION_KEY))
-  if (version === '') await database.put(VERSION_KEY, new TextEncoder().encode(VERSION), { sync: true })
-  else if (version !== VERSION) {
-    await database.close()
-    throw new Error(`it has version ${version}, and this program reads version ${VERSION}`)
-  }
-  return database
+/** Throws unless this program reads a database with this value under `VERSION_KEY`. */
+export function checkVersion(value: Uint8Array): void {
+  const version = new TextDecoder().decode(value)
+  if (version !== VERSION) throw new Error(`it has version ${version}, and this program reads version ${VERSION}`)
+}
+
+export async function hasFreeSpace(folder: string): Promise<boolean> {
+  const { bavail, bsize } = await statfs(folder)
+  return bavail * bsize >= FREE_BYTES_MIN
 }
 
 /** It is unknown whether something was stored, so the same write has to be repeated. */

@@ -1,9 +1,12 @@
 /** Temporary folders for the tests of a keeper's storage. They are removed after the tests of the importing file. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { afterAll } from 'vitest'
-import type { KeyChange } from '../../server/keeper/storage.ts'
+import { KeeperStorage, type KeyChange } from '../../server/keeper/storage.ts'
+import { startServer, type RunningServer } from '../../server/server.ts'
+import { NodeBrowser } from '../support/node-tab.ts'
 
 /** Called after all tests of a file, the newest first. */
 export const cleanups: (() => unknown)[] = []
@@ -25,3 +28,90 @@ export function filesIn(folder: string): Record<string, Buffer> {
 }
 
 export const put = (key: string, value: string | Uint8Array): KeyChange => ({ type: 'put', key, value: Buffer.from(value) })
+
+interface ReleasedFolders {
+  /** Three lists are in a table, and the last one in the write-ahead log. */
+  readonly keeper: { readonly lists: readonly ReleasedList[]; readonly files: Readonly<Record<string, string>> }
+  /** Its state is `{ count }`, and its one command `count` adds 1. */
+  readonly room: { readonly secret: string; readonly count: number; readonly files: Readonly<Record<string, string>> }
+}
+
+interface ReleasedList {
+  readonly secret: string
+  readonly items: readonly string[]
+}
+
+/** Folders that the release 17beb1e wrote. Never write them again. */
+export const RELEASED = JSON.parse(
+  gunzipSync(readFileSync(new URL('../support/released-folders.json.gz', import.meta.url))).toString(),
+) as ReleasedFolders
+
+/** A new copy, with the modes of that release. */
+export function releasedFolder(kind: keyof ReleasedFolders = 'keeper'): string {
+  const folder = newFolder()
+  mkdirSync(folder)
+  chmodSync(folder, 0o755)
+  for (const [name, base64] of Object.entries(RELEASED[kind].files)) writeFileSync(join(folder, name), Buffer.from(base64, 'base64'))
+  return folder
+}
+
+/** The path of the only file whose name matches. */
+export function fileIn(folder: string, name: RegExp): string {
+  const [file, ...others] = readdirSync(folder).filter((one) => name.test(one))
+  if (file === undefined || others.length > 0) throw new Error(`${name} does not match exactly one file`)
+  return join(folder, file)
+}
+
+export function changeFile(file: string, change: (bytes: Buffer) => Buffer): void {
+  writeFileSync(file, change(readFileSync(file)))
+}
+
+export function flipped(bytes: Buffer, at: number, bits = 0x10): Buffer {
+  const copy = Buffer.from(bytes)
+  copy[at]! ^= bits
+  return copy
+}
+
+export async function withStorage<T>(folder: string, use: (storage: KeeperStorage) => Promise<T>): Promise<T> {
+  const storage = new KeeperStorage(folder)
+  return use(storage).finally(() => storage.close())
+}
+
+/** All records as LevelDB reads them, with the values in hexadecimal. */
+export function recordsOf(folder: string): Promise<Record<string, string>> {
+  return withStorage(folder, async (storage) =>
+    Object.fromEntries((await storage.under('')).map(([key, value]) => [key, Buffer.from(value).toString('hex')])),
+  )
+}
+
+export const modeOf = (path: string): number => statSync(path).mode & 0o777
+
+export interface KeeperServer extends Pick<RunningServer, 'port' | 'close'> {
+  readonly events: readonly string[]
+  readonly failure: () => string
+  readonly get: (path: string) => Promise<Response>
+  readonly problems: () => Promise<unknown>
+  /** What a new browser gets of this list, once it has that many items. */
+  readonly itemsOf: (list: ReleasedList) => Promise<readonly string[]>
+}
+
+export async function startKeeper(keep: string): Promise<KeeperServer> {
+  const events: string[] = []
+  const server = await startServer({ port: 0, host: 'localhost', keep, log: (event) => void events.push(event) })
+  cleanups.push(server.close)
+  const get = (path: string): Promise<Response> => fetch(`http://localhost:${server.port}${path}`)
+  return {
+    port: server.port,
+    close: server.close,
+    events,
+    failure: () => String(server.noKeeper),
+    get,
+    problems: async () => ((await (await get('/healthz')).json()) as { problems: unknown }).problems,
+    async itemsOf({ secret, items }) {
+      const tab = await new NodeBrowser(server.port).open(secret)
+      await tab.until(() => tab.items.length >= items.length)
+      tab.close()
+      return tab.items
+    },
+  }
+}

@@ -1,0 +1,111 @@
+/** Backups of a keeper's folder: one file with all records (docs/formats.md). */
+import { createHash, randomBytes } from 'node:crypto'
+import { createReadStream } from 'node:fs'
+import { open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { dirname, join, sep } from 'node:path'
+import { createInterface } from 'node:readline'
+import { buffer } from 'node:stream/consumers'
+import { replaceDatabase, syncFolder } from './folder-files.ts'
+import { readFolder } from './inventory.ts'
+import { RecordDigest } from './leveldb/database.ts'
+import { isMissing, type StoredRecord } from './leveldb/snapshot.ts'
+import { checkVersion, VERSION_KEY } from './storage.ts'
+
+const MAGIC = 'flotilla-backup '
+const HEADER = `${MAGIC}1\n`
+const trailerOf = (hash: string): string => `sha256 ${hash}\n`
+const TRAILER_BYTES = trailerOf('').length + 64
+const CHUNK_LENGTH = 1024 * 1024
+
+/**
+ * Works while another process uses the folder. An earlier backup at `file` is replaced only after the new one was read back. Returns the
+ * damage in the folder that could be corrected, and rejects if there is other damage.
+ */
+export function writeBackup(folder: string, file: string): Promise<readonly string[]> {
+  return readFolder(folder, async (snapshot) => {
+    await checkTarget(folder, file)
+    const draft = `${file}.${randomBytes(4).toString('hex')}.partial`
+    const handle = await open(draft, 'wx', 0o600)
+    try {
+      const written = new RecordDigest()
+      await writeFile(handle, encode(snapshot.records(), written))
+      await handle.sync()
+      await handle.close()
+      if (snapshot.hasLoss) throw new Error(`it is damaged (${snapshot.damage.join('; ')}). \`flotilla repair\` saves what can be read`)
+      if (!(await written.matches(await readBackup(draft)))) throw new Error('the disk returns other records than were written')
+      await rename(draft, file)
+      await syncFolder(dirname(file))
+      return snapshot.damage
+    } finally {
+      await handle.close()
+      await rm(draft, { force: true })
+    }
+  })
+}
+
+/** Returns the folder to which the previous files were moved, or null if there were none. A bad backup changes nothing. */
+export async function restoreBackup(folder: string, file: string): Promise<string | null> {
+  return replaceDatabase(folder, await readBackup(file), 'before-restore')
+}
+
+async function checkTarget(folder: string, file: string): Promise<void> {
+  const isInside = join(await realpath(dirname(file)), sep).startsWith(join(await realpath(folder), sep))
+  if (isInside) throw new Error(`${file} is inside that folder`)
+  const existing = await stat(file).catch((error: unknown) => (isMissing(error) ? null : Promise.reject(error)))
+  if (existing === null || (existing.isFile() && (existing.size === 0 || (await textAt(file, 0, MAGIC.length)) === MAGIC))) return
+  throw new Error(`${file} exists and is not a backup, so it is not overwritten`)
+}
+
+async function* encode(records: AsyncIterable<StoredRecord>, digest: RecordDigest): AsyncGenerator<string> {
+  const hash = createHash('sha256')
+  let chunk = HEADER
+  for await (const [key, value] of records) {
+    digest.add([key, value])
+    chunk += `${JSON.stringify([key, Buffer.from(value).toString('base64')])}\n`
+    if (chunk.length < CHUNK_LENGTH) continue
+    hash.update(chunk)
+    yield chunk
+    chunk = ''
+  }
+  yield chunk + trailerOf(hash.update(chunk).digest('hex'))
+}
+
+/** Verifies the whole file before it returns any record. */
+async function readBackup(file: string): Promise<AsyncIterable<StoredRecord>> {
+  const stats = await stat(file).catch((error: unknown) => Promise.reject(isMissing(error) ? new Error(`${file} does not exist`) : error))
+  if (!stats.isFile()) throw new Error(`${file} is not a file`)
+  const header = await textAt(file, 0, HEADER.length)
+  if (!HEADER.startsWith(header)) {
+    const isNewer = /^flotilla-backup [2-9]\n/.test(header)
+    throw new Error(`${file} ${isNewer ? 'was written by a newer Flotilla' : 'is not a backup of Flotilla, or its beginning is damaged'}`)
+  }
+  const end = stats.size - TRAILER_BYTES
+  const trailer = end < HEADER.length ? '' : await textAt(file, end, TRAILER_BYTES)
+  if (!/^sha256 [\da-f]{64}\n$/.test(trailer)) throw new Error(`${file} is truncated or damaged: it does not end with its checksum`)
+  const hash = createHash('sha256')
+  for await (const chunk of createReadStream(file, { end: end - 1 })) hash.update(chunk as Buffer)
+  if (trailer !== trailerOf(hash.digest('hex'))) throw new Error(`${file} is damaged: its checksum does not match`)
+  return decode(file, end, trailer)
+}
+
+async function* decode(file: string, end: number, trailer: string): AsyncGenerator<StoredRecord> {
+  const hash = createHash('sha256')
+  const input = createReadStream(file, { end: end - 1 })
+  try {
+    for await (const line of createInterface({ input })) {
+      hash.update(`${line}\n`)
+      if (`${line}\n` === HEADER) continue
+      const [key, base64] = JSON.parse(line) as [string, string]
+      const value = Buffer.from(base64, 'base64')
+      if (key === VERSION_KEY) checkVersion(value)
+      yield [key, value]
+    }
+  } finally {
+    input.destroy()
+  }
+  if (trailer !== trailerOf(hash.digest('hex'))) throw new Error(`${file} changed while it was read`)
+}
+
+async function textAt(file: string, start: number, length: number): Promise<string> {
+  return (await buffer(createReadStream(file, { start, end: start + length - 1 }))).toString()
+}

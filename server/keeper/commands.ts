@@ -1,0 +1,118 @@
+/** The operator's commands for a folder of kept lists or rooms: `lists`, `delete`, `backup`, `restore` and `repair`. */
+import { existsSync } from 'node:fs'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { isLink, readLink } from '../../shared/wire/wrapped-link.ts'
+import { logNothing, reasonOf } from '../log.ts'
+import { Problems } from '../problems.ts'
+import { readSettings } from '../settings.ts'
+import { restoreBackup, writeBackup } from './backup.ts'
+import { requestDeletion } from './delete-requests.ts'
+import { inspectFolder, returnToOwner } from './folder-files.ts'
+import { inventoryOf, type InventoryEntry } from './inventory.ts'
+import { Keeper, KEEPER_LIMITS } from './keeper.ts'
+import { FolderInUse, isInUse } from './leveldb/database.ts'
+import { repairFolder } from './salvage.ts'
+
+/** A server looks for requests every second. */
+const REQUEST_TIMEOUT_MS = 5_000
+
+interface OperatorCommand {
+  /** Begins the message if it fails. The folder follows. */
+  readonly failure: string
+  readonly run: (folder: string, argument: string) => Promise<void>
+}
+
+const COMMANDS: Readonly<Record<string, OperatorCommand>> = {
+  lists: { failure: 'Cannot read', run: showLists },
+  delete: { failure: 'Cannot delete the list from', run: deleteList },
+  backup: { failure: 'Cannot back up', run: backUp },
+  restore: { failure: 'Cannot restore', run: restore },
+  repair: { failure: 'Cannot repair', run: repair },
+}
+
+async function showLists(folder: string): Promise<void> {
+  const { lists, damage } = await inventoryOf(folder)
+  const row = (id: string, since: string, entries: string, size: string, state: string): string =>
+    `${id.padEnd(22)}  ${since.padEnd(16)}  ${entries.padStart(8)}  ${size.padStart(9)}  ${state}`
+  if (lists.length > 0) say(row('ID', 'SINCE (UTC)', 'ENTRIES', 'SIZE', 'STATE'))
+  for (const { id, since, entries, bytes, isDamaged } of lists) {
+    const time = since === null ? '?' : new Date(since).toISOString().slice(0, 16).replace('T', ' ')
+    say(row(id, time, String(entries), `${Math.ceil(bytes / 1024)} KB`, isDamaged ? 'damaged' : 'ok'))
+  }
+  say(`${countOf(lists)} in ${folder}.`)
+  if (damage.length > 0) throw new Error(`it is damaged (${damage.join('; ')}). The server's next start or \`flotilla repair\` rebuilds it`)
+}
+
+async function deleteList(folder: string, idOrLink: string): Promise<void> {
+  const read = readLink(idOrLink, { host: '' })
+  const find = async (): Promise<string | undefined> =>
+    (await inventoryOf(folder)).lists.find(({ id }) => id === idOrLink || (isLink(read) && id === keysOf(read.link.secret).room))?.id
+  const id = await find()
+  if (id === undefined) throw new Error('it has no list with this id or link. `flotilla lists` shows the ids')
+  if (await isInUse(folder)) {
+    const isTaken = await requestDeletion(folder, id, REQUEST_TIMEOUT_MS)
+    if (!isTaken) throw new Error('a process that takes no requests is using it, such as an app or `flotilla keep`. Stop that first')
+    if ((await find()) !== undefined) throw new Error('the server could not delete it. Its log says why')
+  } else await deleteOffline(folder, id)
+  say(`Deleted the list ${id} from ${folder}. Browsers and backups keep their copies.`)
+}
+
+async function deleteOffline(folder: string, id: string): Promise<void> {
+  const log: typeof logNothing = (event, { why } = {}) => void (why === undefined || warn(`${event}: ${why}`))
+  const takeSeat = (): never => {
+    throw new Error('no list is opened without a server')
+  }
+  const keeper = await Keeper.open(
+    { folder, name: '', limits: KEEPER_LIMITS, redis: null, takeSeat, log, problems: new Problems(log) },
+    false,
+  )
+  const refusal = await keeper.keep({ secret: keeper.lists.get(id) ?? '', on: false }, id, null).finally(() => keeper.close())
+  if (refusal !== null) throw new Error('the change could not be stored')
+}
+
+async function backUp(folder: string, file: string): Promise<void> {
+  const { lists } = await inventoryOf(folder)
+  for (const damage of await writeBackup(folder, file)) warn(`${damage}. The backup has the corrected records.`)
+  for (const { id } of lists.filter(({ isDamaged }) => isDamaged)) warn(`The list ${id} is damaged, and is so in the backup.`)
+  say(`Backed up ${countOf(lists)} from ${folder} to ${file}, and verified it. Whoever has this file can open them.`)
+}
+
+async function restore(folder: string, file: string): Promise<void> {
+  const previous = await restoreBackup(folder, file)
+  say(`Restored ${countOf((await inventoryOf(folder)).lists)} from ${file} to ${folder}, and verified them.`)
+  if (previous !== null) say(`The previous contents are in ${previous}. Remove that folder when you no longer need it.`)
+}
+
+async function repair(folder: string): Promise<void> {
+  if ((await inspectFolder(folder)).database === 'none') throw new Error('nothing was ever kept there. --keep can name another folder')
+  say(`${(await repairFolder(folder, 'all')) ?? `The files in ${folder} are not damaged`}.`)
+}
+
+const countOf = ({ length }: readonly InventoryEntry[]): string => (length === 1 ? '1 list' : `${length} lists`)
+const say = (line: string): void => void process.stdout.write(`${line}\n`)
+const warn = (line: string): void => void process.stderr.write(`${line}\n`)
+
+async function main([name = '', argument = '']: readonly string[]): Promise<number> {
+  const command = COMMANDS[name]
+  const settings = readSettings({ KEEP: process.env['KEEP'] }, '')
+  const folder = 'wrong' in settings ? undefined : settings.keep
+  if (command === undefined || folder === undefined) {
+    warn(command === undefined ? `Unexpected: ${name}` : 'KEEP is off. --keep can name the folder.')
+    return 2
+  }
+  const isNew = !existsSync(folder)
+  try {
+    await command.run(folder, argument)
+    return 0
+  } catch (error) {
+    warn(`${command.failure} ${folder}: ${reasonOf(error)}.${error instanceof FolderInUse ? ' Stop it first. Nothing was changed.' : ''}`)
+    return 1
+  } finally {
+    if (name !== 'lists' && name !== 'backup') await returnToOwner(folder, isNew).catch(() => {})
+  }
+}
+
+process.umask(0o077)
+// As in `flotilla lists | head`.
+process.stdout.on('error', () => {})
+process.exitCode = await main(process.argv.slice(2))

@@ -1,0 +1,142 @@
+/** Which files in a keeper's folder are its own, who may read them, and how all of them are replaced. */
+import { chmod, lchown, mkdir, mkdtemp, open, readdir, realpath, rename, rm, stat } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
+import { createDatabase, FolderInUse, isInUse } from './leveldb/database.ts'
+import { isMissing, type StoredRecord } from './leveldb/snapshot.ts'
+
+/** LevelDB deletes or overwrites every file with such a name. */
+const CLAIMED = /^(?:CURRENT|LOCK|LOG|LOG\.old|MANIFEST-\d+|\d+\.(?:log|ldb|sst|dbtmp))$/
+/** What is left if the creation of a database fails. */
+const UNFINISHED = /^(?:LOCK|LOG|LOG\.old|MANIFEST-000001|000001\.dbtmp)$/
+/** What systems put into any folder, the server's certificate, requests of `flotilla delete`, and folders that were set aside. */
+const HARMLESS =
+  /^(?:lost\+found|\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.gitkeep|\.gitignore|\.keep|\.nfs\w+|https\.pem|delet(?:e|ing)-[\w-]{16,}|(?:damaged|before-restore)-\d{8}T.*)$/
+const STAGING = 'flotilla-staging-'
+/** LevelDB numbers its files in order, so a name such as 20261224.log is not one of them. */
+const NUMBERS_AHEAD = 1_000_000
+
+export interface FolderContents {
+  /** `incomplete`: there are files of a database, but not CURRENT, which says which of them count. */
+  readonly database: 'none' | 'present' | 'incomplete'
+  readonly own: readonly string[]
+  readonly foreign: readonly string[]
+}
+
+/** Writes nothing. Rejects if a database would be created among foreign files, or if LevelDB would delete one. */
+export async function inspectFolder(folder: string): Promise<FolderContents> {
+  const names = (await namesIn(folder)).filter((name) => !HARMLESS.test(name))
+  const firstLog = Math.min(...names.filter((name) => /^\d{6,}\.log$/.test(name)).map((name) => Number.parseInt(name, 10)))
+  const hasTraces = names.some((name) => /^(?:CURRENT|MANIFEST-\d+|\d+\.ldb)$/.test(name))
+  const isOwn = (name: string): boolean => {
+    if (!CLAIMED.test(name)) return name.startsWith(STAGING)
+    const [digits] = /^\d+/.exec(name) ?? []
+    return digits === undefined || (hasTraces && digits.length >= 6 && Number(digits) < firstLog + NUMBERS_AHEAD)
+  }
+  const [own, foreign] = [names.filter(isOwn), names.filter((name) => !isOwn(name))]
+  const database = own.includes('CURRENT') ? 'present' : own.every((name) => UNFINISHED.test(name)) ? 'none' : 'incomplete'
+  // Earlier releases created their database beside other files, and such a folder must still open.
+  const refused = database === 'none' ? foreign : foreign.filter((name) => CLAIMED.test(name))
+  if (refused.length > 0) throw new Error(`it has files that are not Flotilla's (${someOf(refused)}). Move them, or name an empty folder`)
+  return { database, own, foreign }
+}
+
+/** Creates the folder if it is missing, and closes it to other users. Returns why it stays open to them, or null. */
+export async function makePrivate(folder: string, { own, foreign }: FolderContents): Promise<string | null> {
+  await mkdir(folder, { recursive: true, mode: 0o700 })
+  if (foreign.length === 0) return chmod(folder, 0o700).then(() => null, String)
+  // Other programs may depend on this folder's mode.
+  await Promise.allSettled(own.filter((name) => CLAIMED.test(name)).map((name) => chmod(join(folder, name), 0o600)))
+  return `the folder keeps its mode, because it has files that are not Flotilla's (${someOf(foreign)})`
+}
+
+/** Removes what an interrupted restore or repair has left. Call it only with the database open. */
+export async function removeStaging(folder: string, { own }: FolderContents): Promise<void> {
+  for (const name of own) if (name.startsWith(STAGING)) await rm(join(folder, name), { recursive: true, force: true })
+}
+
+/**
+ * Replaces the database by one with these records. Returns the folder to which the previous files were moved, or null if there were none.
+ * CURRENT leaves first and arrives last, so a folder with files of both is never opened, wherever this is interrupted.
+ */
+export async function replaceDatabase(
+  folder: string,
+  records: AsyncIterable<StoredRecord>,
+  reason: 'damaged' | 'before-restore',
+): Promise<string | null> {
+  const contents = await inspectFolder(folder)
+  await makePrivate(folder, contents)
+  if (await isInUse(folder)) throw new FolderInUse()
+  const staging = await mkdtemp(join(folder, STAGING))
+  try {
+    await createDatabase(staging, records)
+    const previous = contents.database === 'none' ? null : await setAside(folder, reason)
+    const files = (await readdir(staging)).filter((name) => name !== 'LOCK' && name !== 'CURRENT')
+    for (const group of [files, ['CURRENT']]) {
+      for (const name of group) {
+        await chmod(join(staging, name), 0o600)
+        await rename(join(staging, name), join(folder, name))
+      }
+      await syncFolder(folder)
+    }
+    await Promise.allSettled([chmod(join(folder, 'LOCK'), 0o600)])
+    return previous
+  } finally {
+    await rm(staging, { recursive: true, force: true })
+  }
+}
+
+/** LOCK stays, so that all processes go on locking the same file. */
+async function setAside(folder: string, reason: string): Promise<string> {
+  const time = new Date().toISOString().replaceAll(/[-:]|\..*/g, '')
+  const inside = await mkdtemp(join(folder, `${reason}-${time}-`))
+  const beside = `${await realpath(folder)}.${basename(inside)}`
+  // The folder may be a mount point, or its parent read-only.
+  const aside = await rename(inside, beside).then(
+    () => beside,
+    () => inside,
+  )
+  const hadCurrent = (await readdir(folder)).includes('CURRENT')
+  if (hadCurrent) await rename(join(folder, 'CURRENT'), join(aside, 'CURRENT'))
+  // A server may have started while the new database was written. Without CURRENT, no other one can.
+  if (await isInUse(folder)) {
+    if (hadCurrent) await rename(join(aside, 'CURRENT'), join(folder, 'CURRENT'))
+    await rm(aside, { recursive: true })
+    throw new FolderInUse()
+  }
+  for (const name of await readdir(folder)) if (CLAIMED.test(name) && name !== 'LOCK') await rename(join(folder, name), join(aside, name))
+  await syncFolder(aside)
+  return aside
+}
+
+/** The folders with damaged files that repairs have set aside, and that the operator has not removed yet. */
+export async function damagedCopiesOf(folder: string): Promise<readonly string[]> {
+  const real = await realpath(folder)
+  const within = async (parent: string, prefix: string): Promise<readonly string[]> =>
+    (await readdir(parent).catch(() => [])).filter((name) => name.startsWith(prefix)).map((name) => join(parent, name))
+  return [...(await within(dirname(real), `${basename(real)}.damaged-`)), ...(await within(real, 'damaged-'))]
+}
+
+/**
+ * After a command that root ran: gives the database to the folder's owner, so that a server under that user can open it. A folder that the
+ * command has created goes to the owner of its parent.
+ */
+export async function returnToOwner(folder: string, isNew: boolean): Promise<void> {
+  if (process.getuid?.() !== 0) return
+  const { own } = await inspectFolder(folder)
+  const { uid, gid } = await stat(isNew ? dirname(folder) : folder)
+  await Promise.allSettled([...(isNew ? [folder] : []), ...own.map((name) => join(folder, name))].map((path) => lchown(path, uid, gid)))
+}
+
+/** Makes renames in a folder durable. Windows has no such call. */
+export async function syncFolder(folder: string): Promise<void> {
+  if (process.platform === 'win32') return
+  const handle = await open(folder)
+  await handle.sync().finally(() => handle.close())
+}
+
+/** None if the folder does not exist. */
+export function namesIn(folder: string): Promise<readonly string[]> {
+  return readdir(folder).catch((error: unknown) => (isMissing(error) ? [] : Promise.reject(error)))
+}
+
+const someOf = (names: readonly string[]): string => names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '')

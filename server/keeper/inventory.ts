@@ -1,0 +1,62 @@
+/** What a keeper's folder holds. It is read from the files, so another process may be using the folder. */
+import { decodeRecord } from '../../shared/wire/record.ts'
+import { inspectFolder } from './folder-files.ts'
+import { withSnapshot, type DatabaseSnapshot } from './leveldb/snapshot.ts'
+import { readListRecord, readNodeRecord } from './registry.ts'
+import { checkVersion, INCOMPLETE, VERSION_KEY } from './storage.ts'
+
+export interface InventoryEntry {
+  /** Its signaling room, which does not open the list. */
+  readonly id: string
+  /** When somebody asked to keep it, or when a room was last opened. Null if that record is damaged. */
+  readonly since: number | null
+  /** The length of its log, as last noted. */
+  readonly entries: number
+  readonly bytes: number
+  readonly isDamaged: boolean
+}
+
+export interface Inventory {
+  /** The oldest first. */
+  readonly lists: readonly InventoryEntry[]
+  /** A phrase for each damaged file. */
+  readonly damage: readonly string[]
+}
+
+/** Rejects if the folder has no database, or an incomplete one. */
+export async function readFolder<T>(folder: string, use: (snapshot: DatabaseSnapshot) => Promise<T>): Promise<T> {
+  const { database } = await inspectFolder(folder)
+  if (database === 'none') throw new Error('nothing was ever kept there. --keep can name another folder')
+  if (database === 'incomplete') throw new Error(INCOMPLETE)
+  return withSnapshot(folder, use)
+}
+
+export function inventoryOf(folder: string): Promise<Inventory> {
+  return readFolder(folder, async (snapshot) => {
+    const since = new Map<string, number | null>()
+    const nodes = new Map<string, { readonly node: string; readonly entries: number }[]>()
+    const journals = new Map<string, { readonly bytes: number; readonly isDamaged: boolean }>()
+    for await (const [key, value] of snapshot.records()) {
+      const [table, first = '', second = ''] = key.split('/')
+      if (table === VERSION_KEY) checkVersion(value)
+      else if (table === 'list') since.set(first, readListRecord(first, value)?.visitedAt ?? null)
+      else if (table === 'node') {
+        nodes.set(first, [...(nodes.get(first) ?? []), { node: second, entries: readNodeRecord(first, second, value)?.lastIndex ?? 0 }])
+      } else if (table === 'journal') {
+        const { bytes = 0, isDamaged = false } = journals.get(first) ?? {}
+        journals.set(first, { bytes: bytes + value.length, isDamaged: isDamaged || !decodeRecord(Number(second), value).ok })
+      }
+    }
+    const lists = [...since].map(([id, at]): InventoryEntry => {
+      const own = (nodes.get(id) ?? []).map(({ node, entries }) => ({ entries, bytes: 0, isDamaged: false, ...journals.get(node) }))
+      return {
+        id,
+        since: at,
+        entries: Math.max(0, ...own.map(({ entries }) => entries)),
+        bytes: own.reduce((sum, { bytes }) => sum + bytes, 0),
+        isDamaged: at === null || own.some(({ isDamaged }) => isDamaged),
+      }
+    })
+    return { lists: lists.toSorted((a, b) => (a.since ?? 0) - (b.since ?? 0)), damage: snapshot.damage }
+  })
+}

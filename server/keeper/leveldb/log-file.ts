@@ -1,0 +1,99 @@
+/** Reads a write-ahead log (`.log`) or a MANIFEST, and verifies its checksums. See doc/log_format.md in LevelDB's source. */
+import { corrected, matches, matchingLength } from './checksum.ts'
+import { ByteReader, type KeyVersion, type OnDamage } from './encoding.ts'
+
+const BLOCK_BYTES = 32 * 1024
+/** Checksum and length. The type follows, and is the first byte that the checksum covers. */
+const HEADER_BYTES = 6
+const [FULL, FIRST, MIDDLE, LAST] = [1, 2, 3, 4]
+
+/** The records that are intact or could be corrected. An unfinished last one is no damage: a crash or a running writer leaves it. */
+export function recordsIn(file: Buffer, onDamage: OnDamage): readonly Buffer[] {
+  const records: Buffer[] = []
+  let parts: Buffer[] | null = null
+  for (let start = 0; start < file.length; start += BLOCK_BYTES) {
+    for (const fragment of fragmentsIn(file.subarray(start, start + BLOCK_BYTES), onDamage)) {
+      const type = fragment?.[0]
+      if (type === FULL || type === FIRST) parts = []
+      if (fragment === null || parts === null) {
+        onDamage('lost')
+        parts = null
+        continue
+      }
+      parts.push(fragment.subarray(1))
+      if (type === FIRST || type === MIDDLE) continue
+      records.push(Buffer.concat(parts))
+      parts = null
+    }
+  }
+  return records
+}
+
+/** Each begins with its type. Null stands for one that is lost. */
+function* fragmentsIn(block: Buffer, onDamage: OnDamage): Generator<Buffer | null> {
+  for (let at = 0; at + HEADER_BYTES < block.length;) {
+    const [stored, length] = [block.readUInt32LE(at), block.readUInt16LE(at + 4) + 1]
+    const rest = block.subarray(at + HEADER_BYTES)
+    let fragment: Buffer | null = rest.subarray(0, length)
+    if (length > rest.length || !matches(fragment, stored)) {
+      const realLength = matchingLength(rest, () => stored)
+      if (realLength !== null) fragment = rest.subarray(0, realLength)
+      else if (length <= rest.length) fragment = corrected(fragment, stored)
+      else if (at + HEADER_BYTES + length <= BLOCK_BYTES && isType(rest[0]!)) return
+      else fragment = null
+      if (fragment !== null) onDamage('corrected')
+    }
+    yield fragment !== null && isType(fragment[0]!) ? fragment : null
+    at += HEADER_BYTES + (fragment?.length ?? length)
+  }
+}
+
+const isType = (byte: number): boolean => byte >= FULL && byte <= LAST
+
+/** The changes in a record of a write-ahead log. Throws a RangeError if it is malformed. */
+export function versionsInBatch(record: Buffer): readonly KeyVersion[] {
+  const reader = new ByteReader(record)
+  const first = Number(reader.take(8).readBigUInt64LE())
+  const count = reader.uint(4)
+  const versions: KeyVersion[] = []
+  while (versions.length < count) {
+    const isPut = reader.uint(1) === 1
+    versions.push({ key: reader.prefixed().toString(), sequence: first + versions.length, value: isPut ? reader.prefixed() : null })
+  }
+  return versions
+}
+
+/** Which files make up the database. */
+export interface Manifest {
+  readonly tables: ReadonlySet<number>
+  /** Write-ahead logs with this number or a higher one are not in tables yet. 0 in a database that was never opened. */
+  readonly firstLog: number
+  readonly lastSequence: number
+}
+
+/** Applies the records of a MANIFEST. The tags are those of db/version_edit.cc. Throws a RangeError if they are malformed. */
+export function manifestOf(records: readonly Buffer[]): Manifest {
+  if (records.length === 0) throw new RangeError('the manifest is empty')
+  const manifest = { tables: new Set<number>(), firstLog: 0, lastSequence: 0 }
+  for (const record of records) {
+    const reader = new ByteReader(record)
+    while (!reader.isDone) {
+      const tag = reader.varint()
+      // These begin with a level.
+      if (tag >= 5 && tag <= 7) reader.varint()
+      if (tag === 1 || tag === 5) reader.prefixed()
+      else if (tag === 2) manifest.firstLog = reader.varint()
+      else if (tag === 3 || tag === 9) reader.varint()
+      else if (tag === 4) manifest.lastSequence = reader.varint()
+      else if (tag === 6) manifest.tables.delete(reader.varint())
+      else if (tag === 7) {
+        manifest.tables.add(reader.varint())
+        // The size, the smallest key and the largest.
+        reader.varint()
+        reader.prefixed()
+        reader.prefixed()
+      } else throw new RangeError('the manifest has an unknown tag')
+    }
+  }
+  return manifest
+}

@@ -1,0 +1,90 @@
+/** The server of a list that `flotilla keep` keeps: which certificate to trust, and why it cannot be reached. */
+import type { X509Certificate } from 'node:crypto'
+import { get as getHttp, type IncomingMessage } from 'node:http'
+import { Agent, get as getHttps } from 'node:https'
+import { isIP } from 'node:net'
+import { connect } from 'node:tls'
+
+const TIMEOUT_MS = 5_000
+
+const REASONS: Readonly<Record<string, string>> = {
+  ECONNREFUSED: 'nothing listens at that port',
+  ENOTFOUND: 'its name is not known',
+  EAI_AGAIN: 'its name cannot be looked up now',
+  ENETUNREACH: 'there is no network that leads there',
+  EHOSTUNREACH: 'there is no network that leads there',
+  ABORT_ERR: 'it does not answer',
+  EPROTO: 'that port does not speak https',
+  ECONNRESET: 'it closes the connection, as an https port does for http',
+}
+
+export interface ConnectFailure {
+  readonly why: string
+  /** Waiting does not help. */
+  readonly isFinal: boolean
+}
+
+export class RemoteServer {
+  /** With a slash at the end. */
+  readonly url: string
+  /** For all connections to it. Undefined for http. */
+  readonly agent: Agent | undefined
+  readonly #trusted: readonly string[]
+
+  /** `trusted`: SHA-256 fingerprints of self-signed certificates, with or without colons. */
+  constructor(url: string, trusted: readonly string[]) {
+    this.url = url
+    this.agent = url.startsWith('https:') ? new Agent() : undefined
+    this.#trusted = trusted.map(normalized)
+  }
+
+  /** Null if a signaling server answers. If it presents a trusted certificate, `agent` accepts that from now on. */
+  async probe(): Promise<ConnectFailure | null> {
+    const certificate = this.agent === undefined ? undefined : await this.#certificate()
+    if (this.agent !== undefined && certificate !== undefined && this.#isTrusted(certificate.fingerprint256)) {
+      this.agent.options.ca = certificate.toString()
+      // The fingerprint takes the place of the name, which a home server's certificate lacks for its IP address.
+      this.agent.options.checkServerIdentity = (_, { fingerprint256 }) =>
+        this.#isTrusted(fingerprint256) ? undefined : new Error('its certificate has changed')
+    }
+    try {
+      const { statusCode } = await this.#request()
+      // A signaling server refuses a handshake without a transport with 400.
+      return statusCode === 400 ? null : { why: `it answers with status ${statusCode}, and not as a Flotilla server`, isFinal: false }
+    } catch (error) {
+      const { code = '', message } = error as NodeJS.ErrnoException
+      if (certificate === undefined || !/CERT|SIGNATURE/.test(code)) return { why: REASONS[code] ?? (message || code), isFinal: false }
+      const advice = `If that is the fingerprint in the server's log, add: --trust ${certificate.fingerprint256}`
+      return { why: `its certificate is not trusted (${message}).\n${advice}`, isFinal: true }
+    }
+  }
+
+  #isTrusted(fingerprint: string): boolean {
+    return this.#trusted.includes(normalized(fingerprint))
+  }
+
+  #request(): Promise<IncomingMessage> {
+    const get = this.agent === undefined ? getHttp : getHttps
+    return new Promise((resolve, reject) => {
+      const options = { agent: this.agent ?? false, signal: AbortSignal.timeout(TIMEOUT_MS) }
+      get(`${this.url}socket.io/`, options, (response) => resolve(response.resume())).on('error', reject)
+    })
+  }
+
+  /** Only fetches it, and sends nothing over the unverified connection. */
+  #certificate(): Promise<X509Certificate | undefined> {
+    const { hostname, port } = new URL(this.url)
+    const host = hostname.replace(/^\[(.*)\]$/, '$1')
+    return new Promise((resolve) => {
+      const socket = connect({ host, port: Number(port || 443), rejectUnauthorized: false, ...(isIP(host) === 0 && { servername: host }) })
+      const end = (certificate?: X509Certificate): void => {
+        resolve(certificate)
+        socket.destroy()
+      }
+      socket.setTimeout(TIMEOUT_MS, () => end())
+      socket.on('error', () => end()).on('secureConnect', () => end(socket.getPeerX509Certificate()))
+    })
+  }
+}
+
+const normalized = (fingerprint: string): string => fingerprint.replaceAll(/[:\s]/g, '').toLowerCase()

@@ -1,0 +1,40 @@
+/** Rebuilds a damaged folder from the records that can still be read. */
+import { replaceDatabase } from './folder-files.ts'
+import { withSnapshot, type DatabaseSnapshot, type StoredRecord } from './leveldb/snapshot.ts'
+
+/**
+ * Returns what was found and done, or null if nothing is damaged. The damaged files are set aside, never deleted. `logs` skips the tables,
+ * which take most of the time.
+ */
+export function repairFolder(folder: string, scope: 'all' | 'logs'): Promise<string | null> {
+  return withSnapshot(folder, async (snapshot) => {
+    if (scope === 'all') await snapshot.verifyTables()
+    if (snapshot.damage.length === 0) return null
+    const aside = await replaceDatabase(folder, salvaged(snapshot), 'damaged')
+    const outcome = snapshot.hasLoss ? 'was rebuilt from what could be read, and records may be lost' : 'was rebuilt, and nothing is lost'
+    return `${snapshot.damage.join('; ')}. The folder ${outcome}. The damaged files are in ${aside}`
+  })
+}
+
+/**
+ * The readable records, with the references between them restored (docs/formats.md). An empty value stands for a lost record, and the
+ * registry treats it as damaged.
+ */
+async function* salvaged(snapshot: DatabaseSnapshot): AsyncGenerator<StoredRecord> {
+  const keys = await snapshot.keys()
+  if (!snapshot.hasLoss) return yield* snapshot.records()
+  const roomOfNode = new Map<string, string>()
+  for await (const [key, value] of snapshot.records()) {
+    const [table, first = '', second = ''] = key.split('/')
+    const [, room] = table === 'room-of' ? (/^"([\w-]+)"$/.exec(Buffer.from(value).toString()) ?? []) : []
+    if (table === 'node') roomOfNode.set(second, first)
+    else if (room !== undefined) roomOfNode.set(first, room)
+  }
+  for await (const record of snapshot.records()) {
+    const [table, node = ''] = record[0].split('/')
+    // Nothing would ever open a journal without a list, nor delete it when the list is stopped.
+    if (table !== 'journal' || roomOfNode.has(node)) yield record
+  }
+  const expected = new Set([...roomOfNode].flatMap(([node, room]) => [`list/${room}`, `node/${room}/${node}`, `room-of/${node}`]))
+  for (const key of expected) if (!keys.has(key)) yield [key, new Uint8Array()]
+}

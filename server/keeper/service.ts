@@ -1,0 +1,112 @@
+/** Runs the keeper of a server: opens it as soon as its folder can be used, and then watches the folder and its disk. */
+import { existsSync } from 'node:fs'
+import { reasonOf } from '../log.ts'
+import { serveDeletions } from './delete-requests.ts'
+import { damagedCopiesOf, namesIn } from './folder-files.ts'
+import { Keeper } from './keeper.ts'
+import { FolderInUse } from './leveldb/database.ts'
+import { hasFreeSpace } from './storage.ts'
+
+type KeeperOptions = Parameters<typeof Keeper.open>[0] & { readonly count: (event: string) => void }
+
+const FIRST_RETRY_MS = 250
+const RETRY_MAX_MS = 5_000
+/**
+ * A process that holds the folder for longer is not a predecessor on its way out, but another server. It must find its folder free when
+ * it restarts.
+ */
+const IN_USE_TIMEOUT_MS = 10 * 60_000
+const CHECK_EVERY_MS = 1_000
+
+export class KeeperService {
+  /** Null until the folder could be opened. */
+  keeper: Keeper | null = null
+  /** Why there is no keeper. Null if there is one. */
+  failure: unknown = null
+  readonly #options: KeeperOptions
+  readonly #startedAt = performance.now()
+  #timer: NodeJS.Timeout | undefined
+  #running: Promise<void> = Promise.resolve()
+  #hadDatabase = false
+  #isClosed = false
+
+  private constructor(options: KeeperOptions) {
+    this.#options = options
+  }
+
+  /** Makes the first attempt, and never rejects. */
+  static async open(options: KeeperOptions): Promise<KeeperService> {
+    const service = new KeeperService(options)
+    await service.#tryToOpen()
+    if (service.keeper !== null) await service.#checkFolder()
+    return service
+  }
+
+  /** Call it once tabs can be seated. `onOpened` is called if a later attempt succeeds. */
+  start(onOpened: (keeper: Keeper) => void): void {
+    if (this.keeper === null) this.#retry(FIRST_RETRY_MS, onOpened)
+    else this.#watch(this.keeper)
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    clearTimeout(this.#timer)
+    await this.#running
+    await this.keeper?.close()
+  }
+
+  async #tryToOpen(): Promise<void> {
+    const { folder, problems } = this.#options
+    try {
+      this.keeper = await Keeper.open(this.#options, !existsSync(folder))
+      this.failure = null
+      problems.resolve('no-keeper')
+    } catch (error) {
+      this.failure = error
+      problems.report('no-keeper', reasonOf(error))
+    }
+  }
+
+  #retry(backoff: number, onOpened: (keeper: Keeper) => void): void {
+    if (this.failure instanceof FolderInUse && performance.now() - this.#startedAt > IN_USE_TIMEOUT_MS) return
+    this.#schedule(backoff, async () => {
+      await this.#tryToOpen()
+      if (this.#isClosed) return
+      if (this.keeper === null) return this.#retry(Math.min(2 * backoff, RETRY_MAX_MS), onOpened)
+      onOpened(this.keeper)
+      this.#watch(this.keeper)
+    })
+  }
+
+  #watch(keeper: Keeper): void {
+    const { folder, log } = this.#options
+    const remove = async (room: string): Promise<void> =>
+      log('deleted', { refusal: await keeper.keep({ secret: keeper.lists.get(room) ?? '', on: false }, room, null) })
+    this.#schedule(CHECK_EVERY_MS, async () => {
+      const names = await this.#checkFolder()
+      serveDeletions(folder, names, remove).catch((error: unknown) => log('not-forgotten', { why: reasonOf(error) }))
+      this.#watch(keeper)
+    })
+  }
+
+  /** Returns the names of the files in the folder. */
+  async #checkFolder(): Promise<readonly string[]> {
+    const { folder, problems } = this.#options
+    const names = await namesIn(folder).catch((): readonly string[] => [])
+    const hasDatabase = names.includes('CURRENT')
+    this.#hadDatabase ||= hasDatabase
+    // LevelDB goes on writing to files that were deleted, and reports success.
+    if (hasDatabase) problems.resolve('folder-lost')
+    else if (this.#hadDatabase) problems.report('folder-lost', 'the folder or its file CURRENT was removed while the server runs')
+    if (await hasFreeSpace(folder).catch(() => true)) problems.resolve('disk-full')
+    else problems.report('disk-full', 'the disk is nearly full, so no further list is opened')
+    const [copy] = await damagedCopiesOf(folder).catch(() => [])
+    if (copy === undefined) problems.resolve('damaged-folder')
+    else problems.report('damaged-folder', `the folder was damaged and has been rebuilt. Remove ${copy} when you no longer need it`)
+    return names
+  }
+
+  #schedule(delay: number, task: () => Promise<void>): void {
+    if (!this.#isClosed) this.#timer = setTimeout(() => void (this.#running = task()), delay).unref()
+  }
+}

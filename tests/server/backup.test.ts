@@ -1,0 +1,87 @@
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { expect, test } from 'vitest'
+import { restoreBackup, writeBackup } from '../../server/keeper/backup.ts'
+import { changeFile, fileIn, filesIn, flipped, modeOf, newFolder, put, recordsOf, releasedFolder, withStorage } from './folders.ts'
+
+async function backupOf(folder: string): Promise<string> {
+  const file = newFolder()
+  await writeBackup(folder, file)
+  return file
+}
+
+test.each(['keeper', 'room'] as const)('K32: a backup of a %s folder restores the same records, in files of mode 600', async (kind) => {
+  const [folder, target] = [releasedFolder(kind), newFolder()]
+  const before = filesIn(folder)
+  const file = await backupOf(folder)
+  expect(filesIn(folder)).toEqual(before)
+  expect(await restoreBackup(target, file)).toBeNull()
+  expect(new Set([file, ...readdirSync(target).map((name) => join(target, name))].map(modeOf))).toEqual(new Set([0o600]))
+  expect(modeOf(target)).toBe(0o700)
+  expect(await recordsOf(target)).toEqual(await recordsOf(folder))
+})
+
+test('K32: a restore over a later state has nothing of that state, which is set aside whole', async () => {
+  const folder = releasedFolder()
+  const [earlier, file] = [await recordsOf(folder), await backupOf(folder)]
+  await withStorage(folder, (storage) => storage.write([put('later', 'x')]))
+  const previous = await restoreBackup(folder, file)
+  expect(previous).toBe(fileIn(dirname(folder), /^lists\.before-restore-/))
+  expect(await recordsOf(folder)).toEqual(earlier)
+  expect(await recordsOf(previous!)).toEqual({ ...earlier, later: '78' })
+})
+
+test('K32: a restore replaces a folder whose CURRENT is missing', async () => {
+  const folder = releasedFolder()
+  const file = await backupOf(folder)
+  rmSync(join(folder, 'CURRENT'))
+  await expect(backupOf(folder)).rejects.toThrow('CURRENT is missing')
+  await restoreBackup(folder, file)
+  expect(await recordsOf(folder)).toEqual(await recordsOf(releasedFolder()))
+})
+
+test('K32: a truncated or damaged backup is refused before the folder is touched', async () => {
+  const [folder, missing] = [releasedFolder(), newFolder()]
+  const file = await backupOf(folder)
+  const [bytes, before] = [readFileSync(file), filesIn(folder)]
+  const refused = async (content: Buffer, message: string): Promise<void> => {
+    writeFileSync(file, content)
+    for (const target of [folder, missing]) await expect(restoreBackup(target, file)).rejects.toThrow(message)
+  }
+  for (const length of [0, 5, bytes.indexOf('\n', 500) + 1, bytes.length - 1]) await refused(bytes.subarray(0, length), 'truncated')
+  for (const at of [0, 30, bytes.length >> 1, bytes.length - 5]) await refused(flipped(bytes, at, 1), 'damaged')
+  await refused(Buffer.from('flotilla-backup 2\n'), 'newer Flotilla')
+  expect([filesIn(folder), existsSync(missing)]).toEqual([before, false])
+})
+
+test('K32: a folder that is in use can be backed up, but not restored', async () => {
+  const folder = releasedFolder()
+  await withStorage(folder, async (storage) => {
+    await storage.write([put('newest', 'x')])
+    const [file, target] = [await backupOf(folder), newFolder()]
+    await expect(restoreBackup(folder, file)).rejects.toThrow('another process is using it')
+    await restoreBackup(target, file)
+    expect(await recordsOf(target)).toHaveProperty('newest')
+  })
+})
+
+test('K32: a restore into a folder with foreign files is refused', async () => {
+  const folder = newFolder()
+  mkdirSync(folder)
+  writeFileSync(join(folder, 'notes.txt'), '')
+  await expect(restoreBackup(folder, await backupOf(releasedFolder()))).rejects.toThrow('(notes.txt)')
+  expect(readdirSync(folder)).toEqual(['notes.txt'])
+})
+
+test('K32: a backup replaces an earlier one, but not with a damaged or missing folder, and no other file', async () => {
+  const folder = releasedFolder()
+  const file = await backupOf(releasedFolder('room'))
+  await writeBackup(folder, file)
+  const good = filesIn(dirname(file))
+  await expect(writeBackup(folder, join(folder, 'backup'))).rejects.toThrow('inside that folder')
+  await expect(writeBackup(folder, join(releasedFolder(), 'CURRENT'))).rejects.toThrow('is not a backup')
+  await expect(writeBackup(newFolder(), file)).rejects.toThrow('nothing was ever kept there')
+  changeFile(fileIn(folder, /\.ldb$/), (bytes) => bytes.subarray(0, 100))
+  await expect(writeBackup(folder, file)).rejects.toThrow('it is damaged')
+  expect(filesIn(dirname(file))).toEqual(good)
+})
