@@ -9,6 +9,9 @@ export const LIMITS = {
   /** How many deeds a list remembers besides edits, and how much text that was replaced. */
   pastDeeds: 2_000,
   pastText: 64 * 1024,
+  /** How many open conflicts a list records, and how much text they may have. It also remembers this many closed ones. */
+  conflicts: 1_000,
+  conflictText: 256 * 1024,
   listName: 200,
   entryBytes: 16 * 1024,
   /** The size of one message after reassembly. */
@@ -82,9 +85,11 @@ export const TAKE_LEVEL = 4
 export const PAST_LEVEL = 4
 /** From this level on, the state machine checks the conditions of commands. Below it, their sender does. */
 export const CONDITION_LEVEL = 5
+/** From this level on, a list records the conflicts between its clusters. */
+export const CONFLICT_LEVEL = 5
 /**
  * Level 2 added the expiry of sessions. Level 3 added unions, the command ids of undos, which unions need, and edits that are merged.
- * Level 4 added takes and the past. Level 5 added commands with conditions.
+ * Level 4 added takes and the past. Level 5 added recorded conflicts and commands with conditions.
  */
 export const LEVELS = { min: 1, max: 5 } as const
 const DAY = 24 * 60 * 60 * 1_000

@@ -3,7 +3,7 @@ import type { Status } from '../../shared/host/status.ts'
 import type { ListLives } from '../../shared/open-list/list-lives.ts'
 import { companyOf } from '../../shared/open-list/for-page.ts'
 import type { United } from '../../shared/open-list/list-replica.ts'
-import type { Conflict } from '../../shared/open-list/unseen.ts'
+import type { Conflict } from '../../shared/list/conflicts.ts'
 import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import type { List } from '../../shared/list/list.ts'
 import { isOf } from '../../shared/replica/session-name.ts'
@@ -11,7 +11,6 @@ import type { DeviceBack, GoingOn, GoingOnWish, Offer, ShownConflict } from '../
 import type { Fleet, Tab } from '../ui/view.ts'
 import type { Edits } from './edits.ts'
 import type { People } from './people.ts'
-import { ownerSession } from './replaced-words.ts'
 
 const UNLED_MS = 1_500
 const DAY_MS = 24 * 60 * 60 * 1_000
@@ -62,7 +61,7 @@ export class GoingOnState {
       copy: isStuck && hasList ? { asOf: agreedAt, waitsFor: lost } : null,
       offer: canGoOn && !isUnderWay ? this.#offer(lost, !hasList, wall) : null,
       isUnderWay,
-      conflicts: this.#conflicts(fleet.tabs.find((tab) => tab.me)?.person.id ?? ''),
+      conflicts: this.#conflicts(),
       back: this.#back,
     }
   }
@@ -75,7 +74,7 @@ export class GoingOnState {
       case 'use-that': {
         const conflict = this.#life.conflicts.find(({ id }) => id === wish.conflict)
         if (conflict !== undefined) this.#edits.use(conflict.use)
-        return void this.#life.decide(wish.conflict)
+        return void this.#life.decide(wish.conflict, conflict !== undefined)
       }
       case 'fine':
         return void this.#life.decide(wish.conflict)
@@ -90,12 +89,12 @@ export class GoingOnState {
     return { missing, isDue: isWithoutList || isAwaited || isLong }
   }
 
-  /** If the list already has the other version, nothing is left to decide. */
-  #conflicts(me: string): readonly ShownConflict[] {
+  #conflicts(): readonly ShownConflict[] {
     const { agreed } = this.#life.replica
-    // A take concerns only whoever took the item. The conflict is named after it.
-    const isTheirs = ({ what, id }: Conflict): boolean => what === 'holder' && !isOf(me, ownerSession(id.replace('holder by ', '')))
-    return this.#life.conflicts.flatMap((conflict) => (isTheirs(conflict) ? [] : (drawn(conflict, agreed) ?? [])))
+    return this.#life.conflicts.flatMap((conflict) => {
+      const shown = drawn(conflict, agreed)
+      return shown === null ? [] : { ...shown, isOfOthers: !conflict.isOwn }
+    })
   }
 }
 
@@ -119,7 +118,7 @@ function drawn({ id, what, use: [command, ...more] }: Conflict, list: List): Sho
       if (command.type === 'restore')
         return isThere ? next() : { id, is: 'gone', had: more.find((one) => one.type === 'edit')?.text ?? text }
       if (!isThere) return null
-      if (command.type === 'take') return slot.item.holder === undefined ? null : { id, is: 'taken', item: command.id, text }
+      if (command.type === 'take') return { id, is: 'taken', item: command.id, text, isFree: slot.item.holder === undefined }
       if (command.type === 'edit') return command.text === text ? next() : { id, is: 'text', item: command.id, had: command.text }
       if (command.type === 'check') return command.done === done ? next() : { id, is: 'done', item: command.id, text, had: command.done }
       return { id, is: what === 'place' ? 'place' : 'deleted', item: command.id, text }

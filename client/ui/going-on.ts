@@ -35,16 +35,16 @@ export interface Offer {
 
 /**
  * Something was changed on both sides. The list keeps its version until `{ do: 'use-that', conflict: id }`, or for good after `{ do: 'fine',
- * conflict: id }`. It is shown in the browser whose version was not kept. `item` is on the list, or was deleted there.
+ * conflict: id }`. `item` is on the list, or was deleted there. `isOfOthers`: the version that was not kept is that of somebody who is away.
  */
-export type ShownConflict = { readonly id: string } & (
+export type ShownConflict = { readonly id: string; readonly isOfOthers?: boolean } & (
   | { readonly is: 'name'; readonly had: string }
   | { readonly is: 'text'; readonly item: ItemId; readonly had: string }
   | { readonly is: 'done'; readonly item: ItemId; readonly text: string; readonly had: boolean }
   /** It was in another place. */
   | { readonly is: 'place'; readonly item: ItemId; readonly text: string }
-  /** The user had taken it, and somebody else has it now. */
-  | { readonly is: 'taken'; readonly item: ItemId; readonly text: string }
+  /** The user had taken it, and somebody else has it now, or has given it back since (`isFree`). */
+  | { readonly is: 'taken'; readonly item: ItemId; readonly text: string; readonly isFree?: boolean }
   /** It was deleted in this browser and changed elsewhere. */
   | { readonly is: 'deleted'; readonly item: ItemId; readonly text: string }
   /** It was changed in this browser and deleted elsewhere. */

@@ -2,12 +2,14 @@
 import { LEVELS, UNION_LEVEL } from '../limits.ts'
 import { sessionOf } from './commands.ts'
 import type { Command, CommandId, CommandResult } from './commands.ts'
+import { parseConflicts } from './conflicts.ts'
+import type { ConflictRecords } from './conflicts.ts'
 import type { List } from './list.ts'
 import { isCount, isFields, isId, parseCommand } from './parse.ts'
 
 /** The most parts of one union, and of all unfinished unions together. */
 const PARTS_MAX = 10_000
-const UNFINISHED_MAX = 8
+export const UNFINISHED_MAX = 8
 
 /** A command with the id that it had in the other state. */
 export interface Named {
@@ -27,17 +29,21 @@ export interface UnionPart {
   readonly sessions: readonly unknown[]
   readonly forgottenAt: number | null
   readonly commands: readonly (readonly [CommandId, Command])[]
+  /** From level 5 on: the conflicts to record and to close. */
+  readonly conflicts?: ConflictRecords
 }
 
 /** Null if the value is no union, or if this level has none. */
 export function parseUnion(value: unknown, level: number): UnionPart | null {
-  if (level < UNION_LEVEL || !isFields(value) || value['type'] !== 'union' || Object.keys(value).length !== 7) return null
+  if (level < UNION_LEVEL || !isFields(value) || value['type'] !== 'union') return null
+  const conflicts = Object.hasOwn(value, 'conflicts') ? parseConflicts(value['conflicts'], level) : undefined
+  if (conflicts === null || Object.keys(value).length !== (conflicts === undefined ? 7 : 8)) return null
   const { at, more, time, sessions, forgottenAt, commands } = value
   if (typeof more !== 'boolean' || !isCount(at) || !isCount(time) || !(forgottenAt === null || isCount(forgottenAt))) return null
   if (!Array.isArray(sessions) || !Array.isArray(commands)) return null
   const named = commands.map((one) => parseNamed(one, level))
   if (named.includes(null)) return null
-  return { type: 'union', at, more, time, sessions, forgottenAt, commands: named as UnionPart['commands'] }
+  return { type: 'union', at, more, time, sessions, forgottenAt, commands: named as UnionPart['commands'], ...(conflicts && { conflicts }) }
 }
 
 function parseNamed(value: unknown, level: number): readonly [CommandId, Command] | null {

@@ -1,16 +1,17 @@
 /**
- * Conflicts between two clusters of a list. This browser stores them until somebody decides. They have a record of their own, since a tab
- * that returns to an old node writes the record of that node anew.
+ * Conflicts that the list cannot record, as below level 5. This browser stores them until somebody decides. They have a record of their
+ * own, since a tab that returns to an old node writes the record of that node anew.
  */
 import { conflictsOf, noteOf } from '../copies/stored-nodes.ts'
 import type { NodeId } from '../host/ports.ts'
-import type { NodeRecord, Person, Registry } from '../life/ports.ts'
+import type { NodeRecord, Registry } from '../life/ports.ts'
 import { sessionOf } from '../list/commands.ts'
+import type { Conflict, RecordedConflict } from '../list/conflicts.ts'
 import type { List } from '../list/list.ts'
 import type { Index } from '../raft/types.ts'
 import { isOf } from '../replica/session-name.ts'
 import type { ClusterId } from '../wire/envelope.ts'
-import type { Conflict } from './unseen.ts'
+import { recordOf } from './conflict-plan.ts'
 
 interface Compared {
   /** Where the list goes on. */
@@ -53,11 +54,18 @@ export async function forgetConflict(registry: Registry, room: string, conflict:
  * Of these conflicts, the takes of this person whose items nobody has. They had no effect, because an older build kept the list at a level
  * without takes. They need no decision: the person takes the items again.
  */
-export function lostTakes(conflicts: readonly Conflict[], { order }: List, { id: person }: Person): readonly Conflict[] {
+export function lostTakes(conflicts: readonly Conflict[], { order }: List, person: string): readonly Conflict[] {
   const isFree = ({ use }: Conflict): boolean => use.every((take) => 'id' in take && order.find(take.id)?.item.holder === undefined)
   const isTaken = ({ use }: Conflict): boolean => use.every((take) => take.type === 'take' && take.taken)
   const isTheirs = ({ id }: Conflict): boolean => isOf(person, sessionOf(id.replace('holder by ', ''))?.[0] ?? '')
   return conflicts.filter((one) => one.what === 'holder' && isTheirs(one) && isTaken(one) && isFree(one))
+}
+
+/** A stored conflict as the list would record it. Its id names the commands that lost, unless another cluster had recorded it already. */
+export function asRecorded(stored: Conflict | RecordedConflict): RecordedConflict {
+  if ('authors' in stored) return stored
+  const by = stored.id.slice(`${stored.what} by `.length)
+  return recordOf(stored, by.startsWith('none of ') ? [] : by.split(', '))
 }
 
 function notedIn(record: Pick<NodeRecord, 'clashes'> | undefined): readonly Conflict[] {

@@ -10,7 +10,7 @@ import { sessionOf } from '../list/commands.ts'
 import type { UnionPart } from '../list/union.ts'
 import { packCommand } from '../wire/commands.ts'
 import { wordsOf } from './command-words.ts'
-import { lostTakes, noteConflicts } from './conflicts.ts'
+import { noteConflicts } from './conflicts.ts'
 import { ListReplica, SKIP } from './list-replica.ts'
 import type { AppliedCommand, United } from './list-replica.ts'
 import { unionOf } from './union.ts'
@@ -27,7 +27,7 @@ export interface ListWatch extends Watch<CommandResult> {
 
 /**
  * G9: a member of the old cluster may have the same copy, and knows more about its conflicts. So it goes first, if it comes soon. Guests
- * wait, too, because they forget the conflicts when their page closes.
+ * wait, too, because they forget the conflicts when their page closes. Nobody waits if the list records the conflicts.
  */
 const MEMBERS_FIRST_MS: Millis = 10_000
 
@@ -64,10 +64,8 @@ async function bring({
   const { clock, registry, room } = options
   const { replica, proposals, host } = life
   const person = await registry.person()
-  const { commands, conflicts: all, conflicting } = unionOf(old, replica, 0, isSecondHand, person.id)
-  const lost = lostTakes(all, replica.agreed, person)
-  if (commands.length === 0) for (const { use } of lost) for (const take of use) void life.submit(packCommand(take))
-  const conflicts = all.filter((conflict) => !lost.includes(conflict))
+  const { commands, retakes, unrecorded: conflicts, conflicting } = unionOf(old, replica, 0, isSecondHand, person.id)
+  if (commands.length === 0) for (const { use } of retakes) for (const take of use) void life.submit(packCommand(take))
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null
   // Whoever compares the same copy later must find out that these were refused.
   if (isSecondHand) for (const id of conflicting) proposals.keepResult(...sessionOf(id)!)

@@ -5,12 +5,14 @@ import type { AppliedEntry, ReplicaSettings } from '../host/hosted-replica.ts'
 import { CONDITION_LEVEL } from '../limits.ts'
 import { commandId, COMMANDS, forLevel, itemsOf, sessionOf } from '../list/commands.ts'
 import type { Command, CommandId, CommandResult, ItemId } from '../list/commands.ts'
+import { parseResolve } from '../list/conflicts.ts'
+import type { Conflicts, Resolve } from '../list/conflicts.ts'
 import { conditionsHold, withoutConditions } from '../list/conditions.ts'
 import type { Item, List } from '../list/list.ts'
 import { ListMachine } from '../list/machine.ts'
 import { parseCommand } from '../list/parse.ts'
 import { traceOf } from '../list/trace.ts'
-import { parseUnion } from '../list/union.ts'
+import { parseUnion, UNFINISHED_MAX } from '../list/union.ts'
 import type { UnionPart } from '../list/union.ts'
 import type { Command as Proposal, Entry, Index } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
@@ -63,13 +65,23 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return this.#machine.list
   }
 
+  /** The conflicts that the list has recorded. Only for reading. */
+  get conflicts(): Conflicts {
+    return this.#machine.conflicts
+  }
+
+  /** The parts of unions whose last part has not arrived. */
+  get unfinishedParts(): readonly UnionPart[] {
+    return this.#machine.unfinishedParts
+  }
+
   override decide({ session, seq, bytes }: PendingCommand): CommandResult {
     const command = this.readOwn(bytes)
     return command === null ? { ok: false, reason: 'malformed' } : traceOf(this.agreed, command, commandId(session, seq))
   }
 
   override isValid(bytes: Uint8Array): boolean {
-    return this.read(bytes) !== null || this.#unionIn(bytes) !== null
+    return this.read(bytes) !== null || this.#unionIn(bytes) !== null || this.readResolve(bytes) !== null
   }
 
   /** The list may go on in a cluster that an older build keeps at a lower level. */
@@ -124,6 +136,12 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return parsed.ok ? parsed.value : null
   }
 
+  /** Null if the bytes are no `resolve` command at the level in force. */
+  readResolve(bytes: Uint8Array): Resolve | null {
+    const unpacked = this.#unpack(bytes)
+    return unpacked.ok ? parseResolve(unpacked.value, this.level) : null
+  }
+
   override apply(entry: Entry, batch?: Batch): AppliedEntry<CommandResult> | null {
     const before = this.#applied === undefined ? null : this.#itemUnder(entry)
     const outcome = super.apply(entry, batch)
@@ -148,8 +166,10 @@ export class ListReplica extends HostedReplica<CommandResult> {
   #tell({ more, commands }: UnionPart, { session, index, result }: AppliedEntry<CommandResult>): void {
     const changes = [...(this.#parts.get(session) ?? []), ...commands.map(([id]) => id)]
     this.#parts.delete(session)
+    if (!result.ok) return
     if (more) this.#parts.set(session, changes)
-    else if (result.ok && changes.length > 0) this.#united?.({ session, index, changes: [...new Set(changes)] })
+    else if (changes.length > 0) this.#united?.({ session, index, changes: [...new Set(changes)] })
+    for (const oldest of this.#parts.keys()) if (this.#parts.size > UNFINISHED_MAX) this.#parts.delete(oldest)
   }
 
   /** The item that an edit is about to change, and the command that set its text. */

@@ -36,6 +36,11 @@ export function hasSeen(by: State, id: CommandId, of: State, shared: number): Ha
  * last one: that one was under way when the clusters separated, and both agreed on it.
  */
 export function hasUnseenWords(of: State, item: ItemId, by: State): boolean {
+  return unseenEdits(of, item, by).length > 0
+}
+
+/** The edits of an item's text that `of` remembers and `by` never saw. */
+export function unseenEdits(of: State, item: ItemId, by: State): readonly CommandId[] {
   const edits = of.agreed.past?.of(item) ?? []
-  return edits.some((edit) => edit.was !== null && hasSeen(by, edit.by, of, 0) === 'no')
+  return edits.flatMap((edit) => (edit.was !== null && hasSeen(by, edit.by, of, 0) === 'no' ? edit.by : []))
 }

@@ -1,24 +1,32 @@
 /** Turns what an old copy has and the list never saw into commands that add it (see list/union.ts). */
-import { LIMITS, PAST_LEVEL } from '../limits.ts'
+import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL } from '../limits.ts'
 import { sessionOf } from '../list/commands.ts'
 import type { CommandId, CommandResult } from '../list/commands.ts'
+import type { Conflict, Conflicts, RecordedConflict } from '../list/conflicts.ts'
 import type { Named, UnionPart } from '../list/union.ts'
 import { isOf } from '../replica/session-name.ts'
 import type { SessionRow, SessionTable } from '../replica/sessions.ts'
 import { packCommand } from '../wire/commands.ts'
+import { planConflicts, recordOf } from './conflict-plan.ts'
+import { lostTakes } from './conflicts.ts'
 import type { State } from './sight.ts'
 import { unseen } from './unseen.ts'
-import type { Conflict } from './unseen.ts'
 
 interface CopiedState extends State {
   readonly table: SessionTable
+  readonly conflicts: Conflicts
 }
 
 export interface UnionPlan {
   /** To be submitted in this order, in one session. Empty if the list has seen everything. */
   readonly commands: readonly Uint8Array[]
+  /** All that the comparison found. */
   readonly conflicts: readonly Conflict[]
-  /** The commands that set the old values of the conflicts. */
+  /** Those of them that the person decides by taking the items again. See `lostTakes`. */
+  readonly retakes: readonly Conflict[]
+  /** The conflicts, found now or recorded in the old copy, that the list cannot record. Whoever reconciles has to store them. */
+  readonly unrecorded: readonly Conflict[]
+  /** The commands that lost in conflicts that were found now and are not recorded. */
   readonly conflicting: ReadonlySet<CommandId>
 }
 
@@ -28,24 +36,45 @@ const PART_BYTES = LIMITS.entryBytes - 256
 const RESULTS_MAX = 50
 
 /**
- * `shared`: see `unseen`. `person`: who reconciles. The conflicting commands of everybody else count as refused, so that their authors
- * find the same conflicts when they compare their own copies. With `leavesConflicts`, all conflicting commands do.
+ * `shared`: see `unseen`. `person`: who reconciles. Where the list cannot record a conflict, the losing commands of everybody else count as
+ * refused, so that their authors find the conflict when they compare their own copies. With `leavesConflicts`, the person's own do, too.
  */
 export function unionOf(old: CopiedState, now: CopiedState, shared: number, leavesConflicts = false, person?: string): UnionPlan {
-  const { commands: untimed, conflicts, conflicting } = unseen(old, now, shared)
+  const { commands: untimed, conflicts, causes } = unseen(old, now, shared)
   const commands =
     now.level < PAST_LEVEL ? untimed : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
+
+  const retakes = person === undefined ? [] : lostTakes(conflicts, now.agreed, person)
+  const found = new Map([...causes].flatMap(([one, by]) => (retakes.includes(one) ? [] : [[one, recordOf(one, by)] as const])))
+  const carried = old.conflicts.snapshot()
+  const { changes, unrecorded } = planConflicts({ ...carried, open: [...carried.open, ...found.values()] }, now)
+  const left = [...found].flatMap(([one, { id }]) => (unrecorded.has(id) ? one : []))
+  const conflicting = new Set([...left, ...retakes].flatMap((one) => causes.get(one)!))
+  const plan = { conflicts, retakes, unrecorded: [...carried.open.filter(({ id }) => unrecorded.has(id)), ...left], conflicting }
+
   const { sessions, forgottenAt } = old.table
   const news = sessions.filter(([session, last]) => last > now.lastSeq(session) && !now.isExpired(session))
   const isLeft = ([session]: SessionRow): boolean => leavesConflicts || (person !== undefined && !isOf(person, session))
   const rows = news.map((row) => (isLeft(row) ? refusing(row, conflicting, now) : row)).flatMap(slices)
+  const contents = [...rows, ...commands, ...changes.open, ...changes.closed]
   // Sessions that were created in the old copy's time may still have commands under way.
   const isBehind = now.time < Math.floor(old.time)
-  if (rows.length === 0 && commands.length === 0 && !isBehind) return { commands: [], conflicts, conflicting }
-  const parts = rows.length + commands.length === 0 ? [{ sessions: [], commands: [] }] : packed([...rows, ...commands])
-  const common = { type: 'union', time: Math.floor(old.time), forgottenAt } as const
-  const whole = parts.map((part, at): UnionPart => ({ ...common, at, more: at < parts.length - 1, ...part }))
-  return { commands: whole.map(packCommand), conflicts, conflicting }
+  if (contents.length === 0 && !isBehind) return { ...plan, commands: [] }
+  // These only go along. The list forgets closed conflicts, so it may never have all of them.
+  const isUnknown = (id: string): boolean => now.level >= CONFLICT_LEVEL && now.conflicts.find(id) === null && !now.conflicts.isClosed(id)
+  return { ...plan, commands: packUnion([...carried.closed.filter(isUnknown), ...contents], Math.floor(old.time), forgottenAt) }
+}
+
+/** A session, a command, a conflict to record, or the id of a conflict to close. */
+type Content = SessionRow | Named | RecordedConflict | string
+
+/** The parts of a union, at least one. */
+export function packUnion(contents: readonly Content[], time: number, forgottenAt: number | null = null): readonly Uint8Array[] {
+  return divided(contents).map(({ sessions, commands, open, closed }, at, parts) => {
+    const conflicts = open.length + closed.length > 0 && { conflicts: { open, closed } }
+    const part: UnionPart = { type: 'union', time, forgottenAt, at, more: at < parts.length - 1, sessions, commands, ...conflicts }
+    return packCommand(part)
+  })
 }
 
 /** Puts before an edit those that led to it in the old copy, so that the item's history has their texts here, too. */
@@ -97,20 +126,33 @@ function slices([session, last, settled, usedAt, results]: SessionRow): readonly
   return [[session, end, settled, usedAt, results.slice(0, RESULTS_MAX)], ...rest]
 }
 
-/** Puts everything into as few parts as possible. A session occurs only once in each part. */
-function packed(all: readonly (SessionRow | Named)[]): readonly Pick<UnionPart, 'sessions' | 'commands'>[] {
-  const parts: { sessions: SessionRow[]; commands: (readonly [Named['id'], Named['command']])[]; bytes: number }[] = []
+interface PartContents {
+  readonly sessions: SessionRow[]
+  readonly commands: UnionPart['commands'][number][]
+  readonly open: RecordedConflict[]
+  readonly closed: string[]
+  bytes: number
+}
+
+/** As few parts as possible. A session occurs only once in each part. */
+function divided(all: readonly Content[]): readonly PartContents[] {
+  const empty = (): PartContents => ({ sessions: [], commands: [], open: [], closed: [], bytes: 0 })
+  const parts = [empty()]
   for (const one of all) {
     const bytes = packCommand(one).length
-    const isRow = !('command' in one)
-    let part = parts.at(-1)
-    if (part === undefined || part.bytes + bytes > PART_BYTES || (isRow && part.sessions.at(-1)?.[0] === one[0])) {
-      part = { sessions: [], commands: [], bytes: 0 }
-      parts.push(part)
-    }
+    const last = parts.at(-1)!
+    const isRepeated = isRow(one) && last.sessions.at(-1)?.[0] === one[0]
+    if (isRepeated || (last.bytes > 0 && last.bytes + bytes > PART_BYTES)) parts.push(empty())
+    const part = parts.at(-1)!
     part.bytes += bytes
-    if (isRow) part.sessions.push(one)
-    else part.commands.push([one.id, one.command])
+    if (typeof one === 'string') part.closed.push(one)
+    else if (isRow(one)) part.sessions.push(one)
+    else if ('command' in one) part.commands.push([one.id, one.command])
+    else part.open.push(one)
   }
-  return parts.map(({ sessions, commands }) => ({ sessions, commands }))
+  return parts
+}
+
+function isRow(content: Content): content is SessionRow {
+  return Array.isArray(content)
 }

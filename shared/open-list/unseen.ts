@@ -4,21 +4,16 @@
  * state has seen.
  */
 import type { Command, CommandId, ItemId } from '../list/commands.ts'
+import type { Conflict } from '../list/conflicts.ts'
 import type { List } from '../list/list.ts'
 import { changedBy } from '../list/order.ts'
 import type { Setters, Slot } from '../list/order.ts'
 import type { Named } from '../list/union.ts'
 import { LIMITS, TAKE_LEVEL } from '../limits.ts'
-import { hasSeen, hasUnseenWords } from './sight.ts'
+import { hasSeen, hasUnseenWords, unseenEdits } from './sight.ts'
 import type { HasSeen, State } from './sight.ts'
 
-/** Both sides changed this, or nobody can tell. The new state keeps its value. These commands would restore the old one. */
-export interface Conflict {
-  /** Names the commands that set the old value, so that two copies with the same value give one conflict. */
-  readonly id: string
-  readonly what: 'name' | keyof Setters
-  readonly use: readonly Command[]
-}
+export type { Conflict } from '../list/conflicts.ts'
 
 export interface Unseen {
   /**
@@ -26,9 +21,10 @@ export interface Unseen {
    * they were compared, and leave the marks of the old state.
    */
   readonly commands: readonly Named[]
+  /** Each id names the commands that set the old value. */
   readonly conflicts: readonly Conflict[]
-  /** The commands that set the old values of all conflicts. */
-  readonly conflicting: ReadonlySet<CommandId>
+  /** For each conflict, the commands of the old state that lost. */
+  readonly causes: ReadonlyMap<Conflict, readonly CommandId[]>
 }
 
 /**
@@ -54,8 +50,7 @@ class Comparison {
   readonly #deleted: Named[] = []
   /** How many more items fit into the list. */
   #room: number
-  readonly #conflicts: Conflict[] = []
-  readonly #conflicting = new Set<CommandId>()
+  readonly #causes = new Map<Conflict, readonly CommandId[]>()
   /** Items that the new state will have. */
   readonly #added = new Set<ItemId>()
 
@@ -79,8 +74,8 @@ class Comparison {
     }
     return {
       commands: [...this.#restored, ...this.#commands, ...this.#deleted],
-      conflicts: this.#conflicts,
-      conflicting: this.#conflicting,
+      conflicts: [...this.#causes.keys()],
+      causes: this.#causes,
     }
   }
 
@@ -168,19 +163,40 @@ class Comparison {
   }
 
   /**
-   * A missing item was not necessarily deleted. But if the old state had seen everything about it and does not have it any more, it was
-   * deleted there.
+   * The old state does not have this item. If it had seen everything about it, it deleted the item and has forgotten that. If it may have
+   * seen the item, or missed a later change, somebody has to decide.
    */
   #compareWithForgotten(now: Slot): void {
-    const { agreed } = this.#old
-    const isDeleted = agreed.tombstones.size >= LIMITS.tombstones && this.#isKnown(now, this.#now, this.#old)
-    if (isDeleted) this.#conflict('presence', [`none of ${now.item.id}`], { type: 'delete', id: now.item.id })
+    const { id } = now.item
+    const { size } = this.#old.agreed.tombstones
+    // Restoring items lowers the number again after the oldest were forgotten.
+    if (size < LIMITS.tombstones / 2 || this.#hasSeen(this.#old, id, this.#now) === 'no') return
+    const by = size >= LIMITS.tombstones && this.#isKnown(now, this.#now, this.#old) ? this.#oldestUnseenDeletion() : null
+    if (by === null) return void this.#causes.set({ id: `presence by none of ${id}`, what: 'presence', use: [{ type: 'delete', id }] }, [])
+    for (const what of ['text', 'done'] as const) this.#guard(what, now, by)
+    this.#deleted.push({ id: by, command: { type: 'delete', id, back: { from: now.setBy.presence, to: by } } })
+  }
+
+  /**
+   * A union applies only commands that the list has not seen, and a forgotten deletion has no id any more. It takes that of the nearest one.
+   * Null if the list has seen them all: then it kept the item in an earlier union.
+   */
+  #oldestUnseenDeletion(): CommandId | null {
+    const { tombstones, order } = this.#old.agreed
+    for (const item of tombstones) {
+      const by = changedBy(order.find(item)!, 'presence')
+      if (this.#hasSeen(this.#now, by, this.#old) === 'no') return by
+    }
+    return null
   }
 
   /** `by`: the commands that made it so in the old state. */
   #conflict(what: Conflict['what'], by: readonly CommandId[], ...use: readonly Command[]): void {
-    this.#conflicts.push({ id: `${what} by ${[...new Set(by)].join(', ')}`, what, use })
-    for (const id of by) this.#conflicting.add(id)
+    const unseen = by.filter((id) => this.#hasSeen(this.#now, id, this.#old) !== 'yes')
+    // A text also has the words of the edits that led to it.
+    const earlier = use.flatMap((command) => (command.type === 'edit' ? unseenEdits(this.#old, command.id, this.#now) : []))
+    const causes = [...new Set([...unseen, ...earlier])]
+    this.#causes.set({ id: `${what} by ${[...new Set(by)].join(', ')}`, what, use }, causes.length > 0 ? causes : by)
   }
 
   #add(old: Slot): void {
@@ -196,14 +212,17 @@ class Comparison {
 
   /** Whoever deleted the item had seen all of it. If somebody changes its words or its tick before the union is applied, all is compared again. */
   #delete(old: Slot, now: Slot): void {
-    const { id, text, revision, done } = now.item
-    const asItIs = { text: { type: 'edit', id, revision, text }, done: { type: 'check', id, done } } as const
     for (const what of ['text', 'done'] as const) {
-      const by = now.setBy[what]
       const isGuarded = now.deleted || this.#judgeSlots(what, old, now) === 'old'
-      if (!isGuarded) this.#commands.push({ id: changedBy(old, 'presence'), command: { ...asItIs[what], back: { from: by, to: by } } })
+      if (!isGuarded) this.#guard(what, now, changedBy(old, 'presence'))
     }
     this.#set('presence', old, now)
+  }
+
+  /** Sets a value to what it is, so that the union is refused if somebody changes it first. */
+  #guard(what: 'text' | 'done', now: Slot, id: CommandId): void {
+    const by = now.setBy[what]
+    this.#commands.push({ id, command: { ...this.#commandFor(what, now), back: { from: by, to: by } } })
   }
 
   #set(what: keyof Setters, old: Slot, now: Pick<Slot, 'setBy'>): void {

@@ -29,6 +29,11 @@ export function ownerFor(person: string, minted: string): string {
   return `${person.slice(0, PERSON_DIGITS)}${minted}`
 }
 
+/** The first digits of a person's id, from that id or from one of the person's sessions. Sessions of the first builds name nobody. */
+export function personOf(sessionOrId: string): string {
+  return ownerOf(sessionOrId).slice(0, PERSON_DIGITS)
+}
+
 /** True if the session belongs to a page of this person. False for sessions of builds that did not say. */
 export function isOf(person: string, session: string): boolean {
   return person.length >= PERSON_DIGITS && ownerOf(session).startsWith(person.slice(0, PERSON_DIGITS))

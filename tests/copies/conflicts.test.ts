@@ -1,8 +1,10 @@
 /** Ben's edit loses a conflict, and another member of his cluster reconciles the two clusters while he is away. */
 import { expect, test } from 'vitest'
 import type { LifeOptions } from '../../shared/life/options.ts'
-import { REPLICA } from '../../shared/limits.ts'
+import { CONFLICT_LEVEL, REPLICA } from '../../shared/limits.ts'
 import { ListLives } from '../../shared/open-list/list-lives.ts'
+import { configurationOf } from '../../shared/raft/node.ts'
+import { isMember } from '../../shared/raft/quorum.ts'
 import { Machine } from '../life/machine.ts'
 import { add } from '../life/replicas.ts'
 import { Scene, texts } from '../life/scene.ts'
@@ -19,9 +21,13 @@ interface Fixture {
   readonly scene: Scene
   readonly ann: ListLives
   readonly reconciler: ListLives
+  /** The machine of the reconciler. */
+  readonly third: Machine
   /** Opens the list in a browser, and waits until everything that it had is in Ann's cluster. */
   readonly join: (machine: Machine, tab: string) => Promise<ListLives>
 }
+
+const isAdmitted = ({ host: { main } }: ListLives): boolean => main !== null && isMember(configurationOf(main), main.id)
 
 /** `level`: the highest that all builds have. */
 async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
@@ -40,11 +46,12 @@ async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
   scene.laptop.net.get('ann')!.cut(['ben', 'third'])
   await scene.until(() => ben.canGoOn)
   await ben.goOn()
-  const reconciler = await open(new Machine(), 'third', RECONCILERS[kind])
+  const third = new Machine()
+  const reconciler = await open(third, 'third', RECONCILERS[kind])
   await scene.give(ann, { type: 'edit', id, revision: 1, text: 'Meet at 9' })
   await scene.give(ben, { type: 'edit', id, revision: 1, text: 'Meet at 7' })
   await scene.give(ben, add('Tickets'))
-  await scene.until(() => texts(reconciler).length === 2 && (kind === 'guest' || reconciler.status.role !== 'learner'))
+  await scene.until(() => texts(reconciler).length === 2 && (kind === 'guest' || isAdmitted(reconciler)))
   ben.leave()
   scene.laptop.net.crash('ben')
   scene.laptop.net.get('ann')!.heal()
@@ -54,7 +61,7 @@ async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
     await scene.until(() => list.host.cluster === ann.host.cluster && list.areCopiesIn && texts(list).length === 2)
     return list
   }
-  return { scene, ann, reconciler, join }
+  return { scene, ann, reconciler, third, join }
 }
 
 const shownTexts = (list: ListLives): readonly string[] =>
@@ -71,3 +78,48 @@ test.each([3, 4].flatMap((level) => KINDS.map((kind) => [kind, level] as const))
     expect(shownTexts(ben)).toEqual(['Meet at 7'])
   },
 )
+
+test.each(KINDS)('G13: the author sees a conflict that a %s recorded, even without the old log', async (kind) => {
+  const { scene, join } = await reconciledBy(kind, CONFLICT_LEVEL)
+  const emptied = new Machine()
+  emptied.storage.person = scene.phone.storage.person
+  const ben = await join(emptied, 'ben-again')
+  expect(ben.conflicts).toMatchObject([{ isOwn: true, use: [{ text: 'Meet at 7' }] }])
+})
+
+test('G13: others see a conflict only while its author is away, and the decision of the author closes it everywhere', async () => {
+  const { scene, ann, reconciler, join } = await reconciledBy('keeper', CONFLICT_LEVEL)
+  expect(ann.conflicts).toMatchObject([{ isOwn: false, use: [{ text: 'Meet at 7' }] }])
+  const ben = await join(scene.phone, 'ben-again')
+  expect([shownTexts(ann), shownTexts(ben)]).toEqual([[], ['Meet at 7']])
+  void ben.decide(ben.conflicts[0]!.id)
+  expect(ben.conflicts).toEqual([])
+  await scene.until(() => [ann, ben, reconciler].every(({ replica }) => replica.conflicts.open.length === 0))
+})
+
+test('G13: the author still sees a conflict that somebody else has dismissed', async () => {
+  const { scene, ann, reconciler, join } = await reconciledBy('tab of another person', CONFLICT_LEVEL)
+  void ann.decide(ann.conflicts[0]!.id)
+  await scene.until(() => reconciler.conflicts.length === 0)
+  expect(shownTexts(await join(scene.phone, 'ben-again'))).toEqual(['Meet at 7'])
+})
+
+test('G13: a keeper adds the conflicts that it stored at level 4 to the list once the level rises', async () => {
+  const { scene, ann, reconciler, third } = await reconciledBy('keeper', 4)
+  for (const list of [ann, reconciler]) list.leave()
+  const reloaded = await scene.tab(scene.laptop, 'ann-again')
+  void ListLives.open({ ...scene.options(third, 'third-again'), ...RECONCILERS.keeper }, () => {})
+  await scene.until(() => shownTexts(reloaded).join() === 'Meet at 7' && scene.conflictsIn(third).length === 0)
+})
+
+test('G9: a conflict that a browser stored at level 4 is still shown at level 5, until it is decided', async () => {
+  const { scene, ann, reconciler, join } = await reconciledBy('guest', 4)
+  const ben = await join(scene.phone, 'ben-again')
+  for (const list of [ann, reconciler, ben]) list.leave()
+  await scene.tab(scene.laptop, 'ann-again')
+  const reloaded = await scene.tab(scene.phone, 'ben-reloaded')
+  await scene.until(() => reloaded.replica.level === CONFLICT_LEVEL)
+  expect(reloaded.conflicts).toMatchObject([{ isOwn: true, use: [{ text: 'Meet at 7' }] }])
+  await reloaded.decide(reloaded.conflicts[0]!.id)
+  expect([reloaded.conflicts, scene.conflictsIn(scene.phone)]).toEqual([[], []])
+})

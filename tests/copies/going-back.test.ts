@@ -28,7 +28,7 @@ async function metBriefly(scene: Scene, isLong = true): Promise<Met> {
   await scene.give(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
   await withOneVoter(async () => {
     scene.laptop.net.get('a')!.heal()
-    const isNoted = (): boolean => [...scene.phone.storage.nodes.values()].some(({ clashes = [] }) => clashes.length > 0)
+    const isNoted = (): boolean => laptop.replica.conflicts.open.length > 0
     await scene.until(() => phone.host.cluster === laptop.host.cluster && (!isLong || isNoted()))
     scene.laptop.net.get('a')!.cut(['b'])
   })

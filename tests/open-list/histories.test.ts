@@ -9,17 +9,20 @@ vi.mock('../../shared/limits.ts', async (original) => {
   return { ...limits, LIMITS: { ...limits.LIMITS, items: 5, tombstones: 2 } }
 })
 
-test('G7, G9: words that were agreed in any cluster are on the list, replaced or deleted by somebody who saw them, or in a conflict', () => {
-  fc.assert(
-    fc.property(histories, (history) => {
-      expect(new World().run(history)).toEqual([])
-    }),
-    { seed: 19, numRuns: 2_000 },
-  )
-})
+test.each([4, 5])(
+  'G7, G9: at level %i, agreed words are on the list, replaced or deleted by somebody who saw them, or in a conflict',
+  (level) => {
+    fc.assert(
+      fc.property(histories, (history) => {
+        expect(new World(level).run(history)).toEqual([])
+      }),
+      { seed: 19, numRuns: 2_000 },
+    )
+  },
+)
 
 test('G9: a conflict that a guest left to others is still found after the next guest', () => {
   const step = (what: Step['what'], where = 0, other = 0): Step => ({ what, where, item: 0, other })
   const history = [step('add'), step('part'), step('edit'), step('guest', 1), step('add'), step('add'), step('guest', 1)]
-  expect(new World().run(history)).toEqual([])
+  expect(new World(4).run(history)).toEqual([])
 })

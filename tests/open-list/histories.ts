@@ -2,6 +2,7 @@
 import fc from '../support/fast-check.ts'
 import { unionOf } from '../../shared/open-list/union.ts'
 import type { Unseen } from '../../shared/open-list/unseen.ts'
+import { LEVELS } from '../../shared/limits.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, CommandId, ItemId } from '../../shared/list/commands.ts'
 import { sessionName } from '../../shared/replica/session-name.ts'
@@ -41,10 +42,14 @@ interface Change {
 }
 
 export class World {
-  readonly #clusters: Cluster[] = [{ copy: new Copy(), seen: new Set() }]
+  readonly #clusters: Cluster[]
   readonly #changes: Change[] = []
   readonly #listed: Unseen['conflicts'][number][] = []
   #unions = 0
+
+  constructor(level: number = LEVELS.max) {
+    this.#clusters = [{ copy: new Copy(undefined, undefined, level), seen: new Set() }]
+  }
 
   /** Runs a history, brings all clusters together in the first, and returns the words that were agreed and are lost. */
   run(history: readonly Step[]): readonly string[] {
@@ -89,13 +94,13 @@ export class World {
   #unite(from: Cluster, to: Cluster, late: Step | null, isGuest = false): void {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const union = unionOf(from.copy.replica, to.copy.replica, 0, isGuest)
-      if (!isGuest) this.#listed.push(...union.conflicts)
+      if (!isGuest) this.#listed.push(...union.unrecorded)
       if (union.commands.length === 0) return
       if (attempt === 0 && late !== null) this.#edit(this.#clusters.indexOf(to), late)
       const result = to.copy.unite(from.copy, sessionName(to.copy.replica.time, `union-${++this.#unions}`), union)
       if (result?.ok !== true) continue
       // Nobody there sees what a guest leaves to others.
-      const left = isGuest ? union.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text : []))) : []
+      const left = isGuest ? union.unrecorded.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text : []))) : []
       const isLeft = (id: CommandId): boolean => this.#changes.some((change) => change.id === id && left.includes(change.text ?? ''))
       for (const id of from.seen) if (!isLeft(id)) to.seen.add(id)
     }
@@ -104,9 +109,9 @@ export class World {
 
   /** It is on the list, or in a conflict, or somebody who had seen it replaced or deleted it. */
   #isAccountedFor({ id, item, text }: Change): boolean {
-    const { agreed } = this.#clusters[0]!.copy.replica
+    const { agreed, conflicts } = this.#clusters[0]!.copy.replica
     const isThere = agreed.view().items.some((one) => one.id === item && one.text === text)
-    const isListed = this.#listed.some(({ use }) =>
+    const isListed = [...this.#listed, ...conflicts.open].some(({ use }) =>
       use.some((command) => ('id' in command && command.id === item) || ('text' in command && command.text === text)),
     )
     return isThere || isListed || this.#changes.some((later) => later.item === item && later.after.has(id))

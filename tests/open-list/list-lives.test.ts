@@ -28,10 +28,10 @@ describe('a phone goes on without the laptop', () => {
     // No id can be less than the first id of this list.
     await scene.until(() => [laptop, phone].every((list) => texts(list).toSorted().join() === 'bread,oat milk,salt'))
     expect(phone.host.cluster).toBe(laptop.host.cluster)
-    await scene.until(() => scene.conflictsIn(scene.phone).length > 0)
+    await scene.until(() => phone.conflicts.length > 0)
     const soy = { what: 'text', use: [{ type: 'edit', id: milk, revision: 2, text: 'soy milk' }] }
-    expect(scene.conflictsIn(scene.phone)).toMatchObject([soy])
-    expect(scene.conflictsIn(scene.laptop)).toEqual([])
+    expect(phone.conflicts).toMatchObject([soy])
+    expect(laptop.conflicts).toEqual([])
     expect(await scene.give(laptop, add('tea'))).toMatchObject({ ok: true })
     await scene.until(() => texts(phone).join() === texts(laptop).join())
   })

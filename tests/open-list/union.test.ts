@@ -10,8 +10,8 @@ const CHANGED = { ok: false, reason: 'changed' }
 const edit = (id: string, text: string): Command => ({ type: 'edit', id, revision: 1, text })
 
 /** Both have milk. The old copy also has bread, and the page that added it does not know that it is agreed. */
-function parted(sessions = SESSIONS): { old: Copy; now: Copy } {
-  const old = new Copy(sessions)
+function parted(sessions = SESSIONS, level: number = LEVELS.max): { old: Copy; now: Copy } {
+  const old = new Copy(sessions, undefined, level)
   old.give('t0_ada', 1, add('milk'))
   const now = old.clone()
   old.give('t0_ada', 2, add('bread', 't0_ada.1'), 1)
@@ -64,7 +64,7 @@ describe('what an old copy brings in', () => {
   })
 
   test('is listed where the same command was refused here and agreed there, though this list is newer', () => {
-    const { old, now } = parted()
+    const { old, now } = parted(SESSIONS, 4)
     now.unite(old, 't0_tab')
     // The item was deleted only here when the edit came, so that the edit took effect only there.
     now.give('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
@@ -76,7 +76,7 @@ describe('what an old copy brings in', () => {
   })
 
   test('is found again by whoever compares the same copy after a guest that left its conflicts to others', () => {
-    const { old, now } = parted()
+    const { old, now } = parted(SESSIONS, 4)
     old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
     old.give('t0_ada', 4, add('salt', 't0_ada.2'))
     now.give('t0_ben', 1, edit('t0_ada.1', 'soy milk'))

@@ -355,6 +355,13 @@ export const ar: Texts = {
     moveIt: 'نقله إلى هناك',
     deleteIt: 'حذفه',
   },
+  otherCopy: {
+    had: (text) => `في نسخة أخرى: «${text}»`,
+    hadDone: (done) => `في نسخة أخرى: ${done ? 'تم' : 'لم يتم'}`,
+    hadElsewhere: 'في نسخة أخرى: في موضع آخر',
+    taken: 'في نسخة أخرى: تولاه شخص ما',
+    deleted: 'حُذف في نسخة أخرى',
+  },
 
   inAndOut: {
     bringIn: 'استيراد',
@@ -452,6 +459,7 @@ export const ar: Texts = {
     takenNow: (text) => `«${text}» مهمتك الآن`,
     gaveBack: (who, text) => `لم يعد «${text}» مهمة ${who}`,
     lost: 'كانت مهمتك، وهي الآن مهمة شخص آخر',
+    lostAndFree: 'كانت مهمتك، ولا يتولاها أحد الآن',
   },
   allDone: {
     hide: 'إخفاء',

@@ -360,6 +360,13 @@ export const de: Texts = {
     moveIt: 'Dorthin verschieben',
     deleteIt: 'Löschen',
   },
+  otherCopy: {
+    had: (text) => `Eine andere Kopie hatte „${text}“`,
+    hadDone: (done) => `Eine andere Kopie hatte es als ${done ? 'erledigt' : 'nicht erledigt'}`,
+    hadElsewhere: 'Eine andere Kopie hatte es an anderer Stelle',
+    taken: 'In einer anderen Kopie wollte sich jemand kümmern',
+    deleted: 'In einer anderen Kopie wurde es gelöscht',
+  },
 
   inAndOut: {
     bringIn: 'Importieren',
@@ -460,6 +467,7 @@ export const de: Texts = {
     takenNow: (text) => `Du kümmerst dich jetzt um „${text}“`,
     gaveBack: (who, text) => `${who} kümmert sich doch nicht um „${text}“`,
     lost: 'Du wolltest dich kümmern, und jetzt kümmert sich jemand anders',
+    lostAndFree: 'Du wolltest dich kümmern, und jetzt kümmert sich niemand',
   },
   allDone: {
     hide: 'Ausblenden',

@@ -386,6 +386,14 @@ export const en = {
     moveIt: 'Move it there',
     deleteIt: 'Delete it',
   },
+  /** The version that lost a conflict is that of somebody who is away. */
+  otherCopy: {
+    had: (text: string) => `Another copy had “${text}”`,
+    hadDone: (done: boolean) => `Another copy had it ${done ? 'done' : 'not done'}`,
+    hadElsewhere: 'Another copy had it elsewhere',
+    taken: 'In another copy, somebody was on it',
+    deleted: 'It was deleted in another copy',
+  },
 
   inAndOut: {
     bringIn: 'Import',
@@ -493,6 +501,7 @@ export const en = {
     takenNow: (text: string) => `You’re on “${text}” now`,
     gaveBack: (who: string, text: string) => `${who} let go of “${text}”`,
     lost: 'You were on it, and now somebody else is',
+    lostAndFree: 'You were on it, and now nobody is',
   },
   /** For all done items together. */
   allDone: {

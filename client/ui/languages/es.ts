@@ -355,6 +355,13 @@ export const es: Texts = {
     moveIt: 'Moverlo allí',
     deleteIt: 'Eliminarlo',
   },
+  otherCopy: {
+    had: (text) => `Otra copia tenía «${text}»`,
+    hadDone: (done) => `Otra copia lo tenía ${done ? 'hecho' : 'sin hacer'}`,
+    hadElsewhere: 'Otra copia lo tenía en otro lugar',
+    taken: 'En otra copia, alguien se encargaba',
+    deleted: 'Se eliminó en otra copia',
+  },
 
   inAndOut: {
     bringIn: 'Importar',
@@ -455,6 +462,7 @@ export const es: Texts = {
     takenNow: (text) => `Ahora te encargas tú de «${text}»`,
     gaveBack: (who, text) => `${who} ya no se encarga de «${text}»`,
     lost: 'Te encargabas tú, y ahora se encarga otra persona',
+    lostAndFree: 'Te encargabas tú, y ahora no se encarga nadie',
   },
   allDone: {
     hide: 'Ocultar',

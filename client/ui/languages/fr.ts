@@ -358,6 +358,13 @@ export const fr: Texts = {
     moveIt: 'Le déplacer là',
     deleteIt: 'Le supprimer',
   },
+  otherCopy: {
+    had: (text) => `Dans une autre copie, il y avait « ${text} »`,
+    hadDone: (done) => `Dans une autre copie, c’était ${done ? 'fait' : 'à faire'}`,
+    hadElsewhere: 'Dans une autre copie, c’était à un autre endroit',
+    taken: 'Dans une autre copie, quelqu’un s’en chargeait',
+    deleted: 'Dans une autre copie, c’était supprimé',
+  },
 
   inAndOut: {
     bringIn: 'Importer',
@@ -458,6 +465,7 @@ export const fr: Texts = {
     takenNow: (text) => `Vous vous chargez maintenant de « ${text} »`,
     gaveBack: (who, text) => `${who} ne se charge plus de « ${text} »`,
     lost: 'Vous vous en chargiez, et quelqu’un d’autre s’en charge maintenant',
+    lostAndFree: 'Vous vous en chargiez, et personne ne s’en charge maintenant',
   },
   allDone: {
     hide: 'Masquer',

@@ -330,6 +330,13 @@ export const ja: Texts = {
     moveIt: 'そこへ移動',
     deleteIt: '削除する',
   },
+  otherCopy: {
+    had: (text) => `別のコピーでは「${text}」でした`,
+    hadDone: (done) => `別のコピーでは${done ? '完了' : '未完了'}でした`,
+    hadElsewhere: '別のコピーでは別の場所にありました',
+    taken: '別のコピーでは担当者がいました',
+    deleted: '別のコピーでは削除されていました',
+  },
 
   inAndOut: {
     bringIn: '取り込む',
@@ -429,6 +436,7 @@ export const ja: Texts = {
     takenNow: (text) => `「${text}」はあなたの担当になりました`,
     gaveBack: (who, text) => `${who}が「${text}」の担当をやめました`,
     lost: 'あなたの担当でしたが、今は別の人が担当しています',
+    lostAndFree: 'あなたの担当でしたが、今は担当者がいません',
   },
   allDone: {
     hide: '隠す',

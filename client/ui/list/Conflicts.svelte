@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What this browser had instead of the current version, with a button to use it. Shown in the item's row or by itself. */
+  /** The version that lost a conflict, with a button to use it. Shown in the item's row or by itself. */
   import Decide from './Decide.svelte'
   import type { Controls } from './controls.svelte.ts'
   import type { ShownConflict } from '../going-on.ts'

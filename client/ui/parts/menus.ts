@@ -76,11 +76,13 @@ function otherEntries(id: ItemId, text: string, controls: Controls): readonly Me
 /** The entries for what this browser had instead. */
 function conflictEntries(conflict: ShownConflict, controls: Controls): readonly MenuEntry[] {
   const [words, use] = conflictWords(conflict, controls.apart.device)
-  return [
-    { is: 'act', label: `${use}: ${words}`, act: () => controls.wish({ do: 'use-that', conflict: conflict.id }) },
-    { is: 'act', label: WORDS.fine, act: () => controls.wish({ do: 'fine', conflict: conflict.id }) },
-    { is: 'line' },
-  ]
+  const entry = (label: string, act: 'use-that' | 'fine'): MenuEntry => ({
+    is: 'act',
+    label,
+    act: () => controls.wish({ do: act, conflict: conflict.id }),
+  })
+  if (use === null) return [entry(`${WORDS.fine}: ${words}`, 'fine'), { is: 'line' }]
+  return [entry(`${use}: ${words}`, 'use-that'), entry(WORDS.fine, 'fine'), { is: 'line' }]
 }
 
 interface ListActs {

@@ -9,6 +9,7 @@ import { theirs } from './theirs.ts'
 export const GO_ON = textsOf('goingOn')
 const MISSING = textsOf('missing')
 const BACK = textsOf('back')
+const OTHER_COPY = textsOf('otherCopy')
 const NOTICES = textsOf('notices')
 const PEOPLE = textsOf('people')
 
@@ -117,21 +118,23 @@ export function backWords({ who, me, changes }: DeviceBack, device: string | nul
   ]
 }
 
-/** What this browser had instead of the current version, and the label of the button that restores it. */
-export function conflictWords(conflict: ShownConflict, device: string | null): readonly [words: string, use: string] {
+/** The version that was not kept, and the label of the button that restores it. Nobody can take an item for somebody else. */
+export function conflictWords(conflict: ShownConflict, device: string | null): readonly [words: string, use: string | null] {
+  const isOwn = conflict.isOfOthers !== true
   switch (conflict.is) {
     case 'name':
     case 'text':
-      return [BACK.had(device, theirs(conflict.had)), GO_ON.useThat]
+      return [isOwn ? BACK.had(device, theirs(conflict.had)) : OTHER_COPY.had(theirs(conflict.had)), GO_ON.useThat]
     case 'done':
-      return [BACK.hadDone(device, conflict.had), GO_ON.useThat]
+      return [isOwn ? BACK.hadDone(device, conflict.had) : OTHER_COPY.hadDone(conflict.had), GO_ON.useThat]
     case 'place':
-      return [BACK.hadElsewhere(device), BACK.moveIt]
+      return [isOwn ? BACK.hadElsewhere(device) : OTHER_COPY.hadElsewhere, BACK.moveIt]
     case 'taken':
-      return [TAKING.lost, TAKING.takeOver]
+      if (!isOwn) return [OTHER_COPY.taken, null]
+      return conflict.isFree === true ? [TAKING.lostAndFree, TAKING.take] : [TAKING.lost, TAKING.takeOver]
     case 'deleted':
-      return [BACK.youDeleted, BACK.deleteIt]
+      return [isOwn ? BACK.youDeleted : OTHER_COPY.deleted, BACK.deleteIt]
     case 'gone':
-      return [BACK.somebodyDeleted(theirs(conflict.had)), WORDS.addAgain]
+      return [isOwn ? BACK.somebodyDeleted(theirs(conflict.had)) : OTHER_COPY.had(theirs(conflict.had)), WORDS.addAgain]
   }
 }

@@ -206,8 +206,9 @@ export class Browsers implements PageOwner {
     this.#lawless.add(cluster)
   }
 
-  /** Notes what this browser keeps for somebody to decide. It may be lost before it could show them. */
-  hearListed({ storage }: SimMachine): void {
+  /** Notes what this browser and its list keep for somebody to decide. It may be lost before it could show them. */
+  hearListed({ storage, pages }: SimMachine): void {
+    for (const { life } of pages) this.truth.list(life?.replica.conflicts.open ?? [])
     this.truth.list(conflictsIn([...storage.nodes.values()].map((record) => ({ ...record, isIn: true }))))
   }
 

@@ -74,13 +74,14 @@ export function decide(fleet: Browsers, page: SimPage, dice: Dice): void {
     if (!(life instanceof ListLives) || life.conflicts.length === 0 || life.host.main === null) return
     const conflict = dice.pick(life.conflicts)
     fleet.truth.list([conflict])
-    for (const wanted of dice.chance(0.5) ? conflict.use : []) {
+    const isUsed = dice.chance(0.5)
+    for (const wanted of isUsed ? conflict.use : []) {
       const { replica } = life
       const item = wanted.type === 'edit' ? replica.agreed.order.find(wanted.id)?.item : undefined
       const newest = wanted.type !== 'edit' || item === undefined ? wanted : { ...wanted, revision: item.revision, was: item.text }
       submit(fleet, page, life, newest)
     }
-    void life.decide(conflict.id)
+    void life.decide(conflict.id, isUsed)
   })
 }
 
