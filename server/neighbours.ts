@@ -5,11 +5,11 @@
 import { createAdapter } from '@socket.io/redis-adapter'
 import { Redis } from 'ioredis'
 import { isKeeper } from '../client/mesh/proof.ts'
-import type { JoinRequest, KeepRequest, ServerToClient, RelayedSignal } from '../shared/signaling.ts'
+import type { JoinRequest, ServerToClient, RelayedSignal } from '../shared/signaling.ts'
 import type { Logger } from './log.ts'
 import type { ListKeeper, Seated } from './residents.ts'
 import type { Rooms, Seat } from './rooms.ts'
-import { TwoKeepers } from './two-keepers.ts'
+import { TwoKeepers, type KeeperMessage, type KeepingServer } from './two-keepers.ts'
 
 /** A tab and its address, which limits count on all servers together. */
 export interface Placed {
@@ -19,15 +19,14 @@ export interface Placed {
 
 type ServerNews =
   /** Said every second, with the number of changes told so far, and whether it keeps lists. A server that is silent for some seconds is gone. */
-  | { readonly is: 'here'; readonly changes: number; readonly keeps: boolean }
+  | { readonly is: 'here'; readonly changes: number; readonly keeps: boolean; readonly key?: string | undefined }
   /** Asked by a new server, and by one that has missed a change, because Redis was away. The others answer with everybody. */
   | { readonly is: 'who' }
   | { readonly is: 'everybody'; readonly placed: readonly Placed[]; readonly changes: number }
   | { readonly is: 'seated'; readonly placed: Placed }
   | { readonly is: 'left'; readonly socket: string }
   | { readonly is: 'signal'; readonly to: string; readonly socket: string; readonly tab: string; readonly text: string }
-  /** `to`: null for all. */
-  | { readonly is: 'keep'; readonly to: string | null; readonly request: KeepRequest; readonly room: string }
+  | KeeperMessage
 type ServerMessage = ServerNews & { readonly from: string }
 
 /** socket.io's server. */
@@ -43,6 +42,7 @@ interface Board {
   readonly rooms: Rooms
   seat(request: JoinRequest, hears: ServerToClient, neighbours: null): Seated
   deliver(socket: string, signal: RelayedSignal): void
+  count(what: string): void
 }
 
 interface Neighbour {
@@ -50,6 +50,8 @@ interface Neighbour {
   /** How many of its changes are known here. */
   changes: number
   keeps: boolean
+  /** See `KeepingServer`. */
+  key?: string | undefined
   /** By the name that the other server has for its socket. */
   readonly seats: Map<string, NeighbourSeat>
 }
@@ -77,6 +79,8 @@ const SAY_EVERY_MS = 1_000
 const GONE_AFTER_MS = 4_000
 /** How often it is checked that lists have two keepers, in rounds of the above. */
 const KEEPERS_EVERY = 3
+/** While so many bytes wait for Redis, signals for other servers are dropped. */
+const BUFFERED_MAX = 8 * 1024 * 1024
 
 export class Neighbours {
   readonly #id = crypto.randomUUID()
@@ -119,7 +123,9 @@ export class Neighbours {
   begin(io: Bus, switchboard: Board, keeper: ListKeeper | null): void {
     this.#io = io
     this.#switchboard = switchboard
-    io.adapter(createAdapter(this.redis, this.#listener))
+    // Channels ignore the database. Database 0 has the adapter's default name, as older servers have for all.
+    const { db = 0 } = this.redis.options
+    io.adapter(createAdapter(this.redis, this.#listener, db === 0 ? {} : { key: `socket.io-db${db}` }))
     io.on(EVENT, (message: ServerMessage) => this.#hear(message))
     this.#say({ is: 'who' })
     if (keeper !== null) this.keepWith(keeper, switchboard)
@@ -140,11 +146,6 @@ export class Neighbours {
 
   left({ socket }: Seat): void {
     if (this.#here.delete(socket) && !this.#isEnding) this.#change({ is: 'left', socket })
-  }
-
-  /** Somebody asked this server to keep a list, or to forget it, and it has done so. */
-  kept(request: KeepRequest, room: string): void {
-    this.#keepers?.asked(request, room)
   }
 
   /** How many tabs of this address other servers have. */
@@ -171,10 +172,10 @@ export class Neighbours {
 
   #keepersBeside(keeper: ListKeeper, { rooms }: Board): TwoKeepers {
     const keepersIn = (room: string): number => [...(rooms.get(room)?.keys() ?? [])].filter(isKeeper).length
-    const keeping = (): readonly string[] => [...this.#others].flatMap(([server, { keeps }]) => (keeps ? [server] : []))
-    const keepers = new TwoKeepers({ redis: this.redis, keeper, keepersIn, keeping, ask: (asked) => this.#say({ is: 'keep', ...asked }) })
-    void keepers.forgetMissed()
-    this.redis.on('ready', () => void keepers.forgetMissed())
+    const keeping = (): readonly KeepingServer[] => [...this.#others].flatMap(([id, { keeps, key }]) => (keeps ? [{ id, key }] : []))
+    const keepers = new TwoKeepers({ redis: this.redis, keeper, keepersIn, keeping, send: (message) => this.#say(message) })
+    void keepers.compareAll()
+    for (const connection of [this.redis, this.#listener]) connection.on('ready', () => void keepers.compareAll())
     return keepers
   }
 
@@ -189,7 +190,7 @@ export class Neighbours {
 
   #hear(message: ServerMessage): void {
     const { from } = message
-    const other = this.#others.get(from) ?? { heardAt: 0, changes: 0, keeps: false, seats: new Map() }
+    const other: Neighbour = this.#others.get(from) ?? { heardAt: 0, changes: 0, keeps: false, seats: new Map() }
     this.#others.set(from, other)
     other.heardAt = performance.now()
     switch (message.is) {
@@ -205,10 +206,14 @@ export class Neighbours {
         return this.#leave(other, message.socket)
       case 'signal':
         return message.to === this.#id ? this.#deliver(message) : undefined
+      case 'decided':
+        return void this.#keepers?.handle(message, from)
+      case 'copy':
       case 'keep':
-        return message.to === null || message.to === this.#id ? void this.#keeper?.keep(message.request, message.room, null) : undefined
+        return message.to === null || message.to === this.#id ? void this.#keepers?.handle(message, from) : undefined
       case 'here':
         other.keeps = message.keeps
+        other.key = message.key
         return message.changes === other.changes ? undefined : this.#say({ is: 'who' })
     }
   }
@@ -236,14 +241,18 @@ export class Neighbours {
         joined() {},
         left() {},
         replaced() {},
-        // Redis carries JSON.
-        signal: ({ from, bytes }) =>
-          this.#say({ is: 'signal', to: server, socket, tab: from, text: Buffer.from(bytes).toString('base64') }),
+        signal: (signal) => this.#forward(server, socket, signal),
       },
       null,
     )
     other.seats.set(socket, { seat, address, hasReplaced: before !== undefined, leave: () => seated.leave() })
-    if (!isKeeper(tab)) this.#keeper?.entered(room)
+    if (!isKeeper(tab)) this.#keeper?.entered(room, address)
+  }
+
+  #forward(server: string, socket: string, { from, bytes }: RelayedSignal): void {
+    if (this.redis.stream.writableLength > BUFFERED_MAX) return this.#switchboard?.count('refused:redis-busy')
+    // Redis carries JSON.
+    this.#say({ is: 'signal', to: server, socket, tab: from, text: Buffer.from(bytes).toString('base64') })
   }
 
   #leave(other: Neighbour, socket: string): void {
@@ -265,7 +274,7 @@ export class Neighbours {
   }
 
   #look(): void {
-    this.#say({ is: 'here', changes: this.#changes, keeps: this.#keeper !== null })
+    this.#say({ is: 'here', changes: this.#changes, keeps: this.#keeper !== null, key: this.#keepers?.publicKey })
     if ((this.#rounds += 1) % KEEPERS_EVERY === 0) this.#keepers?.look()
     const now = performance.now()
     for (const [server, { heardAt }] of this.#others) if (now - heardAt > GONE_AFTER_MS) this.#lose(server)

@@ -26,8 +26,8 @@ import type { Neighbours } from './neighbours.ts'
 import type { ListKeeper, Seated } from './residents.ts'
 import { join, leave, route, type Rooms, type Seat } from './rooms.ts'
 
-type Io = Server<ClientToServer, ServerToClient>
-type TabSocket = Socket<ClientToServer, ServerToClient>
+type Io = Server<ClientToServer, Required<ServerToClient>>
+type TabSocket = Socket<ClientToServer, Required<ServerToClient>>
 
 interface EngineError {
   readonly context?: { readonly message?: string }
@@ -57,6 +57,7 @@ interface OpenSocket {
   signals: Bucket | undefined
   malformed: number
   joinTimer: NodeJS.Timeout | undefined
+  unwatchKeeper?: (() => void) | undefined
 }
 
 /** What the open sockets of one address share. */
@@ -206,13 +207,14 @@ export class Switchboard {
     this.#options.log('joined', { room: this.#mark(seat.room), tabs: decision.others.length + 1, replaced: decision.replaced !== null })
     const { ice, stun, keeper, neighbours } = this.#options
     neighbours?.seated({ seat, address: line.address })
-    keeper?.entered(seat.room)
+    keeper?.entered(seat.room, line.address)
+    line.unwatchKeeper = keeper?.watch(seat.room, (status) => line.socket.emit('kept', status))
     return {
       ok: true,
       tabs: decision.others.map((other) => other.tab),
       ice,
       ...(stun === null ? {} : { stun }),
-      ...(keeper === null ? {} : { keeps: keeper.keeps(seat.room) }),
+      ...keeper?.statusOf(seat.room),
     }
   }
 
@@ -266,9 +268,7 @@ export class Switchboard {
     if (keeper === null) return refuse('no-keeper')
     const refusal = await keeper.keep(request, line.seat.room, line.address)
     this.#options.log('keep', { room: this.#mark(line.seat.room), on: request.on, refusal })
-    if (refusal !== null) return refuse(refusal)
-    this.#options.neighbours?.kept(request, line.seat.room)
-    return { ok: true }
+    return refusal === null ? { ok: true } : refuse(refusal)
   }
 
   #evict(ghost: Seat): void {
@@ -281,6 +281,7 @@ export class Switchboard {
 
   #close(line: OpenSocket): void {
     clearTimeout(line.joinTimer)
+    line.unwatchKeeper?.()
     const usage = this.#usage.get(line.address)!
     usage.sockets -= 1
     if (usage.sockets === 0) this.#usage.delete(line.address)

@@ -66,7 +66,7 @@ async function deleteOffline(folder: string, id: string): Promise<void> {
     { folder, name: '', limits: KEEPER_LIMITS, redis: null, takeSeat, log, problems: new Problems(log) },
     false,
   )
-  const refusal = await keeper.keep({ secret: keeper.lists.get(id) ?? '', on: false }, id, null).finally(() => keeper.close())
+  const refusal = await keeper.stop(id).finally(() => keeper.close())
   if (refusal !== null) throw new Error('the change could not be stored')
 }
 

@@ -1,32 +1,53 @@
 /**
- * Keeps lists for people who never have them open at the same time (K10). It knows the link of each, and opens a list while tabs are in
- * its room. A list that nobody has open costs its link in memory.
+ * Keeps lists for people who never have them open at the same time (K10). It stores each Keep and Stop before it acts on it (K11), and
+ * opens a list while tabs are in its room. A list that nobody has open costs its link in memory.
  */
 import type { Millis } from '../../shared/host/ports.ts'
-import type { NodeRecord } from '../../shared/life/ports.ts'
-import type { KeepRequest, SignalingRefusal } from '../../shared/signaling.ts'
+import { decideOn, isNewer, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
+import { STOP_WITHIN } from '../../shared/keeper/headless-member.ts'
+import { lastOf, readJournal } from '../../shared/life/kept-log.ts'
+import { stateOf } from '../../shared/life/node-state.ts'
+import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { isSecret, type EditSecret } from '../../shared/wire/link.ts'
 import { AddressRate } from '../limits.ts'
-import type { TakeSeat } from '../residents.ts'
 import { reasonOf, type Logger } from '../log.ts'
 import type { Problems } from '../problems.ts'
+import type { ListKeeper, SharedDecisions, TakeSeat } from '../residents.ts'
+import { DecisionStore } from './decision-store.ts'
 import { KeeperDisk } from './disk.ts'
+import { OPEN_LIST_LIMITS, type OpenListLimits } from './open-list-limits.ts'
 import { OpenLists } from './open-lists.ts'
 import { Queues } from './queues.ts'
 import { KeeperRegistry } from './registry.ts'
 import { KeeperStorage } from './storage.ts'
 
-export interface KeeperLimits {
+export interface KeeperLimits extends OpenListLimits {
   /** The most lists. */
   readonly lists: number
   /** New ones an hour from one address. */
   readonly newAnHour: number
   /** With so many bytes in its folder, it takes no new ones. Those that it has may still grow. */
   readonly bytes: number
+  /** The most Stops that are stored. */
+  readonly stops: number
+  /** A list that has not arrived this long after its Keep is forgotten. */
+  readonly arrivesWithin: Millis
+  /** How often such lists are looked for, and failed deletions are tried again. */
+  readonly sweepEvery: Millis
 }
 
-export const KEEPER_LIMITS: KeeperLimits = { lists: 1_000, newAnHour: 10, bytes: 1024 ** 3 }
+const HOUR: Millis = 3_600_000
+
+export const KEEPER_LIMITS: KeeperLimits = {
+  ...OPEN_LIST_LIMITS,
+  lists: 1_000,
+  newAnHour: 10,
+  bytes: 1024 ** 3,
+  stops: 10_000,
+  arrivesWithin: 24 * HOUR,
+  sweepEvery: HOUR,
+}
 
 interface KeeperOptions {
   /** Created when the first list is kept. */
@@ -39,45 +60,69 @@ interface KeeperOptions {
   readonly takeSeat: TakeSeat
   readonly log: Logger
   readonly problems: Problems
+  readonly count?: (event: string) => void
 }
 
-const HOUR = 3_600
-/** How long it waits for a tab that can go on before it forgets a list. Without a voter, somebody would have to decide that they go on. */
-const FORGET_WITHIN: Millis = 15_000
-/** A list that nobody has brought by then is forgotten. */
-const BROUGHT_WITHIN: Millis = 24 * HOUR * 1_000
+type Outcome = Promise<SignalingRefusal | null>
 
-export class Keeper {
+export class Keeper implements ListKeeper {
   readonly #options: KeeperOptions
   readonly #storage: KeeperStorage
   readonly #registry: KeeperRegistry
+  readonly #disk: KeeperDisk
+  readonly #decisions: DecisionStore
   readonly #secrets = new Map<string, EditSecret>()
-  /** Requests to keep or forget a list, by its room. */
+  /** When each list was asked for that is not known to have arrived, the oldest first. */
+  readonly #awaited = new Map<string, Millis>()
+  /** Everything that changes whether a list is kept, by its room. */
   readonly #requests = new Queues()
+  readonly #watchers = new Map<string, Set<(status: KeepStatus) => void>>()
   readonly #newLists: AddressRate
+  /** Stops of lists that no server is known to keep. */
+  readonly #unknownStops: AddressRate
   readonly #openLists: OpenLists
+  #others: SharedDecisions | null = null
+  #sweeps: NodeJS.Timeout | undefined
+  /** Lists that never arrived are purged together, by the next sweep. */
+  #needsPurge = false
+  /** Even reading would create the folder. */
+  #isNew: boolean
 
-  private constructor(options: KeeperOptions) {
+  private constructor(options: KeeperOptions, isNew: boolean) {
+    const { limits, redis } = options
     this.#options = options
+    this.#isNew = isNew
     this.#storage = new KeeperStorage(options.folder, options.problems)
     this.#registry = new KeeperRegistry(this.#storage)
-    const { limits, redis } = options
-    this.#newLists = new AddressRate('new-lists', { perSecond: limits.newAnHour / HOUR, burst: limits.newAnHour }, redis)
+    this.#disk = new KeeperDisk(this.#storage)
+    this.#decisions = new DecisionStore(this.#storage, limits.stops)
+    const rate = { perSecond: (1_000 * limits.newAnHour) / HOUR, burst: limits.newAnHour }
+    this.#newLists = new AddressRate('new-lists', rate, redis)
+    this.#unknownStops = new AddressRate('unknown-stops', rate, redis)
     this.#openLists = new OpenLists({ ...options, storage: this.#storage, secretOf: (room) => this.#secrets.get(room) })
   }
 
   /** `isNew`: the folder does not exist yet, and nothing is written. Rejects if another process uses the folder, or it cannot be read. */
   static async open(options: KeeperOptions, isNew: boolean): Promise<Keeper> {
-    const keeper = new Keeper(options)
-    if (isNew) return keeper
-    for (const { room, secret } of await keeper.#registry.lists()) keeper.#secrets.set(room, secret)
-    await keeper.#forgetUnbrought()
+    const keeper = new Keeper(options, isNew)
+    try {
+      if (!isNew) await keeper.#load()
+    } catch (error) {
+      await keeper.close()
+      throw error
+    }
+    await keeper.#sweep()
+    keeper.#sweeps = setInterval(() => void keeper.#sweep(), options.limits.sweepEvery).unref()
     return keeper
   }
 
   /** The secret of each list, by its room. */
   get lists(): ReadonlyMap<string, EditSecret> {
     return this.#secrets
+  }
+
+  get decisions(): ReadonlyMap<string, KeepDecision> {
+    return this.#decisions.all
   }
 
   /** The number of lists. */
@@ -94,70 +139,250 @@ export class Keeper {
     return this.#secrets.has(room)
   }
 
-  /** A tab has entered this room. */
-  entered(room: string): void {
-    this.#openLists.entered(room)
+  statusOf(room: string): KeepStatus {
+    const decision = this.#decisions.get(room)
+    return { keeps: this.keeps(room), ...(decision === null ? {} : { decidedAt: decision.at }) }
   }
 
-  /** Null if it is done. `room` and `address` are those of the tab that asks; without an address, another server has counted it. */
-  keep(request: KeepRequest, room: string, address: string | null): Promise<SignalingRefusal | null> {
-    return this.#requests.run(room, () => this.#keep(request, room, address))
+  watch(room: string, listener: (status: KeepStatus) => void): () => void {
+    const listeners = this.#watchers.get(room) ?? new Set()
+    this.#watchers.set(room, listeners.add(listener))
+    return () => void (listeners.delete(listener) && listeners.size === 0 && this.#watchers.delete(room))
   }
 
-  async #keep({ secret, on }: KeepRequest, room: string, address: string | null): Promise<SignalingRefusal | null> {
-    if (!isSecret(secret) || keysOf(secret).room !== room) return 'malformed'
-    if (on === this.keeps(room)) return null
-    if (!on) return this.#forget(room)
-    const { limits } = this.#options
-    if (this.size >= limits.lists || (await this.#storage.size().catch(() => 0)) >= limits.bytes) return 'too-many-lists'
-    if (address !== null && !(await this.#newLists.take(address))) return 'too-many-new-lists'
-    this.#secrets.set(room, secret)
-    try {
-      await this.#registry.setPersonName(this.#options.name)
-      await this.#registry.putList({ room, secret, name: '', visitedAt: Date.now(), items: 0, pending: 0, agreedAt: null })
-    } catch (error) {
-      this.#secrets.delete(room)
-      this.#options.log('not-kept', { why: reasonOf(error) })
-      return 'not-stored'
-    }
-    if ((await this.#openLists.open(room)) !== null) return null
-    await this.#forget(room)
-    return 'not-stored'
+  shareDecisions(others: SharedDecisions): void {
+    this.#others = others
+  }
+
+  entered(room: string, address: string | null = null): void {
+    this.#openLists.entered(room, address)
+  }
+
+  async keep(request: KeepRequest, room: string, address: string | null): Outcome {
+    const { secret } = request
+    if (!isSecretOf(room, secret)) return 'malformed'
+    const refusal = await this.#requests.run(room, () => this.#decide(room, request, secret, address))
+    if (this.#decisions.all.size > this.size + this.#options.limits.stops) await this.#dropSurplusStops()
+    return refusal
+  }
+
+  /** The operator's Stop, which needs no secret. */
+  stop(room: string): Outcome {
+    return this.#requests.run(room, () => this.#decide(room, { on: false }, this.#secrets.get(room) ?? null, null))
+  }
+
+  async adopt(room: string, decision: KeepDecision, secret: string | null): Outcome {
+    if (secret !== null && !isSecretOf(room, secret)) return 'malformed'
+    return this.#requests.run(room, async () => {
+      const known = this.#decisions.get(room)
+      if (known !== null && isNewer(known, decision)) return null
+      const isKnown = known !== null && !isNewer(decision, known)
+      if (decision.on) return isKnown && this.keeps(room) ? null : this.#keep(room, decision, secret, null)
+      if (known === null || isKnown) return null
+      if (this.keeps(room)) this.#options.log('forgotten', { why: 'it was stopped on another server' })
+      return this.#stop(room, decision)
+    })
   }
 
   /** Lets the tabs that are there go on by themselves. */
   async close(): Promise<void> {
+    clearInterval(this.#sweeps)
     await this.#openLists.closeAll()
+    await this.#requests.settled()
     await this.#storage.close()
   }
 
-  async #forget(room: string): Promise<SignalingRefusal | null> {
-    this.#secrets.delete(room)
-    try {
-      await this.#openLists.close(room, FORGET_WITHIN)
-      // The list has just noted where its log ends.
-      await this.#storage.settled()
-      await this.#remove(room, await this.#registry.nodes(room))
-      return null
-    } catch (error) {
-      this.#options.log('not-forgotten', { why: reasonOf(error) })
-      return 'not-stored'
+  async #load(): Promise<void> {
+    await this.#decisions.load()
+    for (const { room, secret, visitedAt } of (await this.#registry.lists()).toReversed()) {
+      const decision = this.#decisions.get(room)
+      if (decision?.remains === 'pending') continue
+      // A server that does not store decisions has begun to keep it, perhaps after a Stop that is still stored.
+      if (decision?.on !== true) this.#decisions.assumeKept(room, Math.max(Math.floor(visitedAt), (decision?.at ?? 0) + 1))
+      this.#secrets.set(room, secret)
+      this.#awaited.set(room, visitedAt)
     }
   }
 
-  async #remove(room: string, nodes: readonly NodeRecord[]): Promise<void> {
-    const disk = new KeeperDisk(this.#storage)
-    for (const { node } of nodes) await disk.remove(node)
+  /** Makes a decision on this server. */
+  async #decide(room: string, request: Omit<KeepRequest, 'secret'>, secret: EditSecret | null, address: string | null): Outcome {
+    const known = newest((await this.#others?.newest(room)) ?? null, this.#decisions.get(room))
+    const decision = decideOn(request, known, Date.now())
+    if (decision === null) return null
+    const publish = (): void => this.#others?.decided(room, decision, secret)
+    if (decision.on) {
+      const refusal = await this.#keep(room, decision, secret, address)
+      if (refusal === null) publish()
+      return refusal
+    }
+    if (known?.on !== true && this.#decisions.get(room) === null && !(await this.#hasRemains(room))) {
+      if (this.#others === null) return null
+      // Another server may keep it, while Redis is away.
+      if (address !== null && !(await this.#unknownStops.take(address))) return 'too-fast'
+    }
+    if (request.repeats !== undefined && this.keeps(room)) this.#options.log('forgotten', { why: 'a browser has repeated an earlier Stop' })
+    return this.#stop(room, decision, publish)
+  }
+
+  async #keep(room: string, decision: KeepDecision, secret: EditSecret | null, address: string | null): Outcome {
+    const unerased = await this.#finishStop(room)
+    if (unerased !== null) return unerased
+    if (this.keeps(room)) return this.#attempt('not-kept', room, () => this.#decisions.put(room, decision))
+    // Other servers keep it again, so the Stop that is stored here has had its effect.
+    if (secret === null) return this.#attempt('not-kept', room, () => this.#decisions.remove(room))
+    const refusal = await this.#reserve(room, secret, address)
+    if (refusal !== null) return refusal
+    const failure = await this.#attempt('not-kept', room, async () => {
+      try {
+        await this.#decisions.put(room, decision)
+        await this.#registry.setPersonName(this.#options.name)
+        await this.#registry.putList({ room, secret, name: '', visitedAt: Date.now(), items: 0, pending: 0, agreedAt: null })
+      } catch (error) {
+        this.#secrets.delete(room)
+        throw error
+      }
+    })
+    if (failure !== null) return failure
+    this.#awaited.set(room, Date.now())
+    if ((await this.#openLists.open(room, address)) === null && (await this.#forgetIfAwaited(room, 'it could not be opened')))
+      return 'not-stored'
+    return null
+  }
+
+  /** Takes one of the places for lists. If none is free, the oldest list that has never arrived gives way: anybody can invent those. */
+  async #reserve(room: string, secret: EditSecret, address: string | null): Outcome {
+    const { limits } = this.#options
+    this.#isNew = false
+    if ((await this.#storage.size().catch(() => 0)) >= limits.bytes || !this.#openLists.hasSlot(address)) return 'too-many-lists'
+    const unused = this.size < limits.lists ? undefined : await this.#oldestUnused()
+    if (unused === null) return 'too-many-lists'
+    if (address !== null && !(await this.#newLists.take(address))) return 'too-many-new-lists'
+    if (unused !== undefined) await this.#requests.run(unused, () => this.#forgetIfAwaited(unused, 'another list needed its place'))
+    if (this.size >= limits.lists) return 'too-many-lists'
+    this.#secrets.set(room, secret)
+    return null
+  }
+
+  async #oldestUnused(): Promise<string | null> {
+    for (const room of this.#awaited.keys()) if (!this.#openLists.isReceiving(room) && !(await this.#hasArrived(room))) return room
+    return null
+  }
+
+  /** `stored` is called once the decision is durable. If that fails, the list stays as it is. */
+  async #stop(room: string, decision: KeepDecision, stored = (): void => {}): Outcome {
+    const failure = await this.#attempt('not-forgotten', room, async () => {
+      const remains = (await this.#hasRemains(room)) ? 'pending' : (this.#decisions.get(room)?.remains ?? 'none')
+      await this.#decisions.put(room, decision, remains)
+      this.#isNew = false
+      this.#secrets.delete(room)
+      this.#awaited.delete(room)
+      stored()
+    })
+    if (failure !== null) return failure
+    return this.#finishStop(room)
+  }
+
+  /** Hands the list over and erases it, if its Stop is stored and that is not done yet. */
+  async #finishStop(room: string): Outcome {
+    const stop = this.#decisions.get(room)
+    if (stop?.remains !== 'pending') return null
+    return this.#attempt('not-forgotten', null, async () => {
+      await this.#openLists.close(room, STOP_WITHIN)
+      // A node that was being created when the list closed is noted late.
+      do {
+        await this.#delete(room)
+        await this.#storage.purge()
+      } while (await this.#registry.hasRecords(room))
+      await this.#decisions.put(room, stop, 'erased')
+    })
+  }
+
+  /** The list must be closed. Its bytes stay in the folder's files until the next purge. */
+  async #delete(room: string): Promise<void> {
+    // The list has just noted where its log ends.
+    await this.#storage.settled()
+    for (const { node } of await this.#registry.nodes(room)) await this.#disk.remove(node)
     await this.#registry.forgetList(room)
   }
 
-  async #forgetUnbrought(): Promise<void> {
-    for (const { room, visitedAt } of await this.#registry.lists()) {
-      if (Date.now() - visitedAt < BROUGHT_WITHIN) continue
-      const nodes = await this.#registry.nodes(room)
-      if (nodes.some(({ lastIndex }) => lastIndex > 0)) continue
-      this.#secrets.delete(room)
-      await this.#remove(room, nodes)
+  /** Also true for a list whose record is damaged, so that its secret is unknown. */
+  async #hasRemains(room: string): Promise<boolean> {
+    const decision = this.#decisions.get(room)
+    if (decision !== null) return decision.on || decision.remains === 'pending'
+    return !this.#isNew && this.#registry.hasRecords(room).catch(() => true)
+  }
+
+  /** Finishes Stops that failed or were interrupted, and forgets lists that nobody has brought. Never rejects. */
+  async #sweep(): Promise<void> {
+    for (const [room, { remains }] of this.#decisions.all)
+      if (remains === 'pending') await this.#requests.run(room, () => this.#finishStop(room))
+    for (const room of this.#awaited.keys())
+      await this.#requests.run(room, async () => {
+        const isOverdue = Date.now() - (this.#awaited.get(room) ?? Infinity) >= this.#options.limits.arrivesWithin
+        if (isOverdue) await this.#forgetIfAwaited(room, 'nobody has brought it')
+      })
+    await this.#dropSurplusStops()
+    if (!this.#needsPurge) return
+    this.#needsPurge = false
+    if ((await this.#attempt('not-forgotten', null, () => this.#storage.purge())) !== null) this.#needsPurge = true
+  }
+
+  async #dropSurplusStops(): Promise<void> {
+    for (const [room, stop] of this.#decisions.surplus())
+      await this.#requests.run(room, async () => {
+        if (this.#decisions.get(room) === stop) await this.#attempt('not-forgotten', null, () => this.#decisions.remove(room))
+      })
+  }
+
+  /** Forgets a list of which nothing is stored but its link. That is no Stop: other servers may have the list. */
+  async #forgetIfAwaited(room: string, why: string): Promise<boolean> {
+    const secret = this.#secrets.get(room)
+    if (secret === undefined || (await this.#hasArrived(room))) return false
+    this.#secrets.delete(room)
+    await this.#openLists.close(room, 0)
+    await this.#storage.settled()
+    if (await this.#hasArrived(room)) {
+      // It came while the list was being closed.
+      this.#secrets.set(room, secret)
+      void this.#openLists.open(room)
+      return false
+    }
+    this.#awaited.delete(room)
+    this.#options.log('forgotten', { why })
+    await this.#attempt('not-forgotten', room, async () => {
+      await this.#delete(room)
+      this.#needsPurge = true
+      await this.#decisions.remove(room)
+    })
+    return true
+  }
+
+  /** False only if every journal of the list is missing or provably empty. The registry's hints may be seconds behind. */
+  async #hasArrived(room: string): Promise<boolean> {
+    if (!this.#awaited.has(room)) return true
+    const nodes = await this.#registry.nodes(room).catch(() => null)
+    if (nodes === null) return true
+    for (const record of nodes) {
+      const read = record.lastIndex === 0 && stateOf(record) === 'usable' ? await readJournal(this.#disk, record.node) : null
+      if (read !== null && (read.ok ? lastOf(read.value).lastIndex === 0 : read.error === 'missing')) continue
+      this.#awaited.delete(room)
+      return true
+    }
+    return false
+  }
+
+  /** Runs a change of the folder, and logs its failure as `event`. The tabs in `room` are then told its status. */
+  async #attempt(event: 'not-kept' | 'not-forgotten', room: string | null, change: () => Promise<void>): Outcome {
+    try {
+      await change()
+      return null
+    } catch (error) {
+      this.#options.log(event, { why: reasonOf(error) })
+      return 'not-stored'
+    } finally {
+      if (room !== null) for (const listener of this.#watchers.get(room) ?? []) listener(this.statusOf(room))
     }
   }
 }
+
+const isSecretOf = (room: string, secret: string): secret is EditSecret => isSecret(secret) && keysOf(secret).room === room

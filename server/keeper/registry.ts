@@ -48,6 +48,11 @@ export class KeeperRegistry implements Registry {
     if (before !== undefined && readListRecord(record.room, before) === null) this.#storage.problems.resolve('damaged-list', record.room)
   }
 
+  /** True if any record of this list is stored, readable or not. */
+  async hasRecords(room: string): Promise<boolean> {
+    return (await this.#storage.get(LISTS + room)) !== undefined || (await this.#storage.keysUnder(nodesOf(room), 1)).length > 0
+  }
+
   async forgetList(room: string): Promise<void> {
     const [nodes, waiting] = await Promise.all([this.#storage.keysUnder(nodesOf(room)), this.#storage.keysUnder(`outbox/${room}/`)])
     await this.#storage.write([

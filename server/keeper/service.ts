@@ -80,8 +80,7 @@ export class KeeperService {
 
   #watch(keeper: Keeper): void {
     const { folder, log } = this.#options
-    const remove = async (room: string): Promise<void> =>
-      log('deleted', { refusal: await keeper.keep({ secret: keeper.lists.get(room) ?? '', on: false }, room, null) })
+    const remove = async (room: string): Promise<void> => log('deleted', { refusal: await keeper.stop(room) })
     this.#schedule(CHECK_EVERY_MS, async () => {
       const names = await this.#checkFolder()
       serveDeletions(folder, names, remove).catch((error: unknown) => log('not-forgotten', { why: reasonOf(error) }))

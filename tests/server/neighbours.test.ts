@@ -66,7 +66,7 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
     let hear: (message: object) => unknown = () => null
     neighbours.begin(
       { adapter() {}, on: (_, listener) => (hear = listener as typeof hear), serverSideEmit() {} },
-      { rooms, seat, deliver() {} },
+      { rooms, seat, deliver() {}, count() {} },
       null,
     )
     const placed = (socket: string) => ({ seat: { room: ROOM, tab: 'a', token: 'one token', socket }, address: null })

@@ -1,0 +1,137 @@
+/** Keep and Stop on servers that share a Redis. Each test has a Redis of its own. */
+import { Redis } from 'ioredis'
+import { describe, expect, test, vi } from 'vitest'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { NodeBrowser } from '../support/node-tab.ts'
+import { hasRedis, startRedis } from '../support/redis.ts'
+import { cleanups, filesWith, isLedByKeeper, keepersOf, keptList, SOON, TestServer } from './keep-decisions.ts'
+import { joined } from './scene.ts'
+
+const LONG = { timeout: 90_000 }
+
+/** One server for each database. */
+async function installation(...databases: readonly number[]) {
+  let redis = await startRedis()
+  cleanups.push(() => redis.stop())
+  const client = new Redis(redis.url).on('error', () => {})
+  cleanups.push(() => client.disconnect())
+  const servers: TestServer[] = []
+  for (const database of databases) servers.push(await TestServer.start({ redis: `${redis.url}/${database}` }))
+  const keptLists = (): Promise<number[]> => Promise.all(servers.map((server) => server.keptLists()))
+  return {
+    client,
+    servers: servers as [TestServer, TestServer],
+    keptLists,
+    untilKept: (counts: readonly number[]) => vi.waitFor(async () => expect(await keptLists()).toEqual(counts), SOON),
+    /** Redis is away while `during` runs, and comes back empty. */
+    async withoutRedis(this: void, during: () => Promise<unknown>): Promise<void> {
+      await redis.stop()
+      await during().finally(async () => (redis = await startRedis(redis.port)))
+    },
+  }
+}
+
+describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
+  for (const [state, restAfter] of [
+    ['in use', Infinity],
+    ['at rest', 500],
+  ] as const)
+    test(`A18: after Stop on one of two servers, the tab of a list ${state} leads it in the same cluster`, LONG, async () => {
+      const { servers, untilKept } = await installation(0, 0)
+      const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter }))
+      await vi.waitFor(() => expect(tab.life.status.voters).toHaveLength(restAfter === Infinity ? 3 : 1), SOON)
+      const { cluster } = tab.life.host
+      expect(await tab.keep(false)).toBeNull()
+      await untilKept([0, 0])
+      await tab.until(() => keepersOf(tab).length === 0)
+      expect(tab.life.status.voters).toEqual([tab.life.status.id])
+      expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+      expect(tab.life.host.cluster).toBe(cluster)
+      await vi.waitFor(() => expect(servers.flatMap(({ folder }) => filesWith(folder, secret))).toEqual([]), SOON)
+    })
+
+  test('K11: a Stop while Redis is away reaches the other server afterwards, which logs the deletion', LONG, async () => {
+    const { servers, keptLists, untilKept, withoutRedis } = await installation(0, 0)
+    const { tab } = await keptList(servers[0], 2)
+    await withoutRedis(async () => {
+      expect(await tab.keep(false)).toBeNull()
+      expect(await keptLists()).toEqual([0, 1])
+    })
+    await untilKept([0, 0])
+    expect(servers[1].events).toContain('forgotten')
+  })
+
+  test('K11: a Keep outlasts an earlier Stop that Redis still has, or has again', LONG, async () => {
+    const { client, servers, keptLists } = await installation(0)
+    const { tab, secret } = await keptList(servers[0])
+    expect(await tab.keep(false)).toBeNull()
+    const note = `flotilla-forgotten-${keysOf(secret).room}`
+    await vi.waitFor(async () => expect(await client.exists(note)).toBe(1), SOON)
+    const keys = await client.keys(`*${keysOf(secret).room}`)
+    const dump = await client.mget(keys)
+    expect(await tab.keep(true)).toBeNull()
+    await tab.until(isLedByKeeper)
+    await servers[0].restart(() => client.mset(Object.fromEntries(keys.map((key, k) => [key, dump[k]!]))))
+    await vi.waitFor(async () => expect(await client.exists(note)).toBe(0), SOON)
+    expect(await keptLists()).toEqual([1])
+  })
+
+  test('K11: a server that is restored to a time before a Stop deletes the list again', LONG, async () => {
+    const { servers, untilKept } = await installation(0)
+    const { tab } = await keptList(servers[0])
+    const restore = await servers[0].backUp()
+    await tab.until(isLedByKeeper)
+    expect(await tab.keep(false)).toBeNull()
+    tab.close()
+    await restore()
+    await untilKept([0])
+  })
+
+  test('K11: the note of a Stop on a server that does not number its decisions is obeyed', LONG, async () => {
+    const { client, servers, untilKept } = await installation(0)
+    const { secret } = await keptList(servers[0])
+    await client.set(`flotilla-forgotten-${keysOf(secret).room}`, '', 'EX', 90 * 24 * 60 * 60)
+    await untilKept([0])
+  })
+
+  test('K11: no message on Redis has the secret of a list that two servers keep and stop', LONG, async () => {
+    const { client, servers, untilKept } = await installation(0, 0)
+    const messages: Buffer[] = []
+    client.on('pmessageBuffer', (_pattern, _channel, message: Buffer) => messages.push(message))
+    await client.psubscribe('*')
+    const { tab, secret } = await keptList(servers[0], 2)
+    await tab.keep(false)
+    await untilKept([0, 0])
+    expect(messages).not.toEqual([])
+    expect(messages.filter((message) => message.includes(secret))).toEqual([])
+  })
+
+  test('K11: a server on another database of the same Redis is no neighbour', LONG, async () => {
+    const { servers, keptLists } = await installation(0, 0, 1)
+    const { secret } = await keptList(servers[0], 2)
+    const { answer, socket } = await joined(servers.at(-1)!.port, 'a', keysOf(secret).room)
+    socket.disconnect()
+    expect(answer).toMatchObject({ tabs: [] })
+    expect(await keptLists()).toEqual([1, 1, 0])
+  })
+
+  test('G4: if the server with the vote is lost, one press lets the list go on with the copy of the other', LONG, async () => {
+    const { servers } = await installation(0, 0)
+    const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter: 500 }))
+    await vi.waitFor(() => expect(tab.life.status.voters).toHaveLength(1), SOON)
+    tab.close()
+    await Promise.all(servers.map((server) => server.close()))
+    // Either may have had the vote.
+    const offers: boolean[] = []
+    for (const server of servers) {
+      await server.restart()
+      const next = await new NodeBrowser(server.port).open(secret)
+      await vi.waitFor(() => expect(next.items.length > 0 && (isLedByKeeper(next) || next.life.canGoOn)).toBe(true), SOON)
+      offers.push(await next.life.goOn())
+      expect(await next.add('Lamp')).toMatchObject({ ok: true })
+      next.close()
+      await server.close()
+    }
+    expect(offers).toContain(true)
+  })
+})

@@ -1,0 +1,101 @@
+/** Keep and Stop on one server: what is stored, what is erased, and which lists are forgotten without a press. */
+import { existsSync } from 'node:fs'
+import { ClassicLevel } from 'classic-level'
+import { describe, expect, test, vi } from 'vitest'
+import { KeeperRegistry } from '../../server/keeper/registry.ts'
+import { KeeperStorage } from '../../server/keeper/storage.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { filesWith, keptList, SOON, TestServer } from './keep-decisions.ts'
+import { joined } from './scene.ts'
+
+/** Asks for a list that nobody has. */
+async function askForInvented({ port }: TestServer, letter: string, on = true): Promise<unknown> {
+  const secret = `${letter.repeat(21)}A`
+  const { socket } = await joined(port, letter, keysOf(secret).room)
+  const answer: unknown = await socket.emitWithAck('keep', { secret, on })
+  socket.disconnect()
+  return answer
+}
+
+async function inFolder<T>({ folder }: TestServer, use: (storage: KeeperStorage) => Promise<T>): Promise<T> {
+  const storage = new KeeperStorage(folder)
+  return use(storage).finally(() => storage.close())
+}
+
+describe.concurrent('one server', () => {
+  test('K11: once Stop is answered, no file in the folder has the secret or an item, and the tab is the only voter', async () => {
+    const server = await TestServer.start()
+    const { secret, tab } = await keptList(server)
+    await tab.add('Doorcode4711xq')
+    expect(filesWith(server.folder, secret)).not.toEqual([])
+    expect(await tab.keep(false)).toBeNull()
+    expect([secret, 'Doorcode4711xq'].flatMap((text) => filesWith(server.folder, text))).toEqual([])
+    expect(tab.life.status.voters).toEqual([tab.life.status.id])
+  })
+
+  test('K10: a list that has arrived is not forgotten, although the registry still says that its journal is empty', async () => {
+    const server = await TestServer.start()
+    const { secret, tab } = await keptList(server)
+    tab.close()
+    await server.restart(() =>
+      inFolder(server, async (storage) => {
+        const registry = new KeeperRegistry(storage)
+        for (const list of await registry.lists()) await registry.putList({ ...list, visitedAt: 0 })
+        for (const node of await registry.nodes(keysOf(secret).room)) await registry.putNode({ ...node, lastTerm: 0, lastIndex: 0 })
+      }),
+    )
+    expect(await server.keptLists()).toBe(1)
+  })
+
+  test('K10: a running server forgets and logs a list that nobody has brought, and keeps one that has arrived', async () => {
+    const real = await TestServer.start()
+    const { tab } = await keptList(real)
+    tab.close()
+    await real.close()
+    const swept = await TestServer.start({ keep: real.folder, keeperLimits: { arrivesWithin: 0, sweepEvery: 50 } })
+    expect(await askForInvented(swept, 'a')).toEqual({ ok: true })
+    await vi.waitFor(() => expect(swept.events).toContain('forgotten'), SOON)
+    expect(await swept.keptLists()).toBe(1)
+  })
+
+  test('K10: when all places are taken, an invented list gives way to a real one', async () => {
+    const server = await TestServer.start({ keeperLimits: { lists: 2 } })
+    for (const letter of ['a', 'b']) expect(await askForInvented(server, letter)).toEqual({ ok: true })
+    await keptList(server)
+    await keptList(server)
+    expect(await askForInvented(server, 'c')).toEqual({ ok: false, refusal: 'too-many-lists' })
+  })
+
+  test('K11: the folder holds a bounded number of Stops, and none for a list that was never kept', async () => {
+    const server = await TestServer.start({ keeperLimits: { stops: 2 } })
+    expect(await askForInvented(server, 'z', false)).toEqual({ ok: true })
+    expect(existsSync(server.folder)).toBe(false)
+    for (const letter of ['a', 'b', 'c', 'd']) for (const on of [true, false]) await askForInvented(server, letter, on)
+    await server.close()
+    expect(await inFolder(server, (storage) => storage.keysUnder('decision/'))).toHaveLength(2)
+  })
+})
+
+// After the others, because these spoil the database of every server in this process.
+test('K11: a Stop that could not be stored leaves the list kept, and the next one deletes it', async () => {
+  const server = await TestServer.start()
+  const { tab } = await keptList(server)
+  const batch = vi.spyOn(ClassicLevel.prototype, 'batch').mockRejectedValue(new Error('No space left on device'))
+  const refusal = await tab.keep(false)
+  batch.mockRestore()
+  expect([refusal, await server.keptLists()]).toEqual(['not-stored', 1])
+  expect(await tab.keep(false)).toBeNull()
+  await server.restart()
+  expect(await server.keptLists()).toBe(0)
+})
+
+test('K11: a Stop that was stored but not carried out is finished at the next start', async () => {
+  const server = await TestServer.start()
+  const { secret, tab } = await keptList(server)
+  const forget = vi.spyOn(KeeperRegistry.prototype, 'forgetList').mockRejectedValue(new Error('No space left on device'))
+  const refusal = await tab.keep(false)
+  forget.mockRestore()
+  expect(refusal).toBe('not-stored')
+  await server.restart()
+  expect([await server.keptLists(), filesWith(server.folder, secret)]).toEqual([0, []])
+})

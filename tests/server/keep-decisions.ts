@@ -1,0 +1,98 @@
+/** Servers with folders for the tests of Keep and Stop. */
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect } from 'vitest'
+import { isKeeper } from '../../client/mesh/proof.ts'
+import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
+import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
+
+/** Called after all tests of a file, the newest first. */
+export const cleanups: (() => unknown)[] = []
+afterAll(async () => {
+  for (const cleanup of cleanups.splice(0).toReversed()) await cleanup()
+})
+
+export const SOON = { timeout: 20_000 }
+
+export function newFolder(): string {
+  const parent = mkdtempSync(join(tmpdir(), 'decisions-'))
+  cleanups.push(() => rmSync(parent, { recursive: true, force: true }))
+  return join(parent, 'lists')
+}
+
+export const filesWith = (folder: string, text: string): readonly string[] =>
+  readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isFile() && readFileSync(join(folder, entry.name)).includes(text))
+    .map(({ name }) => name)
+
+/** A server that keeps its port and folder across restarts. */
+export class TestServer {
+  readonly folder = newFolder()
+  /** The events in its log. */
+  readonly events: string[] = []
+  readonly #options: Partial<ServerOptions>
+  #server: RunningServer | null = null
+  port = 0
+
+  private constructor(options: Partial<ServerOptions>) {
+    this.#options = options
+  }
+
+  static async start(options: Partial<ServerOptions> = {}): Promise<TestServer> {
+    const server = new TestServer(options)
+    cleanups.push(() => server.close())
+    await server.restart()
+    return server
+  }
+
+  async restart(between = (): unknown => null): Promise<void> {
+    await this.close()
+    await between()
+    const log = (event: string): void => void this.events.push(event)
+    this.#server = await startServer({ port: this.port, host: 'localhost', keep: this.folder, log, ...this.#options })
+    this.port = this.#server.port
+  }
+
+  async close(): Promise<void> {
+    await this.#server?.close()
+  }
+
+  /** Returns a function that restores the backup. */
+  async backUp(): Promise<() => Promise<void>> {
+    const backup = newFolder()
+    await this.restart(() => cpSync(this.folder, backup, { recursive: true }))
+    return () =>
+      this.restart(() => {
+        rmSync(this.folder, { recursive: true })
+        cpSync(backup, this.folder, { recursive: true })
+      })
+  }
+
+  async keptLists(): Promise<number> {
+    const metrics = await (await fetch(`http://localhost:${this.port}/metrics`, { headers: { connection: 'close' } })).text()
+    return Number(/^flotilla_kept_lists (\d+)$/m.exec(metrics)?.[1])
+  }
+}
+
+export const keepersOf = ({ life: { status } }: NodeTab): readonly string[] =>
+  status.peers.flatMap(({ tab, nodes }) => (isKeeper(tab) ? nodes : []))
+
+export const isLedByKeeper = (tab: NodeTab): boolean =>
+  keepersOf(tab).includes(tab.life.status.leader ?? '') && tab.life.status.voters.length % 2 === 1
+
+interface KeptList {
+  readonly browser: NodeBrowser
+  readonly secret: string
+  readonly tab: NodeTab
+}
+
+/** A new list with the item Tent, open in one tab. So many keepers are members, and one of them leads. */
+export async function keptList({ port }: TestServer, keepers = 1, browser = new NodeBrowser(port)): Promise<KeptList> {
+  const secret = await browser.found('Tent')
+  const tab = await browser.open(secret)
+  cleanups.push(() => tab.close())
+  expect(await tab.keep(true)).toBeNull()
+  await tab.until(() => isLedByKeeper(tab) && tab.life.status.members.length === keepers + 1)
+  return { browser, secret, tab }
+}
