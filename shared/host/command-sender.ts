@@ -1,5 +1,5 @@
 /** Sends waiting commands and reads to the leader, and again when their time has come. */
-import { leaderOf } from '../raft/node.ts'
+import { leaderOf, type RaftNode } from '../raft/node.ts'
 import type { RefusedProposal } from '../raft/turn.ts'
 import type { Command } from '../raft/types.ts'
 import { TIMES } from '../limits.ts'
@@ -15,12 +15,15 @@ type SendingHost = Pick<InnerHost, 'cluster' | 'options' | 'routes'> & { readonl
 
 export class CommandSender {
   readonly #host: SendingHost
+  readonly #mayPropose: (node: RaftNode) => boolean
   #cancelResend: (() => void) | null = null
   /** The node that sends again once a linearizable read has answered. Null if none is in flight. */
   #awaitsRead: Runner | null = null
 
-  constructor(host: SendingHost) {
+  /** While `mayPropose` is false, commands wait as they do without a leader. */
+  constructor(host: SendingHost, mayPropose: (node: RaftNode) => boolean) {
     this.#host = host
+    this.#mayPropose = mayPropose
   }
 
   refused(refusal: RefusedProposal): void {
@@ -50,7 +53,7 @@ export class CommandSender {
     const { replica, proposals, clock } = options
     reads.ask(runner)
     const now = clock.now()
-    const leader = leaderOf(runner.node)
+    const leader = this.#mayPropose(runner.node) ? leaderOf(runner.node) : null
     const due = proposals.due(leader, runner.node.currentTerm, now, {
       is: (command) => replica.isEarly(command),
       patience: this.#patience,

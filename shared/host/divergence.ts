@@ -6,7 +6,7 @@
 import { TIMES } from '../limits.ts'
 import { leaderOf, type RaftNode } from '../raft/node.ts'
 import type { Step } from '../raft/step.ts'
-import type { Index, Snapshot } from '../raft/types.ts'
+import type { Index, Snapshot, Term } from '../raft/types.ts'
 import { isSameHash, type Checksum } from '../replica/checksum.ts'
 import { decodeChecksum, encodeChecksum } from '../wire/checksum-frame.ts'
 import { DIVERGENCE_PROTOCOL } from '../wire/protocol.ts'
@@ -26,6 +26,8 @@ export class DivergenceDetector {
   #request: ChecksumRequest | null = null
   #verified: ChecksumRequest | null = null
   #appliedAtLastTick: Index = 0
+  /** The newest term whose leader's log was seen to match that of the main node. */
+  #matchedTerm: Term = 0
 
   /** `onMismatch`: the state after the entry at this index differs from the leader's. */
   constructor(host: InnerHost, onMismatch: (index: Index) => void) {
@@ -37,6 +39,21 @@ export class DivergenceDetector {
   isDiverged({ node, output }: Step): boolean {
     if (this.#host.options.recovery === undefined) return false
     return node.isContradicted || (output.restore !== null && node.id === this.#host.main?.id && this.#lacksCommands(output.restore))
+  }
+
+  /** Call for every step that takes effect. */
+  record({ node, output }: Step): void {
+    if (this.#matchedTerm === node.currentTerm || node.id !== this.#host.main?.id) return
+    const hasMatched = output.send.some(({ message }) => message.type === 'AppendEntriesReply' && message.result.success)
+    if (hasMatched) this.#matchedTerm = node.currentTerm
+  }
+
+  /**
+   * False until the leader's log is known to match. Commands may build on entries that a diverged leader lacks: it would refuse them,
+   * and their numbers would be used up.
+   */
+  mayPropose({ role, commitIndex, currentTerm }: RaftNode): boolean {
+    return this.#host.options.recovery === undefined || role.name === 'leader' || commitIndex === 0 || this.#matchedTerm === currentTerm
   }
 
   /** Call periodically. Asks a leader for its checksum once after meeting it, and whenever the cluster has gone idle after a change. */

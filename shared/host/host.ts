@@ -84,7 +84,7 @@ export class Host {
     this.resting = new Resting(this, () => this.#deliverToAll({ type: 'rouse' }))
     this.#pilot = new Pilot(options.clock, this.resting.ticks, () => (this.#hasLeft ? undefined : this.sayAgain(true)))
     this.reads = new Reads(options.clock, () => options.replica.lastApplied)
-    this.#sender = new CommandSender(this)
+    this.#sender = new CommandSender(this, (node) => this.#divergence.mayPropose(node))
     this.#truncated = new TruncatedCommands(options)
     this.#gate = new Gate(options.replica)
     options.transport.listen({
@@ -281,7 +281,9 @@ export class Host {
 
   #accepts(before: RaftNode, step: Step): boolean {
     if (this.#divergence.isDiverged(step)) return false
-    if (this.options.recovery !== undefined) this.#truncated.record(before, step)
+    if (this.options.recovery === undefined) return true
+    this.#divergence.record(step)
+    this.#truncated.record(before, step)
     return true
   }
 

@@ -77,7 +77,7 @@ class KeptList {
   }
 
   expectAll(lists: readonly ListLives[], items: string): Promise<void> {
-    return this.scene.until(() => [this.keeper, ...lists].every((list) => sorted(list) === items && !list.isMoving))
+    return this.scene.until(() => [this.keeper, ...lists].every((list) => sorted(list) === items && !list.isMoving && list.host.cluster === this.keeper.host.cluster))
   }
 }
 
@@ -102,10 +102,11 @@ describe('a sole voter that starts from its disk', () => {
       await scene.until(() => texts(guest).length === 1)
       guest.leave()
     }
+    const { term } = laptop.status
     laptop.leave()
     const reloaded = await scene.tab(scene.laptop, 'c')
     await scene.give(reloaded, add('salt'))
-    expect(reloaded.status.term > laptop.status.term + 1).toBe(isShared)
+    expect(reloaded.status.term > term + 1).toBe(isShared)
   })
 })
 
@@ -143,6 +144,20 @@ describe.each([
     expect(kept.keeper.host.main!.log.base.index).toBeGreaterThan(15)
     await kept.expectAll([await kept.visit(ann), ben], ['lamp', ...later, 'tent'].join())
   })
+})
+
+test('G10: an edit that builds on the lost history is not sent to the restored keeper before that history is merged', async () => {
+  const kept = await KeptList.create()
+  const restore = await kept.backUp()
+  const ann = new Machine()
+  await kept.close(await kept.visit(ann, 'lamp'))
+  await restore(0.75)
+  await kept.visit(new Machine(), 'rope', 'salt', 'stove', 'tea')
+  const returned = await ListLives.open({ ...kept.scene.options(ann, 'returned'), isSeen: () => true }, () => {})
+  await kept.scene.pass(0)
+  const lamp = returned.replica.agreed.view().items.find(({ text }) => text === 'lamp')!
+  await kept.scene.give(returned, { type: 'add', after: lamp.id, text: 'map' })
+  await kept.expectAll([returned], 'lamp,map,rope,salt,stove,tea,tent')
 })
 
 test('G12: an agreed edit survives a restore although its browser had not stored the commit index', async () => {
@@ -194,6 +209,7 @@ describe('a follower whose state differs although its log matches', () => {
     await kept.scene.give(ann, add('map'))
     corrupt(ann)
     await kept.scene.give(ann, add('pan'))
+
     await kept.scene.until(() => ann.phase.at === 'stopped')
     expect(ann.phase).toMatchObject({ why: { why: 'disagrees' } })
 

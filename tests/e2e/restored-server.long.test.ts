@@ -1,0 +1,66 @@
+/** In real browsers: the server's folder is restored from a backup while nobody has the list open. */
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { startServer, type RunningServer } from '../../server/server.ts'
+import { untilAgreed } from '../support/go-on.ts'
+import { keepIt, untilServerLeads } from '../support/keep-it.ts'
+import { builtPage } from '../support/site.ts'
+import { Stage } from '../support/stage.ts'
+import type { Tab } from '../support/tab.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'restored-'))
+const [keep, backup] = [join(folder, 'lists'), join(folder, 'backup')]
+let server: RunningServer
+
+async function start(port: number): Promise<void> {
+  server = await startServer({ port, host: 'localhost', keep, dist: await builtPage() })
+}
+
+async function restart(whileStopped: () => void): Promise<void> {
+  await server.close()
+  whileStopped()
+  await start(server.port)
+}
+
+const stage = new Stage(async () => {
+  await start(0)
+  return { url: `http://localhost:${server.port}/`, close: () => server.close() }
+})
+afterAll(async () => {
+  await stage.close()
+  rmSync(folder, { recursive: true })
+})
+
+const items = async (tab: Tab): Promise<readonly string[]> => (await tab.shown()).map(({ text }) => text)
+
+test('G10 G11: edits from before and after a restore of the server end in one list in both browsers', () =>
+  stage.play(async (scene) => {
+    const visit = async (person: string, name: string, ...texts: readonly string[]): Promise<Tab> => {
+      const tab = await scene.open(person, name, first.link)
+      for (const text of texts) {
+        await tab.add(text)
+        await untilAgreed(scene, tab, text)
+      }
+      return tab
+    }
+    const first = await scene.found('ann', 'Ann', 'Camping')
+    await first.add('Tent')
+    await keepIt(first)
+    await untilServerLeads(scene, first)
+    await first.close()
+    await restart(() => cpSync(keep, backup, { recursive: true }))
+
+    await (await visit('ann', 'Ann before the restore', 'Lamp')).close()
+    await restart(() => {
+      rmSync(keep, { recursive: true })
+      cpSync(backup, keep, { recursive: true })
+    })
+
+    const ben = await visit('ben', 'Ben', 'Rope', 'Stove')
+    const ann = await visit('ann', 'Ann after the restore', 'Map')
+    for (const tab of [ann, ben])
+      await expect.poll(async () => (await items(tab)).toSorted()).toEqual(['Lamp', 'Map', 'Rope', 'Stove', 'Tent'])
+    expect(await items(ann)).toEqual(await items(ben))
+  }))
