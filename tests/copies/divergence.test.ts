@@ -77,7 +77,9 @@ class KeptList {
   }
 
   expectAll(lists: readonly ListLives[], items: string): Promise<void> {
-    return this.scene.until(() => [this.keeper, ...lists].every((list) => sorted(list) === items && !list.isMoving && list.host.cluster === this.keeper.host.cluster))
+    return this.scene.until(() =>
+      [this.keeper, ...lists].every((list) => sorted(list) === items && !list.isMoving && list.host.cluster === this.keeper.host.cluster),
+    )
   }
 }
 
