@@ -481,6 +481,8 @@ export const ar: Texts = {
     unticked: (n) => `تمت إزالة علامة ${ofItems(n)}`,
     added: (n) => `تمت إضافة ${ofItems(n)}`,
     renamed: (who, mine) => `تم تغيير اسم القائمة بواسطة ${who}. كان اسمك لها «${mine}»`,
+    leftAlone: (n, texts) => `تم ترك ${ofItems(n)} دون تغيير، لأن شخصًا آخر أجرى تغييرات في الأثناء: ${texts}`,
+    quoted: (text) => `«${text}»`,
     inTouchAgain: 'عاد الاتصال.',
     areAgreed: (edits) => `تم تأكيد ${ofChanges(edits)} لك`,
     unsure: (n) => `ربما لم يُؤكَّد ${changes(n)} لك`,

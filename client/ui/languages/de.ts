@@ -489,6 +489,8 @@ export const de: Texts = {
     unticked: (n) => `Haken von ${plural(n, { one: '1 Eintrag', other: `${number(n)} Einträgen` })} entfernt`,
     added: (n) => `${items(n)} hinzugefügt`,
     renamed: (who, mine) => `${who} hat die Liste umbenannt. Bei dir hieß sie „${mine}“`,
+    leftAlone: (n, texts) => `${items(n)} unverändert gelassen, weil jemand inzwischen etwas geändert hat: ${texts}`,
+    quoted: (text) => `„${text}“`,
     inTouchAgain: 'Wieder verbunden.',
     areAgreed: (edits) => plural(edits, { one: 'Deine Änderung ist bestätigt', other: `Deine ${number(edits)} Änderungen sind bestätigt` }),
     unsure: (n) =>

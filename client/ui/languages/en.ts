@@ -524,6 +524,9 @@ export const en = {
     unticked: (items: number) => `Unticked ${some(items, 'item')}`,
     added: (items: number) => `Added ${some(items, 'item')}`,
     renamed: (who: string, mine: string) => `${who} renamed the list. Yours was “${mine}”`,
+    leftAlone: (items: number, texts: string) =>
+      `Left ${some(items, 'item')} alone, because somebody made changes in the meantime: ${texts}`,
+    quoted: (text: string) => `“${text}”`,
     inTouchAgain: 'In touch again.',
     areAgreed: (edits: number) => `${edits === 1 ? 'Your edit is' : `Your ${edits} edits are`} agreed`,
     unsure: (changes: number) => `${some(changes, 'change')} of yours may not be agreed`,

@@ -484,6 +484,8 @@ export const es: Texts = {
     unticked: (n) => plural(n, { one: '1 elemento desmarcado', other: `${number(n)} elementos desmarcados` }),
     added: (n) => plural(n, { one: '1 elemento añadido', other: `${number(n)} elementos añadidos` }),
     renamed: (who, mine) => `${who} ha cambiado el nombre de la lista. El tuyo era «${mine}»`,
+    leftAlone: (n, texts) => `${items(n)} sin tocar, porque alguien ha hecho cambios mientras tanto: ${texts}`,
+    quoted: (text) => `«${text}»`,
     inTouchAgain: 'De nuevo en contacto.',
     areAgreed: (edits) => plural(edits, { one: 'Tu cambio está confirmado', other: `Tus ${number(edits)} cambios están confirmados` }),
     unsure: (n) =>

@@ -488,6 +488,8 @@ export const fr: Texts = {
     unticked: (n) => plural(n, { one: `${number(n)} élément décoché`, other: `${number(n)} éléments décochés` }),
     added: (n) => plural(n, { one: `${number(n)} élément ajouté`, other: `${number(n)} éléments ajoutés` }),
     renamed: (who, mine) => `${who} a renommé la liste. Votre nom pour elle était « ${mine} »`,
+    leftAlone: (n, texts) => `${items(n)} sans changement, car quelqu’un a fait des modifications entre-temps : ${texts}`,
+    quoted: (text) => `« ${text} »`,
     inTouchAgain: 'De nouveau en contact.',
     areAgreed: (edits) =>
       plural(edits, { one: 'Votre modification est confirmée', other: `Vos ${number(edits)} modifications sont confirmées` }),

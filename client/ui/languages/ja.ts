@@ -458,6 +458,8 @@ export const ja: Texts = {
     unticked: (n) => `${number(n)}件のチェックを外しました`,
     added: (n) => `${number(n)}件を追加しました`,
     renamed: (who, mine) => `${who}がリストの名前を変更しました。あなたの付けた名前は「${mine}」でした`,
+    leftAlone: (n, texts) => `その間にほかの人が変更したため、${number(n)}件はそのままにしました：${texts}`,
+    quoted: (text) => `「${text}」`,
     inTouchAgain: '再びつながりました。',
     areAgreed: (edits) => `あなたの変更${number(edits)}件が確定しました`,
     unsure: (n) => `あなたの変更${number(n)}件は確定していない可能性があります`,
