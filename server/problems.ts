@@ -5,7 +5,15 @@ import { marker, type Logger } from './log.ts'
 export const PROBLEM_KINDS = ['no-keeper', 'disk-full', 'write-failed', 'folder-lost', 'damaged-folder', 'damaged-list'] as const
 export type ProblemKind = (typeof PROBLEM_KINDS)[number]
 
-const FAILURE_EVENTS: readonly string[] = ['not-kept', 'not-opened', 'not-stored', 'not-forgotten', 'damaged-record', ...PROBLEM_KINDS]
+const FAILURE_EVENTS: readonly string[] = [
+  'not-kept',
+  'not-opened',
+  'not-stored',
+  'not-forgotten',
+  'not-verified',
+  'damaged-record',
+  ...PROBLEM_KINDS,
+]
 
 /** A logger that also counts the events that are failures. They begin at 0, so that a monitor sees the first one as an increase. */
 export function countingFailures(log: Logger): { readonly log: Logger; readonly failures: ReadonlyMap<string, number> } {
@@ -42,7 +50,7 @@ export class Problems {
   }
 
   /** Logs something that needs no remedy or has no end, and only the first time. */
-  warn(event: 'damaged-record' | 'not-private', why: string, room = ''): void {
+  warn(event: 'damaged-record' | 'not-private' | 'not-verified', why: string, room = ''): void {
     const key = `${event} ${room} ${why}`
     if (!this.#warned.has(key)) this.#log(event, { ...this.#fieldsOf(room), why })
     this.#warned.add(key)

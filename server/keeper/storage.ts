@@ -8,6 +8,7 @@ import { logNothing, reasonOf } from '../log.ts'
 import { Problems } from '../problems.ts'
 import { inspectFolder, makePrivate, removeStaging } from './folder-files.ts'
 import { FolderInUse, isCorruption, isInUse, openDatabase, type Database } from './leveldb/database.ts'
+import { withSnapshot } from './leveldb/snapshot.ts'
 import { Queues } from './queues.ts'
 import { repairFolder } from './salvage.ts'
 
@@ -26,6 +27,7 @@ const FIRST = '\0'
 /** Changes nothing, but overlaps every table. */
 const ENCLOSING: readonly KeyChange[] = [FIRST, END].map((key) => ({ type: 'del', key }))
 const PURGE = Symbol('purge')
+const VERIFY_EVERY_MS = 60 * 60_000
 export const INCOMPLETE =
   'its file CURRENT is missing, as after an incomplete copy. Copy the folder again, or use `flotilla restore` or `flotilla repair`'
 
@@ -38,6 +40,7 @@ export class KeeperStorage {
   /** LevelDB has to be closed before it is opened again. */
   #closing: Promise<void> = Promise.resolve()
   #areTablesVerified = false
+  #verifications: NodeJS.Timeout | undefined
   readonly #queues = new Queues()
   readonly #reads = new Queues()
   /** A purge that has not begun yet, and so covers everything that is deleted until then. */
@@ -84,7 +87,21 @@ export class KeeperStorage {
     return this.#nextPurge
   }
 
+  /** Repairs damage that has appeared since the database was opened. LevelDB would return it as data. */
+  async #verify(): Promise<void> {
+    const database = await this.#database()
+    const isDamaged = await withSnapshot(this.#folder, async (snapshot) => {
+      await snapshot.verifyTables()
+      return snapshot.damage.length > 0
+    })
+    if (!isDamaged) return
+    await this.#discard(database, true)
+    await this.#database()
+  }
+
   async #purge(): Promise<void> {
+    // A compaction would give damaged data new checksums.
+    await this.#verify()
     const database = await this.#database()
     // The write-ahead log becomes a table with all its old values, and LevelDB rewrites the last level only where newer keys overlap it.
     await database.compactRange(FIRST, FIRST)
@@ -119,7 +136,7 @@ export class KeeperStorage {
       const database = await this.#database()
       return read(database).catch(async (error: unknown) => {
         if (!isCorruption(error)) throw error
-        await this.#discard(database, error)
+        await this.#discard(database, true)
         return read(await this.#database())
       })
     })
@@ -132,15 +149,15 @@ export class KeeperStorage {
       this.problems.resolve('write-failed')
     } catch (error) {
       this.problems.report('write-failed', reasonOf(error))
-      await this.#discard(database, error)
+      await this.#discard(database, isCorruption(error))
       throw error
     }
   }
 
   /** The next use opens the database again, and repairs it if necessary. */
-  #discard(database: Database, error: unknown): Promise<void> {
+  #discard(database: Database, isDamaged: boolean): Promise<void> {
+    if (isDamaged) this.#areTablesVerified = false
     if (database.status !== 'open') return this.#closing
-    if (isCorruption(error)) this.#areTablesVerified = false
     this.#opening = null
     this.#closing = database.close().catch(() => {})
     return this.#closing
@@ -159,6 +176,7 @@ export class KeeperStorage {
     this.#opening = null
     await opening?.then((database) => database.close()).catch(() => {})
     await this.#closing
+    clearInterval(this.#verifications)
   }
 
   #database(): Promise<Database> {
@@ -193,6 +211,10 @@ export class KeeperStorage {
       await database.close()
       throw error
     }
+    const verify = (): void => {
+      this.#queues.run(PURGE, () => this.#verify()).catch((error: unknown) => this.problems.warn('not-verified', reasonOf(error)))
+    }
+    this.#verifications ??= setInterval(verify, VERIFY_EVERY_MS).unref()
     return database
   }
 }

@@ -183,6 +183,17 @@ describe.concurrent("a keeper's folder", () => {
     })
   })
 
+  test('K31: damage in the folder of a room is repaired, and the app gets a process warning', async () => {
+    const [folder, { port }] = [releasedFolder('room'), await startKeeper(newFolder())]
+    changeFile(fileIn(folder, /\.log$/), (bytes) => flipped(bytes, bytes.length >> 1))
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+    const opened = await openRoom({ ...COUNTER, link: `http://localhost:${port}/`, folder })
+    expect(await opened.do.count()).toBe(RELEASED.room.count + 1)
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('nothing is lost'), { type: 'FlotillaWarning', code: 'damaged-folder' })
+    warn.mockRestore()
+    await opened.leave()
+  })
+
   test('K30: a folder that is removed under a running server is reported', async () => {
     const folder = releasedFolder()
     const server = await startKeeper(folder)

@@ -1,0 +1,191 @@
+/** The commands of `flotilla` as processes: what they print, how they exit, and what they do to a running server. */
+import { spawn, type ChildProcess } from 'node:child_process'
+import { X509Certificate } from 'node:crypto'
+import { once } from 'node:events'
+import { rmSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { describe, expect, test, vi } from 'vitest'
+import { ownCertificate } from '../../server/certificate.ts'
+import { startServer } from '../../server/server.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
+import { emptyPage, startApart } from '../support/site.ts'
+import {
+  cleanups,
+  fileIn,
+  filesIn,
+  flipped,
+  newFolder,
+  put,
+  recordsOf,
+  RELEASED,
+  releasedFolder,
+  startKeeper,
+  withStorage,
+} from './folders.ts'
+
+vi.setConfig({ testTimeout: 90_000 })
+
+/** scripts/flotilla.mjs for the source instead of the built package. */
+const FLOTILLA = `
+  import { readOptions } from './scripts/options.mjs'
+  const { program, args } = readOptions('flotilla')
+  process.argv.splice(2, Infinity, ...args)
+  await import('./server/' + program + '.ts')`
+
+interface Running {
+  readonly child: ChildProcess
+  readonly output: () => string
+  readonly prints: (text: string) => Promise<void>
+  readonly ended: Promise<{ readonly code: unknown; readonly output: string }>
+}
+
+function flotilla(folder: string, ...args: readonly string[]): Running {
+  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', FLOTILLA, 'flotilla', ...args, '--keep', folder])
+  cleanups.push(() => child.kill('SIGKILL'))
+  let output = ''
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += String(chunk)))
+  return {
+    child,
+    output: () => output,
+    prints: (text) => vi.waitFor(() => expect(output).toContain(text), { timeout: 60_000 }),
+    ended: once(child, 'close').then(([code]) => ({ code, output })),
+  }
+}
+
+const succeeds = (text: string): object => ({ code: 0, output: expect.stringContaining(text) })
+const fails = (text: string): object => ({ code: 1, output: expect.stringContaining(text) })
+const isKept = ({ life: { status } }: NodeTab): boolean =>
+  status.leader !== null && status.leader !== status.id && status.voters.length === 1
+
+const { lists } = RELEASED.keeper
+const [first, second] = [lists[0]!, lists[1]!]
+const idOf = ({ secret }: { readonly secret: string }): string => keysOf(secret).room
+const KEEPS = 'This computer keeps a list'
+
+describe('the commands for a folder', () => {
+  test('K32: backup, lists and delete work while the server runs, and restore once it has ended', async () => {
+    const [folder, file] = [releasedFolder(), newFolder()]
+    const server = await startKeeper(folder)
+    expect(await flotilla(folder, 'backup', file).ended).toEqual(succeeds('Backed up 4 lists'))
+    const tab = await new NodeBrowser(server.port).open(first.secret)
+    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+    expect(await flotilla(folder, 'delete', `https://example.org/#${first.secret}`).ended).toEqual(
+      succeeds(`Deleted the list ${idOf(first)}`),
+    )
+    expect(await tab.add('Map')).toMatchObject({ ok: true })
+    tab.close()
+    const { output } = await flotilla(folder, 'lists').ended
+    expect(output.match(/^[\w-]{22}(?= .* ok$)/gm)?.toSorted()).toEqual(lists.slice(1).map(idOf).toSorted())
+    expect(output).not.toContain(second.secret)
+    expect(await flotilla(folder, 'restore', file).ended).toEqual(fails('another process is using it. Stop it first.'))
+    await server.close()
+    expect(await flotilla(folder, 'restore', file).ended).toEqual(succeeds(`The previous contents are in ${folder}.before-restore-`))
+    expect(await (await startKeeper(folder)).itemsOf(first)).toEqual(first.items)
+  })
+
+  test('K32: delete removes a list by its id without a server, also a damaged one, and leaves the others', async () => {
+    const folder = releasedFolder()
+    await withStorage(folder, (storage) => storage.write([put(`list/${idOf(first)}`, '{')]))
+    expect((await flotilla(folder, 'lists').ended).output).toMatch(new RegExp(`^${idOf(first)} .* damaged$`, 'm'))
+    expect(await flotilla(folder, 'delete', idOf(first)).ended).toEqual(succeeds('Deleted'))
+    expect(await flotilla(folder, 'delete', `-${'a'.repeat(21)}`).ended).toEqual(fails('no list with this id'))
+    const keys = Object.keys(await recordsOf(folder))
+    expect(new Set(keys.flatMap((key) => /^journal\/\w+/.exec(key) ?? [])).size).toBe(3)
+    expect(keys.filter((key) => key.startsWith('list/'))).toHaveLength(3)
+  })
+
+  test('K32: delete refuses while an app has the folder open, and removes its room afterwards', async () => {
+    const folder = releasedFolder('room')
+    await withStorage(folder, async (storage) => {
+      await storage.size()
+      expect(await flotilla(folder, 'delete', idOf(RELEASED.room)).ended).toEqual(fails('Stop that first'))
+      expect(Object.keys(filesIn(folder)).join()).not.toContain('delet')
+    })
+    expect(await flotilla(folder, 'delete', idOf(RELEASED.room)).ended).toEqual(succeeds('Deleted'))
+  })
+
+  test('K31: repair rebuilds a folder whose CURRENT is missing', async () => {
+    const folder = releasedFolder()
+    rmSync(fileIn(folder, /^CURRENT$/))
+    expect(await flotilla(folder, 'repair').ended).toEqual(succeeds('was rebuilt'))
+    expect(await recordsOf(folder)).toEqual(await recordsOf(releasedFolder()))
+  })
+})
+
+describe('flotilla keep', () => {
+  test('says that it keeps a list only once the list has arrived, and hands it over at a repeated Ctrl-C', async () => {
+    const { port } = await startKeeper(newFolder())
+    const browser = new NodeBrowser(port)
+    const secret = await browser.found('Tent')
+    const keep = flotilla(newFolder(), 'keep', `http://localhost:${port}/#${secret}`)
+    await keep.prints('There is no copy here yet')
+    expect(keep.output()).not.toContain(KEEPS)
+    const tab = await browser.open(secret)
+    await Promise.all([keep.prints(KEEPS), tab.until(isKept)])
+    await interrupt(keep.child, 'SIGINT', tab)
+    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+    tab.close()
+  })
+
+  test('fails and says why if nothing listens, or another program does', async () => {
+    const [other, closed] = [createServer((_, response) => response.writeHead(404).end()), createServer()]
+    const [otherPort, closedPort] = await Promise.all(
+      [other, closed].map((server) => once(server.listen(0, '127.0.0.1'), 'listening').then(() => (server.address() as AddressInfo).port)),
+    )
+    cleanups.push(() => other.close())
+    closed.close()
+    const links = [`http://127.0.0.1:${closedPort}/#${first.secret}`, `http://127.0.0.1:${otherPort}/#${second.secret}`]
+    const ended = await flotilla(newFolder(), 'keep', ...links).ended
+    for (const why of ['nothing listens at that port', 'status 404', 'Nothing is kept']) expect(ended).toEqual(fails(why))
+    expect(ended.output).not.toContain(KEEPS)
+  })
+
+  test('refuses a self-signed certificate until --trust names its fingerprint', async () => {
+    const certificate = await ownCertificate(null, ['localhost'])
+    let httpsPort: unknown
+    const log = (_: string, fields?: Readonly<Record<string, unknown>>): void => void (httpsPort ??= fields?.['https'])
+    const server = await startServer({ port: 0, host: '127.0.0.1', https: { port: 0, ...certificate }, keep: releasedFolder(), log })
+    cleanups.push(server.close)
+    const link = `https://127.0.0.1:${Number(httpsPort)}/#${first.secret}`
+    const { fingerprint256 } = new X509Certificate(certificate.cert)
+    expect(await flotilla(newFolder(), 'keep', link, '--trust', 'ab'.repeat(32)).ended).toEqual(fails(`--trust ${fingerprint256}`))
+    const keep = flotilla(newFolder(), 'keep', link, '--trust', fingerprint256)
+    await keep.prints(KEEPS)
+    await interrupt(keep.child, 'SIGTERM')
+  })
+
+  test('goes on with its other lists when one is damaged', async () => {
+    const folder = releasedFolder()
+    await withStorage(folder, async (storage) => {
+      const [node] = await storage.keysUnder(`node/${idOf(first)}/`)
+      const key = `journal/${node}/000000000001`
+      await storage.write([put(key, flipped(Buffer.from((await storage.get(key))!), 20))])
+    })
+    const server = await startKeeper(newFolder())
+    const keep = flotilla(folder, 'keep', ...[first, second].map(({ secret }) => `http://localhost:${server.port}/#${secret}`))
+    await Promise.all([keep.prints('damaged'), keep.prints(`Link 2: ${KEEPS}`)])
+    expect(await server.itemsOf(second)).toEqual(second.items)
+    await interrupt(keep.child, 'SIGHUP')
+  })
+})
+
+test.each(['SIGINT', 'SIGHUP'] as const)('a server that gets %s twice still hands its list over to the only tab', async (signal) => {
+  const { child, port } = await startApart(emptyPage(), 0, 'localhost', [], { KEEP: releasedFolder() })
+  cleanups.push(() => child.kill('SIGKILL'))
+  const tab = await new NodeBrowser(port).open(first.secret)
+  expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+  await interrupt(child, signal, tab)
+  expect(await tab.add('Map')).toMatchObject({ ok: true })
+  tab.close()
+})
+
+/** Expects a graceful exit. With a tab, the signal is repeated in the middle of the hand-over: when the tab has been given a vote. */
+async function interrupt(child: ChildProcess, signal: NodeJS.Signals, tab?: NodeTab): Promise<void> {
+  const exit = once(child, 'exit')
+  await tab?.until(isKept)
+  child.kill(signal)
+  void tab?.until(({ life }) => life.status.voters.length > 1).then(() => child.kill(signal))
+  expect(await exit).toEqual([0, null])
+}
