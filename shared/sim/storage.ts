@@ -1,5 +1,7 @@
 /** The stored data of one browser profile: journals, registry and outbox. It outlives every page. */
 import type { Millis, NodeId } from '../host/ports.ts'
+import type { KeepDecision } from '../keeper/decision.ts'
+import type { RememberedStop } from '../keeper/keep-requests.ts'
 import type { ListRecord, NodeRecord } from '../life/ports.ts'
 
 export type Records = Map<number, Uint8Array>
@@ -14,6 +16,10 @@ export class Storage {
   readonly lists = new Map<string, ListRecord>()
   readonly nodes = new Map<NodeId, NodeRecord>()
   readonly sessions = new Map<string, StoredSession>()
+  /** On a server: the newest Keep or Stop. */
+  decision: KeepDecision | null = null
+  /** In a browser: the Stop that its user pressed. */
+  stop: RememberedStop | null = null
 
   /** How many commands in the outbox have no known result. */
   get unsettled(): number {
@@ -40,6 +46,8 @@ export class Storage {
     for (const [room, list] of this.lists) copy.lists.set(room, list)
     for (const [node, record] of this.nodes) copy.nodes.set(node, record)
     for (const [name, { settled, commands }] of this.sessions) copy.sessions.set(name, { settled, commands: new Map(commands) })
+    copy.decision = this.decision
+    copy.stop = this.stop
     return copy
   }
 

@@ -126,10 +126,11 @@ export class CheckedBrowsers extends Browsers {
       this.truth.applied(command)
       this.truth.observe(command, replicaOf(page), isOnPage)
     }
-    page.load(
-      (changed) => ListLives.open(page.options, changed, { ...this.goesOn, applied }),
-      (life) => (page.life = life),
-    )
+    this.openList(page, (changed) => ListLives.open(page.options, changed, { ...this.goesOn, applied }))
+  }
+
+  protected openList(page: SimPage, open: (changed: () => void) => Promise<ListLives>): void {
+    page.load(open, (life) => (page.life = life))
   }
 
   /** The checkers of the core describe nodes, too, but not in clusters whose storage was restored. */

@@ -56,7 +56,7 @@ export class EditChecker extends Truth {
   destroyed(before: readonly ListReplica[], after: readonly ListReplica[]): void {
     for (const edit of this.#edits.values()) {
       if (after.some((copy) => has(copy, edit))) edit.isDestroyed = false
-      else if (before.some((copy) => has(copy, edit))) edit.isDestroyed = true
+      else if (before.some((copy) => has(copy, edit) || copy.isExpired(sessionOf(edit.id)![0]))) edit.isDestroyed = true
     }
   }
 

@@ -50,7 +50,7 @@ export class StateChecker {
       for (const b of members.slice(at + 1)) {
         const { cluster } = a.life!.host
         if (cluster === null || cluster !== b.life!.host.cluster || !areConnected(a, b)) continue
-        const index = this.#firstDifference(a, b)
+        const index = this.#difference(a, b)
         if (index === null) continue
         const pair = `${a.tab} ${b.tab}`
         const since = this.#differing.get(pair) ?? world.now
@@ -65,10 +65,11 @@ export class StateChecker {
     world.after(TICK, () => this.#tick())
   }
 
-  #firstDifference(a: SimPage, b: SimPage): Index | null {
+  /** The newest index that both have applied, if their states differed there. A snapshot may have replaced older states. */
+  #difference(a: SimPage, b: SimPage): Index | null {
     const [ours, theirs] = [a, b].map((page) => this.#hashes.get(replicaOf(page)!))
-    for (const [index, hash] of ours ?? []) if ((theirs?.get(index) ?? hash) !== hash) return index
-    return null
+    const index = [...(ours?.keys() ?? [])].findLast((one) => theirs?.has(one))
+    return index === undefined || ours!.get(index) === theirs!.get(index) ? null : index
   }
 }
 

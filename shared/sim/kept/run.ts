@@ -3,10 +3,11 @@
  * runs, nobody who is linked with it may wait (A17).
  */
 import type { Millis } from '../../host/ports.ts'
+import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import { Dice } from '../dice.ts'
 import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
-import { Browsers } from '../parted/fleet.ts'
+import type { Browsers } from '../parted/fleet.ts'
 import { edit } from '../parted/people.ts'
 import { demandReunion, profileOf } from '../parted/run.ts'
 import type { Verdict } from '../verdict.ts'
@@ -27,7 +28,7 @@ const PHONES_MAX = 5
 
 export async function runKeptSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<KeptVerdict> {
   const world = new World({ seed, budget: BUDGET, trace: trace ?? null })
-  const fleet = new Browsers(world, { ...profileOf(seed), restAfter: new Dice(seed, 'rest').pick([10_000, 3_000, Infinity]) })
+  const fleet = new CheckedBrowsers(world, { ...profileOf(seed), restAfter: new Dice(seed, 'rest').pick([10_000, 3_000, Infinity]) })
   const dice = world.dice('people')
   void fleet.foundList(machineOf(fleet, false))
   await world.run(2_000)

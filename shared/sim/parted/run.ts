@@ -1,11 +1,9 @@
 /** One run in which devices are lost, people go on without them, whether needed or not, and all meet again. */
 import type { Millis } from '../../host/ports.ts'
 import { ListLives } from '../../open-list/list-lives.ts'
-import { afterLog } from '../../life/kept-log.ts'
-import { ListReplica } from '../../open-list/list-replica.ts'
-import { replay } from '../../wire/replay.ts'
 import { LEVELS, SESSIONS, UNION_LEVEL } from '../../limits.ts'
 import { configurationOf } from '../../raft/node.ts'
+import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import { Dice } from '../dice.ts'
 import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
@@ -14,7 +12,7 @@ import type { Profile } from '../profile.ts'
 import type { Verdict } from '../verdict.ts'
 import { World } from '../world.ts'
 import type { Trace } from '../world.ts'
-import { Browsers } from './fleet.ts'
+import type { Browsers } from './fleet.ts'
 import { decide, edit, goOn } from './people.ts'
 
 /** Also counts what the run looked at. */
@@ -41,7 +39,7 @@ const SETTLE: Millis = 200_000
 
 export async function runPartedSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<PartedVerdict> {
   const world = new World({ seed, budget: BUDGET, trace: trace ?? null })
-  const fleet = new Browsers(world, profileOf(seed))
+  const fleet = new CheckedBrowsers(world, profileOf(seed))
   const dice = world.dice('people')
   void fleet.foundList(fleet.newMachine())
   await world.run(2_000)
@@ -49,10 +47,10 @@ export async function runPartedSeed({ seed, trace }: { readonly seed: number; re
   await world.run(8_000)
   live(fleet, dice, world.now + TROUBLE)
   await world.run(world.now + TROUBLE)
-  const survivors = world.violation === null && !fleet.isSpoiled ? await demandReunion(fleet) : []
+  if (world.violation === null) await demandReunion(fleet)
   const { violation, steps } = world
   const { clusters, unions, restored, borrowed, truth } = fleet
-  return { seed, violation, steps, clusters, survivors: survivors.length, unions, listed: truth.listed, restored, borrowed }
+  return { seed, violation, steps, clusters, survivors: truth.required.length, unions, listed: truth.listed, restored, borrowed }
 }
 
 /** The network is calm and disks work. In this world only people and devices cause faults. */
@@ -143,29 +141,11 @@ function lose(fleet: Browsers, machine: SimMachine, onlyJournals: boolean): void
 }
 
 /** All devices are up and connected. They must unite without anybody's help, unless there is no leader at all. */
-export async function demandReunion(fleet: Browsers): Promise<readonly string[]> {
+export async function demandReunion(fleet: CheckedBrowsers): Promise<void> {
   const { machines, network, truth, world } = fleet
   // From here on nobody is lost.
   fleet.doomed = null
-  const replication = {
-    levels: { min: LEVELS.min, max: LEVELS.max },
-    checksumEvery: fleet.profile.checksumEvery,
-    sessions: fleet.profile.sessions,
-  }
-  const isOpen = ({ isGuest, pages }: SimMachine): boolean => !isGuest || pages.length > 0
-  const copies = machines.filter(isOpen).flatMap(({ storage }) =>
-    [...storage.journals.values()].flatMap((records): readonly ListReplica[] => {
-      const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))
-      if (!read.ok) return []
-      const { cluster, commitIndex, compaction, entries } = read.value
-      // A leader with a copied or restored disk may never have had what nobody knows to be committed, and removes it.
-      const kept = entries.filter(({ index }) => index <= commitIndex || !fleet.isLawless(cluster))
-      const replica = afterLog(new ListReplica(replication), { snapshot: compaction?.snapshot ?? null, entries: kept })
-      return replica === null || replica.lastApplied === 0 ? [] : [replica]
-    }),
-  )
-  const survivors = truth.survivors(copies)
-  world.trace('calm', `${survivors.length} commands survive`)
+  world.trace('calm', `${truth.required.length} commands survive`)
   network.heal()
   for (const page of fleet.pages) page.thaw()
   fleet.reloadAsked(true)
@@ -180,17 +160,13 @@ export async function demandReunion(fleet: Browsers): Promise<readonly string[]>
   }
   const end = world.now + SETTLE
   // If every copy was wiped, there is no list any more.
-  while (copies.length > 0 && world.violation === null && !areTogether(fleet)) {
-    if (fleet.isSpoiled) return survivors
+  if (fleet.copies.length === 0 && truth.required.length === 0) return
+  while (world.violation === null && !areTogether(fleet)) {
     if (world.now >= end) world.fail('all come together', picture(fleet))
     else await world.run(world.now + STEP)
     fleet.reloadAsked()
   }
-  if (world.violation !== null || fleet.isSpoiled) return survivors
-  for (const machine of machines) fleet.hearListed(machine)
-  const problem = copies.length === 0 ? null : truth.problemWith(fleet.pages[0]!.life!.replica, survivors)
-  if (problem !== null) world.fail('what was agreed is there, once, or listed', problem)
-  return survivors
+  if (world.violation === null) fleet.checkEdits()
 }
 
 function areTogether({ machines, pages }: Browsers): boolean {

@@ -1,10 +1,15 @@
 /** The browsers and servers of one list. */
-import type { Millis } from '../../host/ports.ts'
+import { retireNodes } from '../../copies/retire-nodes.ts'
+import type { MachineId, Millis } from '../../host/ports.ts'
+import type { ListLives } from '../../open-list/list-lives.ts'
+import type { RaftNode } from '../../raft/node.ts'
 import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import type { Dice } from '../dice.ts'
 import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
 import { Storage } from '../storage.ts'
+import type { Station } from '../transport.ts'
+import { KeepClient } from './keep-client.ts'
 import { SimKeeper } from './keeper.ts'
 
 /** How long a user looks at a page that has stopped before reloading it. */
@@ -12,6 +17,10 @@ const RELOADS_AFTER: Millis = 1_000
 
 export class Deployment extends CheckedBrowsers {
   readonly keepers: SimKeeper[] = []
+  /** Every machine id that a server has had. */
+  readonly serverIds = new Set<MachineId>()
+  readonly #clients = new WeakMap<SimPage, KeepClient>()
+  readonly #partitions = new Set<ReadonlySet<number>>()
   /** Pages that are about to be reloaded. */
   readonly #stopped = new WeakSet<SimPage>()
 
@@ -29,11 +38,28 @@ export class Deployment extends CheckedBrowsers {
 
   tick(): void {
     for (const keeper of this.keepers) keeper.tick()
+    this.#exchangeDecisions()
     for (const page of this.tabs) {
+      this.#clients.get(page)?.tick()
       if (page.life?.phase.at !== 'stopped' || this.#stopped.has(page)) continue
       this.#stopped.add(page)
-      this.world.after(RELOADS_AFTER, () => page.isAlive && this.reload(page))
+      const disagrees = page.life.phase.why.why === 'disagrees'
+      this.world.after(RELOADS_AFTER, () => page.isAlive && (disagrees ? this.getFreshCopy(page) : this.reload(page)))
     }
+  }
+
+  /** The user presses "Get a fresh copy", which leaves the list, retires the stored nodes and reloads the page. */
+  getFreshCopy(page: SimPage): void {
+    page.deliver(() => {
+      const { life, options } = page
+      if (life === null) return
+      this.world.trace(page.name, 'gets a fresh copy')
+      // From here on, nodes may be retired and pages may stop.
+      this.restored++
+      this.storageFaults++
+      life.leave()
+      void retireNodes(options, options.room, life.host.cluster).then(() => this.reload(page))
+    })
   }
 
   /** Flips one bit in a journal of a machine that is not running. */
@@ -56,11 +82,67 @@ export class Deployment extends CheckedBrowsers {
   deleteList(machine: SimMachine): void {
     this.world.trace(`machine ${machine.index + 1}`, 'deletes the list')
     this.hearListed(machine)
+    const { decision } = machine.storage
     this.destroy(() => machine.restore(new Storage()))
+    machine.storage.decision = decision
   }
 
-  protected override load(page: SimPage): void {
-    super.load(page)
-    if (page.home.isKeeper !== true) for (const keeper of this.keepers) keeper.open()
+  /** Cuts these machines off from the others. Returns what connects them again. */
+  isolate(machines: readonly SimMachine[]): () => void {
+    const inside = new Set(machines.map(({ index }) => index))
+    const names = [...inside].map((index) => index + 1).join()
+    const barrier = (from: Station, to: Station): boolean => inside.has(from.machine) !== inside.has(to.machine)
+    this.world.trace('network', `cuts off machines ${names}`)
+    this.network.block(barrier)
+    this.#partitions.add(inside)
+    return () => {
+      this.world.trace('network', `connects machines ${names}`)
+      this.network.free(barrier)
+      this.#partitions.delete(inside)
+    }
+  }
+
+  heal(): void {
+    this.network.heal()
+    this.#partitions.clear()
+  }
+
+  /** By the indexes of two machines. */
+  reaches(from: number, to: number): boolean {
+    return [...this.#partitions].every((inside) => inside.has(from) === inside.has(to))
+  }
+
+  /** See `KeepClient.press`. */
+  press(page: SimPage, isKeepOnly: boolean): void {
+    this.#clients.get(page)?.press(isKeepOnly)
+  }
+
+  override changed(page: SimPage, nodes: readonly RaftNode[]): void {
+    super.changed(page, nodes)
+    this.#keeperOf(page)?.update()
+  }
+
+  protected override openList(page: SimPage, open: (changed: () => void) => Promise<ListLives>): void {
+    const keeper = this.#keeperOf(page)
+    if (keeper === undefined) for (const one of this.keepers) one.open()
+    else this.serverIds.add(page.home.id)
+    page.load(open, (life) => {
+      page.life = life
+      if (keeper === undefined) this.#clients.set(page, new KeepClient(this, page, life))
+      else keeper.supervise(page, life)
+    })
+  }
+
+  #keeperOf({ home }: SimPage): SimKeeper | undefined {
+    return this.keepers.find(({ machine }) => machine === home)
+  }
+
+  /** A Stop reaches the other server at once. A copy is offered to it while the list is open. */
+  #exchangeDecisions(): void {
+    for (const from of this.keepers) {
+      const { decision, machine, isRunning } = from
+      if (!isRunning || decision === null || (decision.on && machine.pages.length === 0)) continue
+      for (const to of this.keepers) if (this.reaches(machine.index, to.machine.index)) to.apply(decision)
+    }
   }
 }

@@ -71,12 +71,12 @@ function watch(deployment: Deployment, waiting: ReadonlyMap<string, Millis>): vo
 
 /** All machines are up and connected. They must unite by themselves, unless there is no leader at all. */
 async function checkReunion(deployment: Deployment): Promise<void> {
-  const { world, network, browsers } = deployment
+  const { world, browsers } = deployment
   // A server that is shutting down may still be restored.
   await world.run(world.now + 3_000)
   if (world.violation !== null) return
   world.trace('run', 'everybody opens the list')
-  network.heal()
+  deployment.heal()
   for (const page of deployment.pages) page.thaw()
   for (const machine of browsers) if (machine.pages.length === 0) deployment.open(machine, machine.tabs[0])
   if (!(await unite(deployment))) return
@@ -95,6 +95,7 @@ async function unite(deployment: Deployment): Promise<boolean> {
     if (deployment.pages.some(leads)) ledAt = world.now
     if (world.now - ledAt >= LEADERLESS) {
       if (deployment.copies.length === 0 && deployment.truth.required.length === 0) return false
+      if (isIntact(deployment)) world.fail('a leader without a press', picture(deployment))
       const page = deployment.tabs.find(({ life }) => life instanceof ListLives && life.canGoOn)
       if (page !== undefined) goOn(deployment, page)
       ledAt = world.now
@@ -105,11 +106,16 @@ async function unite(deployment: Deployment): Promise<boolean> {
   return world.violation === null
 }
 
+/** Every voter is here, or was a keeper that a user has stopped. A guest forgets that it pressed Stop. */
+function isIntact({ storageFaults, browsers }: Deployment): boolean {
+  return storageFaults === 0 && browsers.every(({ isGuest }) => !isGuest)
+}
+
 function isUnited({ pages, keepers }: Deployment): boolean {
   const isSettled = ({ life }: SimPage): boolean =>
     life instanceof ListLives && life.phase.at === 'here' && life.proposals.count === 0 && life.areCopiesIn
   return (
-    keepers.every(({ isRunning, keeps, machine }) => isRunning && keeps === machine.pages.length > 0) &&
+    keepers.every(({ isReady, keeps, machine }) => isReady && keeps === machine.pages.length > 0) &&
     pages.every(isSettled) &&
     new Set(pages.map(({ life }) => `${life?.host.cluster} ${life?.replica.lastApplied}`)).size === 1 &&
     pages.filter(leads).length === 1

@@ -4,9 +4,7 @@ import type { Dice } from '../dice.ts'
 import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
 import { decide, edit, goOn } from '../parted/people.ts'
-import type { Station } from '../transport.ts'
 import type { Deployment } from './deployment.ts'
-import type { SimKeeper } from './keeper.ts'
 
 const FAULTS = [
   'restore server',
@@ -15,6 +13,7 @@ const FAULTS = [
   'restart server',
   'restore browser',
   'empty browser',
+  'fresh copy',
   'keep and stop',
   'partition',
 ] as const
@@ -55,7 +54,7 @@ export class Workload {
     for (let visit = 0; visit < count && this.#deployment.world.violation === null; visit++) {
       const machine = this.#browser()
       const isOffline = this.#faults.includes('partition') && dice.chance(0.3)
-      const reconnect = isOffline ? this.#isolate([machine]) : null
+      const reconnect = isOffline ? this.#deployment.isolate([machine]) : null
       this.#deployment.open(machine, machine.tabs[0])
       await this.#wait(dice.between(500, 4_000))
       for (let actions = dice.below(6); actions > 0; actions--) {
@@ -92,21 +91,22 @@ export class Workload {
     this.#hasEnded = true
   }
 
-  /** A user presses "Keep it on this server, too". The server that is asked tells the other one. */
+  /** A user presses "Keep it on this server, too", unless the server keeps the list already. */
   keep(): void {
     this.#hasPressedKeep = true
-    this.#request((keeper) => keeper.keep())
+    this.#press(true)
   }
 
-  #request(handle: (keeper: SimKeeper) => void): void {
-    const { keepers, tabs, world } = this.#deployment
-    if (tabs.length > 0) for (const keeper of keepers) world.after(this.#dice.between(0, 50), () => handle(keeper))
+  #press(isKeepOnly: boolean): void {
+    const { tabs } = this.#deployment
+    if (tabs.length > 0) this.#deployment.press(this.#dice.pick(tabs), isKeepOnly)
   }
 
   #act(page: SimPage): void {
     const dice = this.#dice
     if (dice.chance(this.#impatience)) goOn(this.#deployment, page)
     if (!this.#hasPressedKeep && dice.chance(0.12)) this.keep()
+    if (this.#faults.includes('keep and stop') && dice.chance(0.08)) this.#press(false)
     if (dice.chance(0.05)) decide(this.#deployment, page, dice)
     else edit(this.#deployment, page, dice, `w${++this.#edits}w`)
   }
@@ -154,10 +154,12 @@ export class Workload {
         return dice.chance(0.3) ? deployment.backUp(browser) : deployment.restore(browser)
       case 'empty browser':
         return deployment.wipe(browser)
+      case 'fresh copy':
+        return browser.pages.slice(0, 1).forEach((page) => deployment.getFreshCopy(page))
       case 'keep and stop':
-        return deployment.keepers.some(({ keeps }) => keeps) ? this.#request((keeper) => keeper.forget()) : this.keep()
+        return this.#press(false)
       case 'partition':
-        return this.#later(this.#isolate(deployment.machines.filter(() => dice.chance(0.4))))
+        return this.#later(this.#deployment.isolate(deployment.machines.filter(() => dice.chance(0.4))))
     }
   }
 
@@ -175,20 +177,6 @@ export class Workload {
 
   #backUpAll(): void {
     for (const machine of this.#deployment.machines) if (!machine.isGuest) this.#deployment.backUp(machine)
-  }
-
-  /** Returns what ends the partition. */
-  #isolate(machines: readonly SimMachine[]): () => void {
-    const { network, world } = this.#deployment
-    const inside = new Set(machines.map(({ index }) => index))
-    const names = [...inside].map((index) => index + 1).join()
-    const barrier = (from: Station, to: Station): boolean => inside.has(from.machine) !== inside.has(to.machine)
-    world.trace('network', `cuts off machines ${names}`)
-    network.block(barrier)
-    return () => {
-      world.trace('network', `connects machines ${names}`)
-      network.free(barrier)
-    }
   }
 
   #later(run: () => void): void {
