@@ -2,11 +2,11 @@
 import type { Introduce } from '../../client/mesh/types.ts'
 import { ListLives } from '../../shared/open-list/list-lives.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
+import { ListRepair } from '../../shared/keeper/list-repair.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { JoinRequest } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import type { EditSecret } from '../../shared/wire/link.ts'
-import { ListRepair } from './list-repair.ts'
 import type { KeeperPorts } from './ports.ts'
 import { ServerMember, type ReasonToClose } from './server-member.ts'
 

@@ -15,6 +15,7 @@ export const COUNTS = {
   parted: Math.ceil(WORLDS / 100),
   kept: Math.ceil(WORLDS / 100),
   counted: Math.ceil(WORLDS / 100),
+  recovery: Math.ceil(WORLDS / 40),
 }
 
 /** The number of worlds in one test. */

@@ -42,7 +42,7 @@ const PLACES: Readonly<Record<string, Place>> = {
     ],
     packages: [],
   },
-  'shared/keeper': { ours: ['shared/host', 'shared/life', 'shared/raft', 'shared/signaling.ts'], packages: [] },
+  'shared/keeper': { ours: ['shared/host', 'shared/life', 'shared/raft', 'shared/wire', 'shared/signaling.ts'], packages: [] },
   'shared/room': { ours: ['shared/copies', 'shared/host', 'shared/replica', 'shared/wire', 'shared/limits.ts'], packages: [] },
   'shared/sim': { ours: ['shared'], packages: [] },
   // The entry points of the package, a node for Node, and rooms for any page.

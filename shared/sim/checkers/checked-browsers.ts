@@ -25,6 +25,8 @@ export class CheckedBrowsers extends Browsers {
   readonly #described = new WeakMap<SimPage, string>()
   readonly #idInBackup = new Map<SimMachine, MachineId>()
   #isDestroying = false
+  /** Below level 5 a conflict is stored in the browser that found it, and is lost with that browser. */
+  #hadOlderBuilds = false
 
   get browsers(): readonly SimMachine[] {
     return this.machines.filter(({ isKeeper }) => isKeeper !== true)
@@ -57,9 +59,10 @@ export class CheckedBrowsers extends Browsers {
   /** Call when all have united, and their pages have had time to show conflicts. */
   checkEdits(): void {
     for (const machine of this.machines) this.hearListed(machine)
+    for (const page of this.tabs) this.#recordShown(page)
     const { truth, tabs, browsers } = this
     const final = tabs[0]!.life!.replica
-    const people = browsers.map(({ id }) => id)
+    const people = this.#hadOlderBuilds ? [] : browsers.map(({ id }) => id)
     const problem = truth.lostIn(final, people) ?? truth.problemWith(final, truth.required)
     if (problem !== null) this.world.fail('no agreed edit is lost silently', problem)
   }
@@ -92,6 +95,15 @@ export class CheckedBrowsers extends Browsers {
     super.changed(page, nodes)
     this.states.record(page)
     if (this.world.isTracing) this.#describe(page)
+    this.#recordShown(page)
+  }
+
+  /** Only conflicts that a page shows count, unless the list cannot record them. Those of a keeper never do. */
+  override hearListed(machine: SimMachine): void {
+    if (this.#hadOlderBuilds && machine.isKeeper !== true) super.hearListed(machine)
+  }
+
+  #recordShown(page: SimPage): void {
     const { life, home } = page
     if (!(life instanceof ListLives) || this.#shown.get(page) === life.conflicts) return
     this.#shown.set(page, life.conflicts)
@@ -121,6 +133,7 @@ export class CheckedBrowsers extends Browsers {
   }
 
   protected override load(page: SimPage): void {
+    this.#hadOlderBuilds ||= page.seat.isOlder === true
     const isOnPage = page.home.isKeeper !== true
     const applied = (command: AppliedCommand): void => {
       this.truth.applied(command)

@@ -44,8 +44,6 @@ export class Browsers implements PageOwner {
   readonly #lawless = new Set<ClusterId>()
   readonly #backups = new Map<SimMachine, Storage>()
   restored = 0
-  /** Two browsers ran the same node, and a page noticed that its list differs from the leader's. Then nothing more is expected. */
-  isSpoiled = false
   unions = 0
   /** Copies that tabs stored that were never admitted: they were lent (I9). */
   borrowed = 0
@@ -180,7 +178,7 @@ export class Browsers implements PageOwner {
     this.restored++
     for (const page of machine.pages) page.crash()
     this.hearListed(machine)
-    for (const { journals } of [machine.storage, backup]) for (const node of journals.keys()) this.#forgetLaws(this.#clusterOf.get(node))
+    for (const storage of [machine.storage, backup]) this.distrust(storage)
     machine.restore(backup.copy(''))
   }
 
@@ -188,7 +186,7 @@ export class Browsers implements PageOwner {
   copy(machine: SimMachine): void {
     if (machine.isGuest) return
     this.restored++
-    for (const node of machine.storage.journals.keys()) this.#forgetLaws(this.#clusterOf.get(node))
+    this.distrust(machine.storage)
     const twin = this.newMachine()
     this.world.trace(`machine ${twin.index + 1}`, `is a copy of machine ${machine.index + 1}`)
     twin.id = machine.id
@@ -198,6 +196,11 @@ export class Browsers implements PageOwner {
 
   isLawless(cluster: ClusterId): boolean {
     return this.#lawless.has(cluster)
+  }
+
+  /** This storage may lose or repeat what it has promised, so the invariants of Raft no longer hold in the clusters of its nodes. */
+  protected distrust({ journals }: Storage): void {
+    for (const node of journals.keys()) this.#forgetLaws(this.#clusterOf.get(node))
   }
 
   #forgetLaws(cluster: ClusterId | undefined): void {
@@ -234,7 +237,6 @@ export class Browsers implements PageOwner {
       if (phase?.at !== 'stopped') return
       const { why } = phase
       if (this.restored > 0 && why.why === 'copied') return
-      if (this.restored > 0 && why.why === 'disagrees') return void (this.isSpoiled = true)
       this.world.fail('no page stops', `${page.name} stopped ${node}: ${why.why === 'broken' ? String(why.error) : JSON.stringify(why)}`)
     })
   }

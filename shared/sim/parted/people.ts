@@ -1,9 +1,10 @@
 /** What people do to the list in these worlds: the commands that the page would send for it. */
 import { ListLives } from '../../open-list/list-lives.ts'
 import { underWay } from '../../open-list/under-way.ts'
-import { TAKE_LEVEL } from '../../limits.ts'
+import { CONDITION_LEVEL, TAKE_LEVEL } from '../../limits.ts'
 import { commandId, END, forLevel } from '../../list/commands.ts'
 import type { Command, CommandId } from '../../list/commands.ts'
+import { conditionOf } from '../../list/conditions.ts'
 import type { Item, List } from '../../list/list.ts'
 import { overlay } from '../../list/overlay.ts'
 import { inverse } from '../../list/undo.ts'
@@ -31,7 +32,7 @@ export function edit(fleet: Browsers, page: SimPage, dice: Dice, text: string): 
     stepsOf.set(page, steps)
     const wish = dice.below(12)
     const back = wish === 0 ? steps.undo.pop() : wish === 1 ? steps.redo.pop() : undefined
-    const command = forLevel(level, back ?? drawn(seen, level, dice, text))
+    const command = forLevel(level, back ?? withCondition(drawn(seen, level, dice, text), seen, life.replica.levels.max))
     const undo = inverse(seen, command, submit(fleet, page, life, command))
     if (undo !== null) (back !== undefined && wish === 0 ? steps.redo : steps.undo).push(undo)
     if (back === undefined) steps.redo.length = 0
@@ -56,6 +57,12 @@ function drawn(seen: List, level: number, dice: Dice, text: string): Command {
   const item = items.length === 0 ? null : dice.pick(items)
   if (item === null || kind < 10) return { type: 'add', after: dice.pick([END, null, item?.id ?? null]), text }
   return changeOf(item, kind, dice.pick(items), text)
+}
+
+/** The page deletes an item that is done only if it still is, with the same text (C30). */
+function withCondition(command: Command, seen: List, buildLevel: number): Command {
+  const item = command.type === 'delete' ? seen.order.find(command.id)?.item : undefined
+  return item?.done === true && buildLevel >= CONDITION_LEVEL ? { ...command, if: [conditionOf(item)] } : command
 }
 
 function changeOf(item: Item, kind: number, other: Item, text: string): Command {

@@ -62,26 +62,31 @@ export class Deployment extends CheckedBrowsers {
     })
   }
 
-  /** Flips one bit in a journal of a machine that is not running. */
+  /** Flips a bit in a journal of a machine that is not running, or deletes a record, the last records or the journal. */
   damage(machine: SimMachine, dice: Dice): void {
     if (machine.storage.journals.size === 0) return
     this.storageFaults++
     this.restored++
+    this.distrust(machine.storage)
     this.destroy(() => {
       // Writes of the process that has ended must not land afterwards.
       machine.restore(machine.storage.copy(''))
-      const [node, records] = dice.pick([...machine.storage.journals])
+      const { journals } = machine.storage
+      const [node, records] = dice.pick([...journals])
       const [number, bytes] = dice.pick([...records])
+      const kind = dice.pick(['bit', 'bit', 'record', 'tail', 'journal'] as const)
       const at = dice.below(bytes.length)
-      records.set(number, bytes.with(at, bytes[at]! ^ (1 << dice.below(8))))
-      this.world.trace(`machine ${machine.index + 1}`, `has a damaged record ${number} of ${node}`)
+      if (kind === 'bit') records.set(number, bytes.with(at, bytes[at]! ^ (1 << dice.below(8))))
+      else
+        for (const one of records.keys()) if (kind === 'journal' || one === number || (kind === 'tail' && one > number)) records.delete(one)
+      if (records.size === 0) journals.delete(node)
+      this.world.trace(`machine ${machine.index + 1}`, `has damage (${kind}) at record ${number} of ${node}`)
     })
   }
 
   /** A server deletes the list after Stop. */
   deleteList(machine: SimMachine): void {
     this.world.trace(`machine ${machine.index + 1}`, 'deletes the list')
-    this.hearListed(machine)
     const { decision } = machine.storage
     this.destroy(() => machine.restore(new Storage()))
     machine.storage.decision = decision
@@ -124,12 +129,14 @@ export class Deployment extends CheckedBrowsers {
 
   protected override openList(page: SimPage, open: (changed: () => void) => Promise<ListLives>): void {
     const keeper = this.#keeperOf(page)
-    if (keeper === undefined) for (const one of this.keepers) one.open()
-    else this.serverIds.add(page.home.id)
+    if (keeper !== undefined) {
+      this.serverIds.add(page.home.id)
+      return keeper.load(page, open)
+    }
+    for (const one of this.keepers) one.open()
     page.load(open, (life) => {
       page.life = life
-      if (keeper === undefined) this.#clients.set(page, new KeepClient(this, page, life))
-      else keeper.supervise(page, life)
+      this.#clients.set(page, new KeepClient(this, page, life))
     })
   }
 

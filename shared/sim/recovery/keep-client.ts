@@ -1,5 +1,5 @@
 /** Connects a page's `KeepRequests` to the simulated servers, in place of its signaling client. */
-import type { NodeId } from '../../host/ports.ts'
+import type { MachineId, NodeId } from '../../host/ports.ts'
 import { decideOn } from '../../keeper/decision.ts'
 import { KeepRequests, type RememberedStop } from '../../keeper/keep-requests.ts'
 import type { ListLives } from '../../open-list/list-lives.ts'
@@ -7,18 +7,25 @@ import { configurationOf } from '../../raft/node.ts'
 import { membersOf } from '../../raft/quorum.ts'
 import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../signaling.ts'
 import type { SimPage } from '../page.ts'
-import type { Deployment } from './deployment.ts'
+import type { World } from '../world.ts'
 import type { SimKeeper } from './keeper.ts'
+
+interface Servers {
+  readonly world: World
+  readonly keepers: readonly SimKeeper[]
+  readonly serverIds: ReadonlySet<MachineId>
+  reaches(from: number, to: number): boolean
+}
 
 export class KeepClient {
   keepStatus: KeepStatus = {}
-  readonly #deployment: Deployment
+  readonly #deployment: Servers
   readonly #page: SimPage
   readonly #life: ListLives
   readonly #requests: KeepRequests
   #server: SimKeeper | null = null
 
-  constructor(deployment: Deployment, page: SimPage, life: ListLives) {
+  constructor(deployment: Servers, page: SimPage, life: ListLives) {
     this.#deployment = deployment
     this.#page = page
     this.#life = life

@@ -5,10 +5,15 @@
 import type { Millis } from '../../host/ports.ts'
 import { isNewer, type KeepDecision } from '../../keeper/decision.ts'
 import { HAND_OVER_WITHIN, HeadlessMember, STOP_WITHIN, type ReasonToClose } from '../../keeper/headless-member.ts'
+import { ListRepair } from '../../keeper/list-repair.ts'
 import type { ListLives } from '../../open-list/list-lives.ts'
+import type { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
-import type { Deployment } from './deployment.ts'
+
+interface Surroundings extends Pick<CheckedBrowsers, 'world' | 'tabs' | 'open'> {
+  deleteList(machine: SimMachine): void
+}
 
 const CLOSE_AFTER: Millis = 60_000
 const RETRY_AFTER: Millis = 2_000
@@ -17,8 +22,9 @@ export class SimKeeper {
   readonly machine: SimMachine
   readonly name: string
   isRunning = true
-  readonly #deployment: Deployment
+  readonly #deployment: Surroundings
   #member: HeadlessMember<ListLives> | null = null
+  #repair: ListRepair | null = null
   /** When a tab was last in the room. */
   #usedAt: Millis = 0
   /** Called once the member that is being closed has left. */
@@ -26,7 +32,7 @@ export class SimKeeper {
   /** A tab has refused the last member as a clone. */
   #wasRestored = false
 
-  constructor(deployment: Deployment, machine: SimMachine) {
+  constructor(deployment: Surroundings, machine: SimMachine) {
     this.#deployment = deployment
     this.machine = machine
     this.name = `server ${machine.index + 1}`
@@ -69,8 +75,20 @@ export class SimKeeper {
     this.#deployment.open(this.machine, seat)
   }
 
-  /** The list has been loaded in this page. */
-  supervise(page: SimPage, life: ListLives): void {
+  /** Loads the list in this page, as `serveList` does. */
+  load(page: SimPage, open: (changed: () => void) => Promise<ListLives>): void {
+    const { world } = this.#deployment
+    const reports = { report: (_: string, why: string) => world.trace(this.name, `reports that ${why}`), resolve() {} }
+    const repair = new ListRepair(page.options, reports, page.options.room)
+    this.#repair = repair
+    page.load(
+      (changed) => repair.inspect().then(() => open(changed)),
+      (life) => this.#supervise(page, life),
+    )
+  }
+
+  #supervise(page: SimPage, life: ListLives): void {
+    page.life = life
     this.#member = new HeadlessMember(life, {
       clock: page.clock,
       beginLeaving: () => void (page.seat.isHidden = true),
@@ -84,7 +102,10 @@ export class SimKeeper {
 
   /** Call whenever the member may have changed. */
   update(): void {
-    this.#member?.update()
+    const [member, page] = [this.#member, this.#page]
+    if (member === null) return
+    member.update()
+    void Promise.resolve().then(() => page?.isAlive === true && this.#repair?.update(member))
   }
 
   shutDown(isGraceful: boolean, onStopped: () => void): void {

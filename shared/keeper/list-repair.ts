@@ -2,19 +2,24 @@
  * Repairs a kept list whose journal is damaged or lost (K20). The node never runs again. What is readable of its journal is reconciled like
  * a restored backup, and the rest comes from the tabs. The damaged journal stays until the list is no longer kept.
  */
-import type { Host } from '../../shared/host/host.ts'
-import { isLed } from '../../shared/host/hosted-nodes.ts'
-import type { Disk, JournalRecord, NodeId } from '../../shared/host/ports.ts'
-import { stateOf } from '../../shared/life/node-state.ts'
-import type { LifePorts } from '../../shared/life/options.ts'
-import type { NodeRecord } from '../../shared/life/ports.ts'
-import { configurationOf } from '../../shared/raft/node.ts'
-import { isMember } from '../../shared/raft/quorum.ts'
-import { replay } from '../../shared/wire/replay.ts'
-import { rewrite } from '../../shared/wire/rewrite.ts'
-import type { Problems } from '../problems.ts'
+import type { Host } from '../host/host.ts'
+import { isLed } from '../host/hosted-nodes.ts'
+import type { Disk, JournalRecord, NodeId } from '../host/ports.ts'
+import { stateOf } from '../life/node-state.ts'
+import type { LifePorts } from '../life/options.ts'
+import type { NodeRecord } from '../life/ports.ts'
+import { configurationOf } from '../raft/node.ts'
+import { isMember } from '../raft/quorum.ts'
+import { replay } from '../wire/replay.ts'
+import { rewrite } from '../wire/rewrite.ts'
 
 type RepairPorts = Pick<LifePorts, 'disk' | 'registry'>
+
+/** Where the operator learns of damage. */
+interface DamageReports {
+  report(kind: 'damaged-list', why: string, room: string): void
+  resolve(kind: 'damaged-list', room: string): void
+}
 
 interface RepairedMember {
   readonly life: { readonly host: Host }
@@ -24,13 +29,13 @@ interface RepairedMember {
 
 export class ListRepair {
   readonly #ports: RepairPorts
-  readonly #problems: Problems
+  readonly #problems: DamageReports
   readonly #room: string
   readonly #damaged: NodeRecord[] = []
   #isForcing = false
   #isRepaired = false
 
-  constructor(ports: RepairPorts, problems: Problems, room: string) {
+  constructor(ports: RepairPorts, problems: DamageReports, room: string) {
     this.#ports = ports
     this.#problems = problems
     this.#room = room
