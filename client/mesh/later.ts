@@ -62,9 +62,6 @@ export class LaterMesh implements Transport {
   get ice(): readonly IceServer[] {
     return this.#mesh?.joined.ice ?? []
   }
-  get keeps(): boolean | undefined {
-    return this.#mesh?.joined.keeps
-  }
   get keepStatus(): KeepStatus {
     return this.#mesh?.keepStatus ?? {}
   }

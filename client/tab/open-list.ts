@@ -7,6 +7,7 @@ import type { Way } from '../mesh/types.ts'
 import type { Clock, TabId } from '../../shared/host/ports.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import { plainTransition, type Transition } from '../../shared/host/transition.ts'
+import { KeepRequests } from '../../shared/keeper/keep-requests.ts'
 import type { LifeOptions } from '../../shared/life/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { ListLives } from '../../shared/open-list/list-lives.ts'
@@ -17,7 +18,7 @@ import type { Browser } from './browser.ts'
 import { bytesOf } from './command-bytes.ts'
 import { Faults } from './faults.ts'
 import { isOlderMember } from './older-member.ts'
-import { OnServer } from './on-server.ts'
+import { OnServer, rememberedStop } from './on-server.ts'
 import { openInTab } from './open-in-tab.ts'
 
 export interface OpenList {
@@ -66,12 +67,18 @@ export async function openList(browser: Browser, secret: string, changed: () => 
   const { room, mesh, life, leave } = await openInTab(browser, opening, begin)
   opened = life
   const obstacles = new Obstacles(browser.clock, changed)
+  const requests = new KeepRequests({ clock: browser.clock, life, server: mesh, secret, stop: rememberedStop(room) })
+  mesh.onKeepStatus = () => {
+    requests.update()
+    changed()
+  }
+  requests.update()
   return {
     secret,
     room,
     life,
     mesh,
-    onServer: new OnServer(mesh, secret, changed),
+    onServer: new OnServer({ server: mesh, life, requests, changed }),
     clock: browser.clock,
     faults,
     reach: () => reachOf(mesh),
@@ -87,7 +94,10 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     hasMetOlder: () => hasMetOlder,
     isTooOld: () => life.host.refusedBy === 'protocol',
     submit: (command) => life.submit(bytesOf(command, life.replica.level)),
-    leave,
+    leave() {
+      requests.close()
+      leave()
+    },
   }
 }
 

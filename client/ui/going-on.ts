@@ -70,8 +70,14 @@ export type GoingOnNotice =
 
 /** Whether the signaling server keeps the list. `problem`: why it did not do what it was asked last. */
 export interface ServerCopy {
-  readonly is: 'off' | 'coming' | 'on' | 'going'
-  readonly problem: 'full' | 'failed' | null
+  /**
+   * `lost`: it does not, and the list waits for the vote of a keeper. `stuck`: it does, and the list has no majority. `away`: it does, and
+   * its keeper is not connected.
+   */
+  readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going'
+  readonly problem: 'full' | 'failed' | 'notDeleted' | null
+  /** This page cannot ask the server to stop. */
+  readonly isReadOnly?: true
 }
 
 export type GoingOnWish =

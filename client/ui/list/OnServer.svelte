@@ -13,21 +13,23 @@
   let { copy, isWaiting = false, onkeep }: Props = $props()
 
   const SERVER = textsOf('server')
-  let isOn = $derived(copy.is === 'on' || copy.is === 'going')
+  let isOff = $derived(copy.is === 'off' || copy.is === 'lost')
+  let canStop = $derived(copy.isReadOnly !== true && (copy.problem === 'notDeleted' || (!isOff && copy.is !== 'going')))
   let isBusy = $derived(copy.is === 'coming' || copy.is === 'going')
-  let title = $derived(copy.is === 'off' ? SERVER.keep : copy.is === 'on' ? SERVER.keeps : SERVER[copy.is])
+  let title = $derived(copy.is === 'off' || copy.is === 'lost' ? SERVER.keep : copy.is === 'on' ? SERVER.keeps : SERVER[copy.is])
 </script>
 
 <div class="server">
-  {#if copy.is === 'off'}
+  {#if copy.is === 'lost'}<p class="lost" role="status">{SERVER.lost}</p>{/if}
+  {#if isOff}
     <button type="button" class="button line" onclick={() => onkeep(true)}><Icon name="lighthouse" />{title}</button>
   {:else}
     <p class="is" role="status"><Icon name="lighthouse" />{title}{isBusy ? '…' : ''}</p>
   {/if}
   <p class="fine">
     {isWaiting ? SERVER.waiting : ''}
-    {isOn ? SERVER.gave : SERVER.gives}
-    {#if copy.is === 'on'}<button type="button" class="button small text" onclick={() => onkeep(false)}>{SERVER.stop}</button>{/if}
+    {isOff || copy.is === 'coming' ? SERVER.gives : SERVER.gave}
+    {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false)}>{SERVER.stop}</button>{/if}
   </p>
   {#if copy.problem !== null}<p class="fine trouble" role="alert">{SERVER[copy.problem]}</p>{/if}
 </div>
@@ -41,6 +43,10 @@
     align-items: center;
     gap: var(--s2);
     font-weight: 600;
+  }
+  .lost {
+    margin-bottom: var(--s3);
+    text-wrap: pretty;
   }
   .fine {
     margin-top: var(--s2);
