@@ -5,7 +5,7 @@ import { hash, tally } from './golden.ts'
 import type { Golden } from './golden.ts'
 
 /** All levels that ever existed. Never change a hash in these files: the meaning of a level is fixed. */
-describe.each([1, 2, 3, 4])('level %i', (level) => {
+describe.each([1, 2, 3, 4, 5])('level %i', (level) => {
   const golden = JSON.parse(readFileSync(new URL(`golden-level-${level}.json`, import.meta.url), 'utf8')) as Golden
 
   test('its golden log comes to the same states and outcomes as ever', () => {

@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs'
 import fc from '../support/fast-check.ts'
 import { inverse } from '../../shared/list/undo.ts'
 import type { Command } from '../../shared/list/commands.ts'
+import { conditionOf } from '../../shared/list/conditions.ts'
 import { List } from '../../shared/list/list.ts'
 import { SESSIONS as SESSION_LIMITS } from '../../shared/limits.ts'
 import { sessionName } from '../../shared/replica/session-name.ts'
@@ -22,6 +23,7 @@ if (!Number.isSafeInteger(level) || level < 1) throw new Error('which level?')
 const rows = [
   ...byHand(),
   ...(level >= 3 ? [...byUnion(), ...byMerge()] : []),
+  ...(level >= 5 ? [...byCondition(), ...byConflicts()] : []),
   ...byChance(),
   ...byTheThousand(),
   ...(level >= 2 ? byExpiry() : []),
@@ -104,6 +106,45 @@ function byMerge(): readonly Row[] {
     ['mia', 2 * at + 2, 2 * at, { type: 'edit', id: `mia.${2 * at + 1}`, revision: 1, was, text: earlier }],
     ['noa', at + 1, at, { type: 'edit', id: `mia.${2 * at + 1}`, revision: 1, was, text: later }],
   ])
+}
+
+/** From level 5 on: conditions that hold and that fail, on the command's own item and on another. */
+function byCondition(): readonly Row[] {
+  const milk = { id: 'ola.1', text: 'Milk 🥛', done: false }
+  const eggs = { id: 'ola.2', text: 'Eggs', done: false }
+  const commands: readonly Command[] = [
+    { type: 'add', after: null, text: milk.text },
+    { type: 'add', after: null, text: eggs.text },
+    { type: 'delete', id: milk.id, if: [conditionOf({ ...milk, done: true })] },
+    { type: 'delete', id: milk.id, if: [conditionOf({ ...milk, text: 'Milk' })] },
+    { type: 'check', id: milk.id, done: true, if: [conditionOf(milk), conditionOf(eggs)] },
+    { type: 'delete', id: milk.id, if: [conditionOf({ ...milk, done: true })] },
+    { type: 'delete', id: milk.id, if: [conditionOf({ ...milk, text: 'deleted already' })] },
+    { type: 'edit', id: eggs.id, revision: 1, text: 'Eggs Milk', if: [conditionOf(eggs), conditionOf(milk)] },
+    { type: 'restore', id: milk.id, if: [conditionOf({ ...eggs, id: 'nobody.1' })] },
+  ]
+  return commands.map((command, at) => ['ola', at + 1, at, command])
+}
+
+/** From level 5 on: conflicts that are recorded, dismissed, used, closed by a union, and not opened again. */
+function byConflicts(): readonly Row[] {
+  const union = (open: readonly unknown[], closed: readonly string[] = []) => {
+    return { type: 'union', at: 0, more: false, time: 0, sessions: [], forgottenAt: null, commands: [], conflicts: { open, closed } }
+  }
+  const conflict = (id: string, authors: readonly string[], dismissedBy: readonly string[] = []) => {
+    return { id, what: 'text', use: [{ type: 'edit', id: 'kai.2', revision: 1, text: id }], authors, dismissedBy }
+  }
+  const resolve = (id: string, by: string, used = false) => ({ type: 'resolve', conflict: id, by, used })
+  const commands = [
+    union(['a', 'b', 'c', 'd', 'e'].map((id) => conflict(id, id === 'e' ? [] : ['ann', 'ben']))),
+    ...['chi', 'dov', 'ann'].map((by) => resolve('a', by)),
+    ...['ann', 'ben'].map((by) => resolve('b', by)),
+    resolve('c', 'chi', true),
+    resolve('e', 'chi'),
+    resolve('unknown', 'chi'),
+    union([conflict('b', ['ann']), conflict('f', ['ann'], ['chi']), conflict('f', ['ben'])], ['d', 'g']),
+  ]
+  return commands.map((command, at) => ['cora', at + 1, at, command])
 }
 
 /** Three people who edit, undo and repeat commands. The rows are stored, not the seed. */

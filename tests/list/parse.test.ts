@@ -1,6 +1,6 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import { LEVELS, PAST_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../../shared/limits.ts'
+import { CONDITION_LEVEL, LEVELS, PAST_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../../shared/limits.ts'
 import { commandId, COMMANDS, forLevel } from '../../shared/list/commands.ts'
 import { parseCommand } from '../../shared/list/parse.ts'
 import { anyCommand } from './arbitrary.ts'
@@ -48,6 +48,10 @@ describe('commands from strangers', () => {
     [{ type: 'take', id: 'a.1', from: null }, 'taken'],
     [{ type: 'take', id: 'a.1', taken: true }, 'from'],
     [{ type: 'skip', at: 1.5 }, 'at'],
+    [{ type: 'skip', if: { id: 'a.1', textHash: 1 } }, 'if'],
+    [{ type: 'skip', if: [{ id: 'a.1', textHash: 'milk' }] }, 'if'],
+    [{ type: 'skip', if: [{ id: 'a.1', textHash: 1, done: false }] }, 'if'],
+    [{ type: 'skip', if: Array.from({ length: 9 }, () => ({ id: 'a.1', textHash: 1 })) }, 'if'],
   ])('%j is malformed in %s', (value, field) => {
     expect(parseCommand(value, LEVELS.max)).toEqual(malformed(field))
   })
@@ -70,6 +74,14 @@ describe('commands from strangers', () => {
     const timed = { ...edit, at: 29_000_000 }
     expect(parseCommand(timed, PAST_LEVEL - 1)).toEqual(unknown('edit.at'))
     expect([forLevel(PAST_LEVEL - 1, timed), forLevel(PAST_LEVEL, timed)]).toEqual([edit, timed])
+  })
+
+  test('C31: conditions are unknown below level 5, but are never left out of a command', () => {
+    const command = { type: 'delete', id: 'a.1', if: [{ id: 'a.1', textHash: 7, done: true }] } as const
+    expect(parseCommand(command, CONDITION_LEVEL)).toEqual({ ok: true, value: command })
+    expect(parseCommand(command, CONDITION_LEVEL - 1)).toEqual(unknown('delete.if'))
+    expect(parseCommand({ ...command, if: [{ ...command.if[0], holder: null }] }, CONDITION_LEVEL)).toEqual(unknown('delete.holder'))
+    expect(forLevel(1, { ...command, at: 29_000_000 })).toEqual(command)
   })
 
   test('any value at all ends in a command or a reason', () => {
