@@ -3,6 +3,7 @@ import { mount, type Component } from 'svelte'
 // Before anything else listens for `pagehide`, so that open edits are submitted before the list closes.
 import './ui/browser/leaving.ts'
 import App from './ui/App.svelte'
+import { submitTypedText } from './ui/browser/closing-list.ts'
 import { missingStylesheets } from './ui/browser/stylesheets.ts'
 import { language } from './ui/languages/language.svelte.ts'
 import type { LaterParts, ListProps } from './ui/parts/later-parts.ts'
@@ -66,7 +67,7 @@ function loadRest(): void {
   for (const part of rest) part().catch(() => {}) // Tried again when it is opened.
 }
 
-const page = new Page(browser, loadLists)
+const page = new Page(browser, loadLists, submitTypedText)
 window.flotilla = makeConsole(() => page.open, page.listeners, browser.onlookers)
 // In another language than English, nothing is drawn before its texts are there.
 if (loading.length === 0) draw()
@@ -80,7 +81,7 @@ function draw(): void {
       get screen() {
         return page.screen
       },
-      onwish: (wish) => page.wish(wish),
+      onwish: (wish, link) => page.wish(wish, link),
       listPage: () => listPage!,
       parts,
     },

@@ -101,6 +101,7 @@ export class Deletions {
     if ('from' in renamed) Object.assign(renamed, { from: newest(renamed.from) })
     if ('back' in renamed && renamed.back !== undefined)
       Object.assign(renamed, { back: { from: newest(renamed.back.from), to: newest(renamed.back.to) } })
+    if (renamed.if !== undefined) renamed.if = renamed.if.map((one) => ({ ...one, id: newest(one.id) }))
     return renamed
   }
 }

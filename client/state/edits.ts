@@ -4,13 +4,14 @@ import type { OpenLife } from '../../shared/open-list/for-page.ts'
 import type { ListReplica } from '../../shared/open-list/list-replica.ts'
 import { underWay } from '../../shared/open-list/under-way.ts'
 import { commandId, END, forLevel } from '../../shared/list/commands.ts'
-import type { Command, CommandResult, ItemId } from '../../shared/list/commands.ts'
+import type { Back, Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
+import { conditionOf } from '../../shared/list/conditions.ts'
 import { overlay, visibleBefore } from '../../shared/list/overlay.ts'
 import type { Overlay } from '../../shared/list/overlay.ts'
 import type { List } from '../../shared/list/list.ts'
 import { inverse } from '../../shared/list/undo.ts'
 import { bytesOf } from '../tab/command-bytes.ts'
-import type { Item, NewItem, Person, EditRefusal, Returned, Saw, Toast, ToastId } from '../ui/view.ts'
+import type { Item, NewItem, Person, EditRefusal, Returned, Saw, Toast, ToastId, Wish } from '../ui/view.ts'
 import { Deletions, type Submit } from './deletions.ts'
 import { subjectOf } from './items.ts'
 import type { OwnEdit, RefusedItem } from './items.ts'
@@ -20,6 +21,10 @@ import { Refusals, shown } from './refusals.ts'
 const UNDO_MAX = 200
 /** If this many items are added at once, a toast offers to undo them together. For pasted items, two are enough. */
 const MANY = 20
+/** How many items that were left alone a toast names. */
+const NAMED_MAX = 3
+/** Toasts that the user did not cause. They do not replace one about items that were left alone. */
+const UNPROMPTED: ReadonlySet<Toast['is']> = new Set(['in-touch-again', 'taken', 'given-back', 'renamed', 'unsure'])
 
 /** One undo step: commands in the order in which to submit them. */
 interface UndoStep {
@@ -28,6 +33,8 @@ interface UndoStep {
   readonly toast: ToastId | null
   /** The text of the field into which these items were pasted. */
   readonly stood?: string | null
+  /** The rows between which a join or a split moves text. See `#inTurn`. */
+  readonly rows?: readonly ItemId[]
 }
 
 type NewToast = Toast extends infer T ? (T extends Toast ? Omit<T, 'id'> : never) : never
@@ -42,6 +49,10 @@ export class Edits {
   #toasts: Toast[] = []
   /** Commands of which nobody knows whether they were applied. Kept while a toast tells about them. */
   readonly #unsure: Command[] = []
+  /** The texts of the items that the current `left-alone` toast is about. */
+  readonly #leftAlone = new Map<ItemId, string>()
+  /** Commands that were refused because the list had changed. Undo skips them. */
+  readonly #unapplied = new Set<CommandId>()
   #nextToast: ToastId = 1
   /** The item that was added last. */
   #added: ItemId | null = null
@@ -92,18 +103,29 @@ export class Edits {
     const isThere = follows && this.look().overlay.list.order.find(this.#added ?? '') !== null
     const backs = this.#inTurn((submit) => (this.#added = addAll(submit, isThere ? this.#added : after, items)))
     const toast = items.length > (stood === null ? MANY : 1) ? this.toast({ is: 'added', count: items.length }) : null
-    this.#remember(backs, 'add', toast, stood)
+    this.#remember(backs, 'add', toast, { stood })
   }
 
   /** The first one replaces the text of the item, and the others are added below it. `isSplit`: they were one line. */
   paste(id: ItemId, { revision, was }: Saw, [first, ...more]: readonly NewItem[], isSplit = false): void {
     if (first === undefined) return
-    const backs = this.#inTurn((submit) => {
-      submit({ type: 'edit', id, revision, was, text: first.text })
+    const backs = this.#inTurn((submit, list) => {
+      // A split has no new text, so it must not overwrite what others wrote.
+      submit({ type: 'edit', id, revision, was, text: first.text, ...(isSplit && unlessChanged(list, id, 'text')) })
       if (first.done) submit({ type: 'check', id, done: true })
       this.#added = addAll(submit, id, more)
     })
-    this.#remember(backs, 'edit', more.length > 0 && !isSplit ? this.toast({ is: 'added', count: more.length }) : null)
+    const toast = more.length > 0 && !isSplit ? this.toast({ is: 'added', count: more.length }) : null
+    this.#remember(backs, 'edit', toast, { rows: isSplit && this.#added !== null ? [id, this.#added] : [] })
+  }
+
+  join({ id, below, to, revision, was, text }: Omit<Extract<Wish, { do: 'join' }>, 'do'>): void {
+    const rows = [to, id]
+    const backs = this.#inTurn((submit) => {
+      submit({ type: 'edit', id: to, revision, was, text, if: [conditionOf({ id, text: below, done: false })] })
+      submit({ type: 'delete', id })
+    }, rows)
+    this.#remember(backs, 'edit', null, { rows })
   }
 
   do(command: Command, words: string): void {
@@ -111,9 +133,12 @@ export class Edits {
     this.#remember(back === null ? [] : [back], words, null)
   }
 
-  delete(id: ItemId): void {
-    const text = this.look().overlay.items.find((item) => item.id === id)?.text ?? ''
-    const { back } = this.#submit({ type: 'delete', id }, this.look().overlay.list)
+  /** `was`: the text that the user saw, if it may differ from the list's. */
+  delete(id: ItemId, was?: string): void {
+    const item = this.look().overlay.items.find((one) => one.id === id)
+    const text = was ?? item?.text ?? ''
+    const seen = conditionOf({ id, text, done: item?.done === true })
+    const { back } = this.#submit({ type: 'delete', id, if: [seen] }, this.look().overlay.list)
     if (back !== null) this.#remember([back], 'delete', this.toast({ is: 'deleted', text }))
   }
 
@@ -121,8 +146,9 @@ export class Edits {
     const done = this.look().overlay.items.filter((item) => item.done)
     if (done.length === 0) return
     const isDeleted = what === 'delete-done'
-    const backs = this.#inTurn((submit) => {
-      for (const { id } of done) submit(isDeleted ? { type: 'delete', id } : { type: 'check', id, done: false })
+    const backs = this.#inTurn((submit, list) => {
+      for (const { id } of done)
+        submit(isDeleted ? { type: 'delete', id } : { type: 'check', id, done: false, ...unlessChanged(list, id, 'done') })
     })
     const toast = this.toast({ is: isDeleted ? 'deleted-done' : 'unticked', count: done.length })
     this.#remember(backs, isDeleted ? 'delete' : 'check', toast)
@@ -180,8 +206,12 @@ export class Edits {
 
   toast(toast: NewToast): ToastId {
     const id = this.#nextToast++
-    // Only the newest toast is shown. A toast about lost edits stays until the user has seen it, because nothing else tells about them.
-    if (toast.is === 'unsure' || !this.#toasts.some(({ is }) => is === 'unsure')) this.#toasts = [{ ...toast, id }]
+    // Only the last toast is shown. A toast about lost edits stays until the user has seen it, because nothing else tells about them.
+    const added = { ...toast, id }
+    const unsure = toast.is === 'unsure' ? added : this.#toasts.find(({ is }) => is === 'unsure')
+    const leftAlone = toast.is === 'left-alone' ? added : this.#toasts.find(({ is }) => is === 'left-alone' && UNPROMPTED.has(toast.is))
+    const lasting = [leftAlone, unsure].filter((one) => one !== undefined)
+    this.#toasts = lasting.length > 0 ? lasting : [added]
     return id
   }
 
@@ -202,10 +232,25 @@ export class Edits {
     if (command === null) return
     const why = shown(result.reason)
     const id = commandId(session, seq)
-    const isTake = command.type === 'take' && command.back === undefined
-    if (result.reason === 'changed' && !isTake) this.toast({ is: 'nothing-to-undo' })
+    // Below level 5 the sender skips a command whose condition fails.
+    const isOutdated = result.reason === 'changed' || (result.reason === 'skipped' && command.if !== undefined)
+    if (isOutdated) this.#leaveAlone(command, id)
     if (result.reason === 'unknown' && command.type !== 'add' && command.type !== 'edit') this.#ask(command)
     if (why !== null) this.#refuse(command, id, why)
+  }
+
+  /** One toast for all items that were left alone. `Takes` tells who was first to take an item. */
+  #leaveAlone(command: Command, id: CommandId): void {
+    this.#unapplied.add(id)
+    if (command.type === 'take' && command.back === undefined) return
+    const slot = 'id' in command ? this.#life.replica.agreed.order.find(command.id) : null
+    if (command.type === 'rename') this.toast({ is: 'nothing-to-undo' })
+    if (slot === null || (slot.deleted && command.if !== undefined)) return
+    const isAsWanted = command.type === 'check' ? slot.item.done === command.done : command.type === 'restore' && !slot.deleted
+    if (isAsWanted) return
+    if (!this.#toasts.some(({ is }) => is === 'left-alone')) this.#leftAlone.clear()
+    this.#leftAlone.set(slot.item.id, slot.item.text)
+    this.toast({ is: 'left-alone', count: this.#leftAlone.size, texts: [...this.#leftAlone.values()].slice(0, NAMED_MAX) })
   }
 
   /** True if somebody has restored what this toast says is deleted. */
@@ -234,15 +279,22 @@ export class Edits {
     this.#refused.set(item, { item: drawn, after: wanted })
   }
 
-  /** Submits commands that build on each other. Returns the undo of all of them, in the order in which to submit it. */
-  #inTurn(give: (submit: Submit, list: List) => void): readonly Command[] {
+  /**
+   * Submits commands that build on each other. Returns the undo of all of them, in the order in which to submit it. With `rows`, each
+   * command requires these rows to be as the one before leaves them, so a row is deleted only once its text is in the other.
+   */
+  #inTurn(give: (submit: Submit, list: List) => void, rows: readonly ItemId[] = []): readonly Command[] {
     // Each command needs the list as the previous ones leave it. Calling `look` for each would recompute thousands of items thousands of
     // times.
     const list = this.look().overlay.list.clone()
     const backs: Command[] = []
-    give((command) => {
+    let isBroken = false
+    give((wanted) => {
+      if (isBroken) return null
+      const command = requiring(rows, wanted, list)
       const { id, back } = this.#submit(command, list)
-      if (id !== null) list.apply(this.#life.replica.level, command, { id })
+      const isApplied = id !== null && list.apply(this.#life.replica.level, command, { id }).ok
+      isBroken = !isApplied && rows.length > 0
       if (back !== null) backs.push(back)
       return id
     }, list)
@@ -251,7 +303,7 @@ export class Edits {
 
   /** `before`: the list as the user sees it. */
   #submit(wanted: Command, before: List): { readonly id: string | null; readonly back: Command | null } {
-    const command = forLevel(this.#life.replica.level, wanted)
+    const command = forLevel(this.#life.replica.level, guarded(wanted, before))
     const given = this.#life.give(bytesOf(command, this.#life.replica.level))
     if (given === null) {
       // This command has no number, so its row needs an id that no item can have, and no refused text of an earlier page.
@@ -262,13 +314,14 @@ export class Edits {
     const slot = command.type === 'delete' || command.type === 'restore' ? before.order.find(command.id) : null
     if (slot !== null) this.#deletions.remember(slot)
     // Nothing is applied before its save is done, so `before` is still what the user saw.
-    return { id, back: inverse(before, command, id) }
+    const back = inverse(before, command, id)
+    return { id, back: back === null ? null : guarded(back, before) }
   }
 
-  #remember(commands: readonly Command[], words: string, toast: ToastId | null, stood: string | null = null): void {
+  #remember(commands: readonly Command[], words: string, toast: ToastId | null, more: Pick<UndoStep, 'stood' | 'rows'> = {}): void {
     if (commands.length === 0) return
     this.outdate('nothing-to-undo')
-    this.#undo.push({ commands, words, toast, stood })
+    this.#undo.push({ commands, words, toast, ...more })
     if (this.#undo.length > UNDO_MAX) this.#undo.shift()
     this.#redo = []
   }
@@ -277,15 +330,39 @@ export class Edits {
   #goBack(from: UndoStep[], at: number, to: UndoStep[]): boolean | null {
     const step = from[at]
     if (step === undefined) return null
-    const { commands, words, stood = null } = step
+    const { words, stood = null, rows = [] } = step
+    const applied = step.commands.filter((command) => !('back' in command && this.#unapplied.has(command.back?.from ?? '')))
+    const commands = rows.length === 0 ? applied : applied.toSorted((a, b) => Number(a.type === 'delete') - Number(b.type === 'delete'))
     if (!this.#deletions.hasRoom(commands, this.look().overlay.list)) return false
     from.splice(at, 1)
-    const backs = this.#inTurn((submit, list) => this.#deletions.carryOut(commands, list, submit))
-    to.push({ commands: backs, words, toast: null })
+    if (commands.length === 0) return null
+    const backs = this.#inTurn((submit, list) => this.#deletions.carryOut(commands, list, submit), rows)
+    to.push({ commands: backs, words, toast: null, rows })
     if (stood !== null)
       this.returned = [...this.returned, { number: (this.returned.at(-1)?.number ?? 0) + 1, text: stood }].slice(-UNDO_MAX)
     return true
   }
+}
+
+/** Every delete applies only to the item as the user saw it. One in an undo step gets its condition when the step is created. */
+function guarded(command: Command, seen: List): Command {
+  if (command.type !== 'delete' || command.untouched === true || command.if !== undefined) return command
+  const slot = seen.order.find(command.id)
+  return slot === null ? command : { ...command, if: [conditionOf(slot.item)] }
+}
+
+function requiring(rows: readonly ItemId[], command: Command, seen: List): Command {
+  const conditions = rows.flatMap((id) => {
+    const slot = seen.order.find(id)
+    return slot === null || slot.deleted ? [] : [conditionOf(slot.item)]
+  })
+  return conditions.length === 0 ? command : { ...command, if: [...(command.if ?? []), ...conditions] }
+}
+
+/** The guard that undos have, which every level checks. It also notices a tick that was removed and set again. */
+function unlessChanged(seen: List, id: ItemId, what: 'text' | 'done'): { readonly back?: Back } {
+  const slot = seen.order.find(id)
+  return slot === null ? {} : { back: { from: slot.setBy[what], to: null } }
 }
 
 function addAll(submit: Submit, after: ItemId | null, items: readonly NewItem[]): ItemId | null {

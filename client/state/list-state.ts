@@ -31,6 +31,9 @@ import { setTold } from './told-once.ts'
 import { typistsIn } from './typists.ts'
 import { whoDidWhat, type WhoDidWhat } from './who-did-what.ts'
 
+/** How long a list that is being closed waits for its pending edits. */
+const DRAIN_MS = 500
+
 export class ListState {
   readonly open: OpenList
   readonly edits: Edits
@@ -54,6 +57,7 @@ export class ListState {
   readonly #majority = new MajorityWatch()
   readonly #ownTabs = new OwnTabs()
   #agreedAt: number | null
+  #onDrained: (() => void) | null = null
 
   private constructor(browser: Browser, open: OpenList, me: Known, record: ListRecord | null, isWithoutRoom: boolean) {
     this.#isWithoutRoom = isWithoutRoom
@@ -136,6 +140,18 @@ export class ListState {
   settled(command: PendingCommand, result: CommandResult): void {
     this.edits.settled(command, result)
     this.takes.settled(command, result)
+    if (this.open.life.proposals.count === 0) this.#onDrained?.()
+  }
+
+  /** Gives pending edits a moment to be agreed. Otherwise they wait in the outbox until the list is opened again, and a guest has none. */
+  async drain(): Promise<void> {
+    const { pending, leader } = this.open.life.status
+    if (pending === 0 || leader === null) return
+    const { clock } = this.#browser
+    await new Promise<void>((resolve) => {
+      this.#onDrained = resolve
+      clock.wake(clock.now() + DRAIN_MS, resolve)
+    })
   }
 
   united(united: United): void {

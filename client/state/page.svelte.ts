@@ -24,14 +24,19 @@ class NotLoaded extends Error {}
 export class Page {
   readonly #browser: Browser
   readonly #load: () => Promise<Lists>
+  readonly #beforeListCloses: () => void
   readonly listeners: Listeners = new Set()
   /** Null until it is known what the link of a list leads to. */
   #screen = $state.raw<Screen | null>(practiceScreen() ?? (isLink(readAddress(location)) ? null : EMPTY_FRONT))
   #front: FrontScreen = EMPTY_FRONT
   #list: ListState | null = null
   #wishOfList: Lists['wishOfList'] | null = null
-  /** The secret of the list that is open or being opened. An opening that is no longer wanted is closed again. */
+  /** The secret of the list that is open or being opened. */
   #secret: string | null = null
+  /** Counts changes of the address. An opening that a later one has overtaken is closed again. */
+  #navigations = 0
+  /** Resolves once the lists that were open before have closed. */
+  #closed: Promise<unknown> = Promise.resolve()
   #problem: FrontProblem | null = null
   readonly #pacer = new Pacer(
     documentFrames,
@@ -47,7 +52,9 @@ export class Page {
   /** Lists that are being deleted from this browser. They are hidden while the other tabs take over. */
   readonly #forgetting = new Set<string>()
 
-  constructor(browser: Browser, load: () => Promise<Lists>) {
+  /** `beforeListCloses`: the last chance to submit edits to the open list. */
+  constructor(browser: Browser, load: () => Promise<Lists>, beforeListCloses: () => void = () => {}) {
+    this.#beforeListCloses = beforeListCloses
     this.#browser = browser
     this.#load = load
     addEventListener('hashchange', () => this.#run(this.#follow()))
@@ -87,12 +94,15 @@ export class Page {
     return this.#list?.open ?? null
   }
 
-  wish(wish: Wish): void {
+  /** `link`: of the list on whose page the user acted. The action reaches that list or none. */
+  wish(wish: Wish, link?: string): void {
+    const list = this.#list
+    if (link !== undefined && (list === null || linkTo(list.open.secret) !== link)) return
     // Only others see the caret, so nothing is drawn here.
     const isSeen = wish.do !== 'caret'
     if (isSeen) this.#pacer.hurry()
     if (isOfPage(wish)) this.#wishOfPage(wish)
-    else if (this.#list !== null) this.#wishOfList?.(this.#list, wish)
+    else if (list !== null) this.#wishOfList?.(list, wish)
     if (isSeen) this.#pacer.drawSoon()
   }
 
@@ -163,26 +173,47 @@ export class Page {
   }
 
   async #leaveFor(link: Link | null): Promise<void> {
-    const written = this.#memory?.write()
-    this.#list?.open.leave()
-    this.#list = null
-    this.#memory = null
+    const navigation = ++this.#navigations
+    const isOvertaken = (): boolean => navigation !== this.#navigations || this.#secret !== (link?.secret ?? null)
+    this.#closeList()
     this.#secret = link?.secret ?? null
     if (this.#toRename !== this.#secret) this.#toRename = null
-    await written
-    if (this.#secret !== (link?.secret ?? null)) return
+    await this.#closed
+    if (isOvertaken()) return
     if (link === null) return this.#showFront()
     const { openList, wishOfList } = await this.#lists()
-    if (this.#secret !== link.secret) return
+    if (isOvertaken()) return
     this.#wishOfList = wishOfList
     const list = await openList(this.#browser, link.secret, (event) => {
       this.#tell(event)
       this.#pacer.drawSoon()
     })
-    if (this.#secret !== link.secret) return list.open.leave()
+    if (isOvertaken()) return list.open.leave()
     this.#list = list
     this.#memory = new ListMemory(this.#browser, () => list.record())
     this.#pacer.draw()
+  }
+
+  #closeList(): void {
+    const [list, memory] = [this.#list, this.#memory]
+    if (list === null) return
+    this.#beforeListCloses()
+    this.#detachList()
+    const close = async (): Promise<void> => {
+      await list.drain()
+      const written = memory?.write()
+      list.open.leave()
+      await written
+    }
+    this.#closed = close().catch(reportError)
+  }
+
+  /** The list's page goes at once, so that nobody types into a list that no longer takes edits. */
+  #detachList(): void {
+    this.#list = null
+    this.#memory = null
+    this.#screen = null
+    this.#openedPanel = false
   }
 
   /** Called within a turn of a node. Errors of a script's listener must not stop the node. */
@@ -235,12 +266,12 @@ export class Page {
   async #forget(list: string | null): Promise<void> {
     const room = list ?? this.#list?.open.room ?? null
     if (room === null) return
+    await this.#closed
     const record = (await this.#browser.registry.lists()).find((known) => known.room === room)
     const open = this.#list?.open.room === room ? this.#list.open : null
     if (open !== null) {
-      this.#list = null
       this.#memory?.end()
-      this.#memory = null
+      this.#detachList()
       this.#secret = null
       history.replaceState(null, '', location.pathname)
     }
@@ -260,7 +291,9 @@ export class Page {
   }
 
   async #freshCopy(): Promise<void> {
+    const list = this.#list
     const { retireStored } = await this.#lists()
+    if (list !== this.#list) return
     if (this.#list !== null) await retireStored(this.#browser, this.#list.open)
     location.reload()
   }

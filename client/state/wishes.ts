@@ -1,6 +1,5 @@
 /** Carries out the wishes about the open list. */
 import { moveCaret } from '../../shared/open-list/for-page.ts'
-import type { Command } from '../../shared/list/commands.ts'
 import type { ItemId, Wish } from '../ui/view.ts'
 import type { Edits } from './edits.ts'
 import { bringingBack } from './item-history.ts'
@@ -15,7 +14,7 @@ export function wishOfList(list: ListState, wish: Exclude<Wish, PageWish>): void
     case 'paste':
       return edits.paste(wish.id, wish, wish.items, wish.isSplit)
     case 'join':
-      return edits.together(joining(wish))
+      return edits.join(wish)
     case 'edit':
       return edits.do({ type: 'edit', id: wish.id, revision: wish.revision, was: wish.was, text: wish.text }, 'edit')
     case 'caret':
@@ -34,7 +33,7 @@ export function wishOfList(list: ListState, wish: Exclude<Wish, PageWish>): void
     case 'delete-done':
       return edits.allDone(wish.do)
     case 'delete':
-      return edits.delete(wish.id)
+      return edits.delete(wish.id, wish.was)
     case 'bring-back':
       return bringBack(edits, wish)
     case 'again':
@@ -72,11 +71,4 @@ function bringBack(edits: Edits, { id, text }: { readonly id: ItemId; readonly t
   const slot = edits.look().overlay.list.order.find(id)
   if (text === undefined) edits.do({ type: 'restore', id }, 'restore')
   else if (slot !== null) edits.together(bringingBack(slot, text), edits.toast({ is: 'brought-back', text }))
-}
-
-function joining({ id, to, revision, was, text }: Extract<Wish, { do: 'join' }>): readonly Command[] {
-  return [
-    { type: 'edit', id: to, revision, was, text },
-    { type: 'delete', id },
-  ]
 }

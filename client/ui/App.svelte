@@ -3,6 +3,7 @@
   import type { Component } from 'svelte'
   import './flotilla.css'
   import { leaveToInputMethod } from './rows/composition.ts'
+  import BoundListPage from './list/BoundListPage.svelte'
   import { leaveTyped } from './list/drafts.svelte.ts'
   import Front from './front/Front.svelte'
   import Later from './parts/Later.svelte'
@@ -14,7 +15,8 @@
   interface Props {
     /** Null while there is nothing to show yet. */
     screen: Screen | null
-    onwish: (wish: Wish) => void
+    /** `link`: of the list on whose page the user acted. */
+    onwish: (wish: Wish, link?: string) => void
     parts: LaterParts
     /** Loaded before there is a list to show. */
     listPage: () => Component<ListProps>
@@ -41,6 +43,5 @@
 {:else if screen?.at === 'practice'}
   <Later load={parts.practice} props={{ scenario: screen.scenario, onwish }} />
 {:else if screen !== null}
-  {@const ListPage = listPage()}
-  {#key screen.link}<ListPage {screen} {onwish} {parts} />{/key}
+  {#key screen.link}<BoundListPage ListPage={listPage()} {screen} {onwish} {parts} />{/key}
 {/if}

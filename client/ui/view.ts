@@ -217,6 +217,8 @@ export type Toast = { readonly id: ToastId } & (
   | { readonly is: 'in-touch-again'; readonly agreed: number; readonly withOthers: boolean }
   /** So many changes without words of their own waited so long that nobody can say whether they were agreed. */
   | { readonly is: 'unsure'; readonly count: number }
+  /** The user's actions did not apply to `count` items, because others changed the list first. `texts`: those of the first few. */
+  | { readonly is: 'left-alone'; readonly count: number; readonly texts: readonly string[] }
   /** `full`: the list has no room for what Undo or Redo would bring back. */
   | { readonly is: 'undone' | 'redone' | 'nothing-to-undo' | 'nothing-to-redo' | 'full' }
 )
@@ -239,8 +241,8 @@ export type Wish =
    * `isSplit`: by Enter within its words.
    */
   | (Saw & { readonly do: 'paste'; readonly id: ItemId; readonly items: readonly NewItem[]; readonly isSplit?: true })
-  /** Item `to` says `text` from now on, which has the words of item `id`, and that goes. One step for Undo. */
-  | (Saw & { readonly do: 'join'; readonly id: ItemId; readonly to: ItemId; readonly text: string })
+  /** Item `to` says `text` from now on, which has the words of item `id`, and that goes. `below`: its text. One step for Undo. */
+  | (Saw & { readonly do: 'join'; readonly id: ItemId; readonly below: string; readonly to: ItemId; readonly text: string })
   | (Saw & { readonly do: 'edit'; readonly id: ItemId; readonly text: string })
   /** Where the user types, for the others to see. Null once they stop. */
   | { readonly do: 'caret'; readonly at: Caret | null }
@@ -250,8 +252,10 @@ export type Wish =
   /** "Fine": the user has read who was first. */
   | { readonly do: 'seen-first'; readonly id: ItemId }
   | { readonly do: 'move'; readonly id: ItemId; readonly after: ItemId | null }
+  /** `was`: the text that the user saw, if the row was being edited. */
+  | { readonly do: 'delete'; readonly id: ItemId; readonly was?: string }
   /** `text`: an earlier one, which the item gets again, deleted or not. */
-  | { readonly do: 'delete' | 'bring-back'; readonly id: ItemId; readonly text?: string }
+  | { readonly do: 'bring-back'; readonly id: ItemId; readonly text?: string }
   /** Submits a refused command again, as a new item if the old one is gone. */
   | { readonly do: 'again'; readonly id: ItemId }
   /** "Fine": the user has seen the refusal. */

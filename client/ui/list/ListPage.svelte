@@ -4,6 +4,7 @@
   import AddBox from './AddBox.svelte'
   import Below from './Below.svelte'
   import Conflicts from './Conflicts.svelte'
+  import { beforeListCloses } from '../browser/closing-list.ts'
   import ClusterPanel from '../cluster/ClusterPanel.svelte'
   import DropZone from './DropZone.svelte'
   import { Controls } from './controls.svelte.ts'
@@ -46,6 +47,7 @@
 
   // Anything typed must be sent before the list says farewell.
   $effect(() => beforeLeaving(() => controls.leave()))
+  $effect(() => beforeListCloses(() => controls.submitBeforeClose()))
   const controls = new Controls(
     untrack(() => screen.link),
     (wish) => edit(wish, notice, onwish),

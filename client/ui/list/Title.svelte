@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The name of the list, which a click edits (Enter saves, Esc cancels), and below it the number of items. */
   import { tick, untrack } from 'svelte'
+  import { beforeListCloses } from '../browser/closing-list.ts'
   import Conflicts from './Conflicts.svelte'
   import type { Controls } from './controls.svelte.ts'
   import type { ShownConflict } from '../going-on.ts'
@@ -77,6 +78,8 @@
     isResumed = true
     if (controls.drafts.name !== null) editing = true
   })
+
+  $effect(() => beforeListCloses(() => end(true)))
 
   function end(keep: boolean): void {
     if (!editing) return

@@ -4,6 +4,7 @@
  */
 import { Apart } from './apart.svelte.ts'
 import { DoneItems } from './done-items.svelte.ts'
+import { sawIn } from '../rows/editing.ts'
 import type { Destination } from './keys.ts'
 import type { Places } from '../rows/motion.ts'
 import { afterStep, linesOf, predecessor } from '../rows/order.ts'
@@ -150,12 +151,15 @@ export class Controls extends RowTyping {
 
   delete(id: ItemId): void {
     const neighbour = this.neighbour(id, 'down') ?? this.neighbour(id, 'up')
+    let was: string | undefined
     if (this.editedId === id) {
       if (!this.ghost.is(id)) this.sendTyped()
+      // The field hides what others wrote meanwhile.
+      if (this.editing?.what === 'item') was = sawIn(this.editing).was
       this.editing = null
     }
     this.calm.expectOwn()
-    this.give({ do: 'delete', id })
+    this.give({ do: 'delete', id, ...(was !== undefined && { was }) })
     this.focus(neighbour)
   }
 
@@ -241,7 +245,6 @@ export class Controls extends RowTyping {
   }
 
   end(): void {
-    this.keep()
     this.calm.end()
     this.drafts.end()
     this.done.end()

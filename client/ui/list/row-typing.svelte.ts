@@ -90,6 +90,12 @@ export abstract class RowTyping {
     this.#submit(editing)
   }
 
+  /** Like `keep`, but an emptied item stays, because Undo does not outlive the list's page. */
+  submitBeforeClose(): void {
+    if (clean(this.editing?.text ?? '') === '') this.editing = null
+    else this.keep()
+  }
+
   /** Enter at the end or the start of the text opens a new line. */
   openLine(where: 'below' | 'above'): void {
     const { editing } = this
@@ -137,9 +143,9 @@ export abstract class RowTyping {
     } else {
       // Others changed this item, and the change would be deleted unseen.
       if (this.ghost.is(editing.id) || this.item(editing.id)?.revision !== editing.revision) return
-      this.#sent(editing)
+      const below = sawIn(this.#sent(editing)).was
       this.calm.expectOwn()
-      this.give({ do: 'join', id: editing.id, to: item.id, revision: item.revision, was: item.text, text: clean(text) })
+      this.give({ do: 'join', id: editing.id, below, to: item.id, revision: item.revision, was: item.text, text: clean(text) })
       this.editing = { ...joined, sent: clean(text) }
     }
     this.current = item.id
@@ -237,7 +243,7 @@ export abstract class RowTyping {
       if (text !== '' && !(editing.isAdded && editing.text === editing.from)) this.add(editing.after, linesOf(text))
     } else if (text === '') {
       this.calm.expectOwn()
-      this.give({ do: 'delete', id: editing.id })
+      this.give({ do: 'delete', id: editing.id, was: sawIn(editing).was })
     } else if (hasTyped(editing)) {
       if (this.ghost.item?.id === editing.id) this.ghost.item = { ...this.ghost.item, text }
       this.give({ do: 'edit', id: editing.id, ...sawIn(editing), text })

@@ -13,6 +13,7 @@ export const ITEMS_MAX = 5_000
 export const ITEM = textsOf('items')
 /** For all done items together. */
 export const ALL_DONE = textsOf('allDone')
+const FORMAT = textsOf('format')
 const TOASTS = textsOf('toasts')
 
 /** The label of the ring around a checkbox. */
@@ -77,6 +78,10 @@ export function toastWords(toast: Toast): string {
       return TOASTS.renamed(whoWas(toast.by), theirs(short(toast.mine)))
     case 'in-touch-again':
       return sentences(toast.withOthers ? TOASTS.inTouchAgain : '', TOASTS.areAgreed(toast.agreed))
+    case 'left-alone': {
+      const texts = toast.texts.map((text) => TOASTS.quoted(theirs(short(text))))
+      return TOASTS.leftAlone(toast.count, toast.count > texts.length ? `${texts.join(' ')} …` : FORMAT.list(texts, 'and'))
+    }
     case 'unsure':
       return TOASTS.unsure(toast.count)
     case 'full':

@@ -1,0 +1,71 @@
+/** Text that is being typed when the tab leaves its list goes to that list, once, and never to the next one. */
+import { afterAll, expect, test } from 'vitest'
+import { Stage, type Scene } from '../support/stage.ts'
+import type { Tab } from '../support/tab.ts'
+
+const stage = new Stage()
+afterAll(() => stage.close())
+
+/** Ann's tab was in the list Work and is now in Home, which Ben has open, too. */
+async function twoLists(scene: Scene): Promise<{ ann: Tab; ben: Tab; work: string; home: string }> {
+  const ann = await scene.found('ann', 'Ann', 'Work')
+  const work = ann.link
+  await ann.add('Report')
+  await scene.agree()
+  const ben = await scene.found('ben', 'Ben', 'Home')
+  await ben.add('Milk')
+  await visit(ann, ben.link, 'Home')
+  await scene.agree()
+  return { ann, ben, work, home: ben.link }
+}
+
+async function visit({ page }: Tab, link: string, name: string): Promise<void> {
+  await page.evaluate((to) => location.assign(to), link)
+  await page.getByRole('heading', { level: 1 }).getByRole('button', { name }).waitFor()
+}
+
+async function typeInto(tab: Tab, item: string, keys: readonly string[], text: string): Promise<void> {
+  await tab.row(item).getByText(item, { exact: true }).click()
+  for (const key of keys) await tab.page.keyboard.press(key)
+  await tab.page.keyboard.type(text)
+}
+
+test('V7: a new row, an edit and a new name go to their own list when the tab opens another one', () =>
+  stage.play(async (scene) => {
+    const { ann, ben, work, home } = await twoLists(scene)
+    await typeInto(ann, 'Milk', ['Home', 'Enter'], 'Present for Eve')
+    await ann.page.goBack()
+    await ann.row('Report').waitFor()
+    expect(await scene.agree([ann])).toEqual(['Report'])
+
+    await typeInto(ann, 'Report', ['End'], ' by Friday')
+    await visit(ann, home, 'Home')
+    expect(await scene.agree([ann, ben])).toEqual(['Present for Eve', 'Milk'])
+
+    await ann.page.getByRole('heading', { level: 1 }).getByRole('button').click()
+    await ann.page.keyboard.type('Family')
+    await visit(ann, work, 'Work')
+    expect(await scene.agree([ann])).toEqual(['Report by Friday'])
+
+    await typeInto(ann, 'Report by Friday', ['ControlOrMeta+a', 'Delete'], '')
+    await visit(ann, home, 'Family')
+    await visit(ann, work, 'Work')
+    expect(await scene.agree([ann])).toEqual(['Report by Friday'])
+  }))
+
+test('V7: an edit reaches the others when the tab goes to the front page, and the field for new items keeps its text', () =>
+  stage.play(async (scene) => {
+    const { ann, ben, work, home } = await twoLists(scene)
+    const box = ann.page.getByRole('textbox', { name: 'Add an item' })
+    await box.fill('Eggs')
+    await typeInto(ann, 'Milk', ['End'], ' and tea')
+    await ann.page.evaluate(() => location.assign('#'))
+    await ann.page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
+    await ben.row('Milk and tea').waitFor()
+
+    await visit(ann, work, 'Work')
+    expect(await box.inputValue()).toBe('')
+    await visit(ann, home, 'Home')
+    expect(await scene.agree([ann, ben])).toEqual(['Milk and tea'])
+    expect(await box.inputValue()).toBe('Eggs')
+  }))

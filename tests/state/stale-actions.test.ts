@@ -1,0 +1,211 @@
+/** A phone acts on an outdated list while it is offline, and reconnects after the laptop has changed the same items. */
+import { describe, expect, test } from 'vitest'
+import { Edits } from '../../client/state/edits.ts'
+import { CONDITION_LEVEL, REPLICA } from '../../shared/limits.ts'
+import { ListLives } from '../../shared/open-list/list-lives.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
+import { Scene } from '../life/scene.ts'
+
+/** `level`: the highest one that the laptop's build knows. A text that begins with ✓ is done. */
+async function open(level: number, ...texts: readonly string[]) {
+  const scene = await Scene.open(5)
+  const replication = { ...REPLICA, levels: { min: 1, max: level } }
+  const opening = ListLives.open({ ...scene.options(scene.laptop, 'a'), replication, isSeen: () => true }, () => {})
+  await scene.pass(50)
+  const laptop = await opening
+  await scene.until(() => laptop.replica.level === level)
+  const home = new Edits(laptop)
+  home.add(
+    null,
+    texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') })),
+  )
+  let away: Edits | null = null
+  const openPhone = async (tab: string): Promise<ListLives> => {
+    const list = await scene.tab(scene.phone, tab, () => {}, { settled: (command, result) => away?.settled(command, result) })
+    away = new Edits(list)
+    return list
+  }
+  let phone = await openPhone('b')
+  const isIdle = (): boolean =>
+    phone.proposals.count + laptop.proposals.count === 0 && phone.replica.lastApplied === laptop.replica.lastApplied
+  const settle = async (): Promise<string> => {
+    await scene.until(isIdle)
+    expect(phone.replica.agreed.view()).toEqual(laptop.replica.agreed.view())
+    return laptop.replica.agreed
+      .view()
+      .items.map(({ text, done }) => (done ? `✓${text}` : text))
+      .join(', ')
+  }
+  await scene.until(() => phone.status.voters.length === 2)
+  await settle()
+  const item = (edits: Edits, text: string) => edits.look().overlay.items.find((one) => one.text === text)!
+  const saw = (edits: Edits, text: string) => ({ revision: item(edits, text).revision, was: text })
+  const link = scene.laptop.net.get('b')!
+  return {
+    remove: (text: string) => void laptop.submit(packCommand({ type: 'delete', id: item(home, text).id })),
+    away: () => away!,
+    settle,
+    id: (text: string) => item(away!, text).id,
+    saw: (text: string) => saw(away!, text),
+    rewrite: (was: string, text: string) => home.do({ type: 'edit', id: item(home, was).id, ...saw(home, was), text }, 'edit'),
+    tick: (text: string, done: boolean) => home.do({ type: 'check', id: item(home, text).id, done }, 'check'),
+    /** The same, but the phone forces a new cluster, and the two are reconciled. Returns the conflicts of both, too. */
+    reconciled: async (act: () => void) => {
+      link.cut(['a'])
+      await scene.until(() => laptop.status.voters.length === 1 && phone.canGoOn)
+      act()
+      await phone.goOn()
+      await scene.until(() => phone.proposals.count + laptop.proposals.count === 0)
+      link.heal()
+      await scene.until(() => [phone, laptop].every((list) => list.status.voters.length === 2 && !list.isMoving))
+      await scene.until(() => phone.conflicts.length + laptop.conflicts.length > 0)
+      return { agreed: await settle(), conflicts: [...phone.conflicts, ...laptop.conflicts] }
+    },
+    /** Runs the actions of both while they are disconnected, and returns the list that they then agree on. */
+    apart: async (act: () => void, isReloaded = false): Promise<string> => {
+      link.cut(['a'])
+      await scene.until(() => laptop.status.voters.length === 1)
+      act()
+      await scene.until(() => laptop.proposals.count === 0)
+      if (isReloaded) {
+        phone.leave()
+        phone = await openPhone('c')
+      } else link.heal()
+      return settle()
+    },
+  }
+}
+
+const leftAlone = (...texts: readonly string[]) => [{ is: 'left-alone', count: texts.length, texts }]
+
+describe.each([
+  ['C30: checked by the state machine', CONDITION_LEVEL],
+  ['C31: checked by the sender beside an older build', CONDITION_LEVEL - 1],
+])('%s', (_, level) => {
+  test('Delete done spares items that were unticked or rewritten, names them in one toast, and can be undone', async () => {
+    const { away, apart, settle, tick, rewrite } = await open(level, '✓Milk', '✓Eggs', '✓Coffee', 'Tea')
+    const agreed = await apart(() => {
+      tick('Milk', false)
+      rewrite('Eggs', 'Six eggs')
+      away().allDone('delete-done')
+      away().add(null, [{ text: 'Salt', done: false }])
+    })
+    expect(agreed).toBe('Salt, Milk, ✓Six eggs, Tea')
+    away().toast({ is: 'in-touch-again', agreed: 4, withOthers: true })
+    expect(away().toasts).toMatchObject(leftAlone('Milk', 'Six eggs'))
+    away().undo(null)
+    away().undo(null)
+    expect(await settle()).toBe('Milk, ✓Six eggs, ✓Coffee, Tea')
+    expect(away().toasts).toMatchObject([{ is: 'undone' }])
+  })
+
+  test('a delete that was agreed in another cluster is a conflict if the item was unticked here', async () => {
+    const { away, reconciled, id, tick } = await open(level, '✓Milk', '✓Coffee')
+    const milk = id('Milk')
+    const { agreed, conflicts } = await reconciled(() => {
+      tick('Milk', false)
+      away().allDone('delete-done')
+    })
+    expect(agreed).not.toContain('Coffee')
+    expect(conflicts[0]?.use[0]).toMatchObject({ type: agreed === 'Milk' ? 'delete' : 'restore', id: milk })
+  })
+
+  test('a delete keeps its condition in the outbox across a reload', async () => {
+    const { away, apart, tick } = await open(level, '✓Milk', '✓Coffee')
+    const agreed = await apart(() => {
+      tick('Milk', false)
+      away().allDone('delete-done')
+    }, true)
+    expect(agreed).toBe('Milk')
+  })
+
+  test('a delete applies after the pending edit and tick of its own user', async () => {
+    const { away, apart, id, saw } = await open(level, 'Milk', 'Tea')
+    const agreed = await apart(() => {
+      away().do({ type: 'check', id: id('Milk'), done: true }, 'check')
+      away().do({ type: 'edit', id: id('Milk'), ...saw('Milk'), text: 'Oat milk' }, 'edit')
+      away().allDone('delete-done')
+    })
+    expect(agreed).toBe('Tea')
+  })
+
+  test('Untick all spares an item that was ticked anew, and does not mention one that is unticked already', async () => {
+    const { away, apart, tick } = await open(level, '✓Milk', '✓Eggs', '✓Coffee')
+    const agreed = await apart(() => {
+      tick('Milk', false)
+      tick('Milk', true)
+      tick('Eggs', false)
+      away().allDone('untick-done')
+    })
+    expect(agreed).toBe('✓Milk, Eggs, Coffee')
+    expect(away().toasts).toMatchObject(leftAlone('Milk'))
+  })
+
+  test('deleting one item spares it if it was rewritten, but not if it was only ticked', async () => {
+    const { away, apart, id, tick, rewrite } = await open(level, 'Milk', 'Eggs')
+    const agreed = await apart(() => {
+      rewrite('Milk', 'Oat milk')
+      tick('Eggs', true)
+      for (const text of ['Milk', 'Eggs']) away().delete(id(text))
+    })
+    expect(agreed).toBe('Oat milk')
+    expect(away().toasts).toMatchObject(leftAlone('Oat milk'))
+  })
+
+  test.each([
+    ['the lower row was rewritten', 'Bread', 'Milk, Rye bread'],
+    ['the upper row was deleted', null, 'Bread'],
+  ])('a join changes neither row if %s', async (__, rewritten, expected) => {
+    const { remove, away, apart, id, saw, rewrite } = await open(level, 'Milk', 'Bread')
+    const agreed = await apart(() => {
+      if (rewritten === null) remove('Milk')
+      else rewrite(rewritten, 'Rye bread')
+      away().join({ id: id('Bread'), below: 'Bread', to: id('Milk'), ...saw('Milk'), text: 'Milk Bread' })
+    })
+    expect(agreed).toBe(expected)
+    expect([away().toasts.map(({ is }) => is), away().refused]).toEqual([['left-alone'], []])
+  })
+
+  const PARTS = ['Milk', 'and bread'].map((text) => ({ text, done: false }))
+
+  test('a split does not overwrite words that were added to its second half', async () => {
+    const { away, apart, id, saw, rewrite } = await open(level, 'Milk and bread')
+    const agreed = await apart(() => {
+      rewrite('Milk and bread', 'Milk and rye loaf')
+      away().paste(id('Milk and bread'), saw('Milk and bread'), PARTS, true)
+    })
+    expect(agreed).toBe('Milk and rye loaf, and bread')
+    expect(away().toasts).toMatchObject(leftAlone('Milk and rye loaf'))
+  })
+
+  test('undoing a split keeps the second row if the first was deleted', async () => {
+    const { remove, away, apart, settle, id, saw } = await open(level, 'Milk and bread')
+    away().paste(id('Milk and bread'), saw('Milk and bread'), PARTS, true)
+    await settle()
+    const agreed = await apart(() => {
+      remove('Milk')
+      away().undo(null)
+    })
+    expect(agreed).toBe('and bread')
+  })
+
+  test('redoing a delete spares an item that was rewritten since the undo', async () => {
+    const { away, settle, id, rewrite } = await open(level, 'Milk')
+    away().delete(id('Milk'))
+    away().undo(null)
+    await settle()
+    rewrite('Milk', 'Oat milk')
+    await settle()
+    away().redo()
+    expect(await settle()).toBe('Oat milk')
+    expect(away().toasts).toMatchObject(leftAlone('Oat milk'))
+  })
+
+  test('deleting an emptied row spares text that arrived while it was being edited', async () => {
+    const { away, settle, id, rewrite } = await open(level, 'Milk')
+    rewrite('Milk', 'Oat milk')
+    await settle()
+    away().delete(id('Oat milk'), 'Milk')
+    expect(await settle()).toBe('Oat milk')
+  })
+})
