@@ -17,6 +17,9 @@ const DAY_MS = 24 * 60 * 60 * 1_000
 /** If this long after a press nothing has happened, the button can be pressed again. */
 const UNDER_WAY_MS = 10_000
 
+/** Whoever else reconciled this browser's edits, its user needs a notice: the row of a conflict may be folded away or off the screen. */
+const RECONCILED_BY_OTHERS: DeviceBack = { who: null, me: true, changes: 0 }
+
 export interface GoingOnScene {
   readonly status: Status
   readonly fleet: Fleet
@@ -36,6 +39,8 @@ export class GoingOnState {
   readonly #now: () => number
   #pressedAt = -Infinity
   #back: DeviceBack | null = null
+  /** The conflicts that were shown when the user last dismissed the notice. */
+  #noticed: ReadonlySet<string> = new Set()
 
   /** `now`: by the same clock as `GoingOnScene.now`. */
   constructor(life: ListLives, edits: Edits, now: () => number) {
@@ -57,12 +62,13 @@ export class GoingOnState {
     const canGoOn = isUnled && this.#life.canGoOn
     const isStuck = isUnled && (canGoOn || !status.majority)
     const isUnderWay = now - this.#pressedAt < UNDER_WAY_MS && (isStuck || this.#life.isMoving)
+    const hasNewConflict = this.#life.conflicts.some(({ id, isOwn }) => isOwn && !this.#noticed.has(id))
     return {
       copy: isStuck && hasList ? { asOf: agreedAt, waitsFor: lost } : null,
       offer: canGoOn && !isUnderWay ? this.#offer(lost, !hasList, wall) : null,
       isUnderWay,
       conflicts: this.#conflicts(),
-      back: this.#back,
+      back: this.#back ?? (hasNewConflict ? RECONCILED_BY_OTHERS : null),
     }
   }
 
@@ -80,6 +86,7 @@ export class GoingOnState {
         return void this.#life.decide(wish.conflict)
       case 'seen-back':
         this.#back = null
+        this.#noticed = new Set(this.#life.conflicts.map(({ id }) => id))
     }
   }
 

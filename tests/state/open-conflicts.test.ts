@@ -21,3 +21,17 @@ test('G9: words that met a deletion are still to be decided after somebody resto
   laptop.give('t0_chi', 3, { type: 'edit', id: 't0_ada.1', revision: 1, text: 'soy milk' })
   expect(shown()).toEqual([])
 })
+
+test('G13: a notice points the author to a conflict that somebody else found, until it is dismissed', () => {
+  const { replica } = new Copy()
+  const stateOf = (isOwn: boolean): GoingOnState => {
+    const conflicts = [{ id: 'name', what: 'name', use: [{ type: 'rename', name: 'Trip' }], isOwn }]
+    return new GoingOnState({ conflicts, replica } as unknown as ListLives, {} as Edits, () => 0)
+  }
+  const noticeOf = (state: GoingOnState) => state.view({ ...SCENE, status: { leader: 'a' } } as never)?.back
+  expect(noticeOf(stateOf(false))).toBe(null)
+  const ofAuthor = stateOf(true)
+  expect(noticeOf(ofAuthor)).toMatchObject({ me: true })
+  ofAuthor.wish({ do: 'seen-back' })
+  expect(noticeOf(ofAuthor)).toBe(null)
+})
