@@ -3,6 +3,7 @@
  * this, because they are compacted. States can: every value names the command that set it, and the session table says which commands a
  * state has seen.
  */
+import { COMMANDS } from '../list/commands.ts'
 import type { Command, CommandId, ItemId } from '../list/commands.ts'
 import type { Conflict } from '../list/conflicts.ts'
 import type { List } from '../list/list.ts'
@@ -38,11 +39,15 @@ export function unseen(old: State, now: State, shared: number): Unseen {
 /** Which of two values is kept, or whether they conflict. */
 type Verdict = 'old' | 'new' | 'conflict'
 
+type Content = 'text' | 'done' | 'holder'
+
 class Comparison {
   readonly #old: State
   readonly #now: State
   /** Everything that was applied before this log time is in both states. */
   readonly #shared: number
+  /** What an item has at the level of the new state. */
+  readonly #contents: readonly Content[]
   /** These come first, while the new state still remembers its deleted items. */
   readonly #restored: Named[] = []
   readonly #commands: Named[] = []
@@ -58,6 +63,7 @@ class Comparison {
     this.#old = old
     this.#now = now
     this.#shared = shared
+    this.#contents = now.level < TAKE_LEVEL ? ['text', 'done'] : ['text', 'done', 'holder']
     this.#room = LIMITS.items - now.agreed.size
   }
 
@@ -96,6 +102,7 @@ class Comparison {
     if (old.deleted !== now.deleted && !this.#isTaken(presence, old, now)) return
     // The contents of deleted items cannot be changed, so restore it first.
     if (presence === 'old' && !old.deleted) this.#restored.push(this.#named('presence', old, now))
+    const first = this.#commands.length
     if (old.deleted && now.deleted) this.#compareDeleted(old, now)
     else {
       this.#compare('text', old, now, old.item.text !== now.item.text)
@@ -103,13 +110,12 @@ class Comparison {
       this.#compareHolders(old, now)
     }
     if (!old.deleted) this.#compare('place', old, now, this.#above(old) !== aboveIn(now, this.#old.agreed))
-    if (presence === 'old' && old.deleted) this.#delete(old, now)
+    if (presence === 'old' && old.deleted) this.#delete(old, now, this.#commands.slice(first))
   }
 
   /** Whoever restores the item later gets its newest contents. They cannot be changed while it is deleted, so it is restored in between. */
   #compareDeleted(old: Slot, now: Slot): void {
-    const kept = this.#now.level < TAKE_LEVEL ? (['text', 'done'] as const) : (['text', 'done', 'holder'] as const)
-    const newer = kept.filter((what) => old.item[what] !== now.item[what] && this.#judgeSlots(what, old, now) === 'old')
+    const newer = this.#contents.filter((what) => old.item[what] !== now.item[what] && this.#judgeSlots(what, old, now) === 'old')
     if (newer.length === 0) return
     if (this.#room-- <= 0) return this.#conflict('presence', changersOf(old), ...asItWas(old))
     const id = changedBy(old, newer[0]!) // Not empty.
@@ -173,7 +179,7 @@ class Comparison {
     if (size < LIMITS.tombstones / 2 || this.#hasSeen(this.#old, id, this.#now) === 'no') return
     const by = size >= LIMITS.tombstones && this.#isKnown(now, this.#now, this.#old) ? this.#oldestUnseenDeletion() : null
     if (by === null) return void this.#causes.set({ id: `presence by none of ${id}`, what: 'presence', use: [{ type: 'delete', id }] }, [])
-    for (const what of ['text', 'done'] as const) this.#guard(what, now, by)
+    for (const what of this.#contents) this.#guard(what, now, by)
     this.#deleted.push({ id: by, command: { type: 'delete', id, back: { from: now.setBy.presence, to: by } } })
   }
 
@@ -210,17 +216,20 @@ class Comparison {
       if (changedBy(old, what) !== id && (what !== 'holder' || this.#now.level >= TAKE_LEVEL)) this.#set(what, old, { setBy: born })
   }
 
-  /** Whoever deleted the item had seen all of it. If somebody changes its words or its tick before the union is applied, all is compared again. */
-  #delete(old: Slot, now: Slot): void {
-    for (const what of ['text', 'done'] as const) {
-      const isGuarded = now.deleted || this.#judgeSlots(what, old, now) === 'old'
+  /**
+   * Whoever deleted the item had seen all of it. If somebody edits, ticks or takes it before the union is applied, all is compared again.
+   * `changes`: what the union sets in the item, which has guards already.
+   */
+  #delete(old: Slot, now: Slot, changes: readonly Named[]): void {
+    for (const what of this.#contents) {
+      const isGuarded = now.deleted || changes.some(({ command }) => COMMANDS[command.type].sets === what)
       if (!isGuarded) this.#guard(what, now, changedBy(old, 'presence'))
     }
     this.#set('presence', old, now)
   }
 
   /** Sets a value to what it is, so that the union is refused if somebody changes it first. */
-  #guard(what: 'text' | 'done', now: Slot, id: CommandId): void {
+  #guard(what: Content, now: Slot, id: CommandId): void {
     const by = now.setBy[what]
     this.#commands.push({ id, command: { ...this.#commandFor(what, now), back: { from: by, to: by } } })
   }

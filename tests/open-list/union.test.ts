@@ -47,6 +47,7 @@ describe('what an old copy brings in', () => {
   test.each<[string, Command]>([
     ['edits', edit('t0_ada.1', 'oat milk')],
     ['ticks', { type: 'check', id: 't0_ada.1', done: true }],
+    ['takes', { type: 'take', id: 't0_ada.1', taken: true, from: null }],
     ['deletes', { type: 'delete', id: 't0_ada.1' }],
   ])('deletes nothing that somebody here %s meanwhile: that is listed', (does, command) => {
     const { old, now } = parted()
