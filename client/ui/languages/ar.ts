@@ -364,7 +364,7 @@ export const ar: Texts = {
     hadDone: (done) => `في نسخة أخرى: ${done ? 'تم' : 'لم يتم'}`,
     hadElsewhere: 'في نسخة أخرى: في موضع آخر',
     taken: 'في نسخة أخرى: تولاه شخص ما',
-    deleted: 'حُذف في نسخة أخرى',
+    deleted: 'لم يكن موجودًا في نسخة أخرى',
   },
 
   inAndOut: {

@@ -369,7 +369,7 @@ export const de: Texts = {
     hadDone: (done) => `Eine andere Kopie hatte es als ${done ? 'erledigt' : 'nicht erledigt'}`,
     hadElsewhere: 'Eine andere Kopie hatte es an anderer Stelle',
     taken: 'In einer anderen Kopie wollte sich jemand kümmern',
-    deleted: 'In einer anderen Kopie wurde es gelöscht',
+    deleted: 'Eine andere Kopie hatte es nicht',
   },
 
   inAndOut: {

@@ -396,7 +396,7 @@ export const en = {
     hadDone: (done: boolean) => `Another copy had it ${done ? 'done' : 'not done'}`,
     hadElsewhere: 'Another copy had it elsewhere',
     taken: 'In another copy, somebody was on it',
-    deleted: 'It was deleted in another copy',
+    deleted: 'Another copy did not have it',
   },
 
   inAndOut: {

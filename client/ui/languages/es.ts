@@ -364,7 +364,7 @@ export const es: Texts = {
     hadDone: (done) => `Otra copia lo tenía ${done ? 'hecho' : 'sin hacer'}`,
     hadElsewhere: 'Otra copia lo tenía en otro lugar',
     taken: 'En otra copia, alguien se encargaba',
-    deleted: 'Se eliminó en otra copia',
+    deleted: 'Otra copia no lo tenía',
   },
 
   inAndOut: {

@@ -367,7 +367,7 @@ export const fr: Texts = {
     hadDone: (done) => `Dans une autre copie, c’était ${done ? 'fait' : 'à faire'}`,
     hadElsewhere: 'Dans une autre copie, c’était à un autre endroit',
     taken: 'Dans une autre copie, quelqu’un s’en chargeait',
-    deleted: 'Dans une autre copie, c’était supprimé',
+    deleted: 'Dans une autre copie, ce n’était pas là',
   },
 
   inAndOut: {

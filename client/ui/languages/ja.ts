@@ -339,7 +339,7 @@ export const ja: Texts = {
     hadDone: (done) => `別のコピーでは${done ? '完了' : '未完了'}でした`,
     hadElsewhere: '別のコピーでは別の場所にありました',
     taken: '別のコピーでは担当者がいました',
-    deleted: '別のコピーでは削除されていました',
+    deleted: '別のコピーにはありませんでした',
   },
 
   inAndOut: {
