@@ -49,7 +49,7 @@ export class OnServer {
     this.#hasMet ||= isHere
     if (this.#options.server.keepStatus.keeps === undefined || !isSecureContext)
       return isHere ? { is: this.#withKeeper(tabs, hasList), problem: null, isReadOnly: true } : null
-    if (this.#wanted !== null) return { is: this.#wanted ? 'coming' : 'going', problem: null }
+    if (this.#wanted !== null) return { is: this.#wanted ? 'coming' : 'going', problem: null, isReadOnly: true }
     return { is: isHere ? this.#withKeeper(tabs, hasList) : this.#withoutKeeper(hasList), problem: this.#problem }
   }
 

@@ -120,7 +120,7 @@
       >
     {/if}
   </p>
-  <p class="fine">{onServer === null || onServer.is === 'off' || onServer.is === 'lost' ? WORDS.whoeverHasTheLink : SERVER.link}</p>
+  <p class="fine">{onServer === null || onServer.is === 'off' ? WORDS.whoeverHasTheLink : SERVER.link}</p>
   {#if onServer !== null && onkeep !== undefined}<OnServer copy={onServer} {onkeep} />{/if}
 </Sheet>
 
