@@ -3,6 +3,7 @@ import { RateLimiterMemory, RateLimiterRedis } from 'rate-limiter-flexible'
 import { LIMITS } from '../shared/limits.ts'
 import type { Rate } from '../shared/rate.ts'
 import type { SendBufferLimits } from './send-buffers.ts'
+import type { TcpLimits } from './tcp-limits.ts'
 
 export interface ServerLimits {
   readonly rooms: number
@@ -12,6 +13,8 @@ export interface ServerLimits {
   /** The most connections, with or without a socket. Above `addressTabs`, so that a tab gets a refusal with a reason first. */
   readonly addressConnections: number
   readonly connections: number
+  /** Behind a trusted proxy only the total applies, because all connections come from one address. */
+  readonly tcp: TcpLimits
   readonly connects: Rate
   /** Generous, because a tab that joins a full room greets everybody at once. */
   readonly signals: Rate
@@ -35,6 +38,7 @@ export const SERVER_LIMITS: ServerLimits = {
   addressTabs: 500,
   addressConnections: 1_000,
   connections: 50_000,
+  tcp: { address: 4_000, total: 100_000 },
   connects: { perSecond: 50, burst: 500 },
   signals: { perSecond: LIMITS.signalsPerSecond, burst: 4 * LIMITS.roomTabs },
   addressBytes: { perSecond: 8 * MEGABYTE, burst: 32 * MEGABYTE },

@@ -25,6 +25,7 @@ import { marker, type Logger } from './log.ts'
 import type { Neighbours } from './neighbours.ts'
 import type { ListKeeper, Seated } from './residents.ts'
 import { join, leave, route, type Rooms, type Seat } from './rooms.ts'
+import { limitTcp } from './tcp-limits.ts'
 
 type Io = Server<ClientToServer, Required<ServerToClient>>
 type TabSocket = Socket<ClientToServer, Required<ServerToClient>>
@@ -83,6 +84,8 @@ export class Switchboard {
   constructor(options: Options) {
     this.#options = options
     this.#connects = new AddressRate('connects', options.limits.connects, options.neighbours?.redis ?? null)
+    const tcp = options.trustProxy ? { ...options.limits.tcp, address: Infinity } : options.limits.tcp
+    limitTcp(options.http, tcp, () => this.count(`refused:${TOO_MANY_CONNECTIONS}`))
     const connections = new Connections({
       limits: options.limits,
       addressOf: (request) => this.#addressOf(request),

@@ -3,6 +3,7 @@ import type { Server as HttpServer, IncomingMessage } from 'node:http'
 import { createServer } from 'node:https'
 import type { AddressInfo, Server as TcpServer, Socket } from 'node:net'
 import type { Certificate } from './certificate.ts'
+import { HTTPS_CONNECTION } from './tcp-limits.ts'
 
 export interface SecureWay {
   readonly port: number
@@ -19,6 +20,7 @@ export async function openHttps(http: HttpServer, { port, cert, key }: HttpsOpti
   const https = createServer({ cert, key, keepAliveTimeout: http.keepAliveTimeout })
   const hangUp = socketsOf(https)
   for (const event of ['request', 'upgrade', 'clientError']) https.on(event, (...args) => void http.emit(event, ...args))
+  https.on('connection', (socket) => void http.emit(HTTPS_CONNECTION, socket))
   await new Promise<void>((resolve, reject) => {
     https.once('error', reject)
     https.listen(port, host, () => {

@@ -5,11 +5,13 @@ import { connect as connectTcp, type AddressInfo } from 'node:net'
 import { expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { attachSignaling } from '../../server/attach.ts'
+import { ownCertificate } from '../../server/certificate.ts'
 import { MEGABYTE, SERVER_LIMITS, type ServerLimits } from '../../server/limits.ts'
 import type { ListKeeper } from '../../server/residents.ts'
 import { logNothing } from '../../server/log.ts'
 import { Switchboard } from '../../server/switchboard.ts'
 import { LIMITS } from '../../shared/limits.ts'
+import { freePort } from '../support/free-port.ts'
 import { builtPage } from '../support/site.ts'
 import { connect, ended, joined, mint, ROOM, said, start, using, type TestSocket } from './scene.ts'
 
@@ -149,6 +151,16 @@ test.each(['addressConnections', 'connections'])('N5: connections without a sock
   expect(counts()).toEqual({ 'refused:too-many-connections': 1 })
   first.close()
   await expect.poll(handshake).toBe(200)
+})
+
+test.each(['address', 'total'])('N5: TCP connections by http and https count together towards their limit (%s)', async (limit) => {
+  const https = { port: await freePort(), ...(await ownCertificate(null, ['localhost'])) }
+  const { port, counts } = await start({ tcp: { ...SERVER_LIMITS.tcp, [limit]: 1 } }, { https })
+  const first = await openWebSocket(port)
+  await once(connectTcp(https.port, 'localhost').resume(), 'close')
+  expect(counts()['refused:too-many-connections']).toBe(1)
+  first.terminate()
+  await expect.poll(() => fetch(`http://localhost:${port}/readyz`).then(({ ok }) => ok, String)).toBe(true)
 })
 
 test('N5: an event whose binary parts together exceed a frame ends the connection', async () => {
