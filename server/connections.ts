@@ -2,13 +2,23 @@
  * Limits the engine.io connections beneath the sockets: their number, and the bytes that they hold. A connection exists before its socket
  * and can outlive it, so the limits for sockets do not cover it.
  */
+import type { EventEmitter } from 'node:events'
 import { ServerResponse, type IncomingMessage } from 'node:http'
-import type { Server, Socket } from 'socket.io'
 import { LIMITS } from '../shared/limits.ts'
 import type { ServerLimits } from './limits.ts'
 import { SendBuffers, type SendBuffer } from './send-buffers.ts'
 
-type EngineSocket = Socket['conn']
+/** The server of engine.io, which emits `connection` with an EngineSocket. */
+interface Engine extends EventEmitter {
+  use(middleware: (request: IncomingMessage, response: unknown, next: () => void) => void): void
+}
+
+interface EngineSocket extends EventEmitter {
+  /** The handshake. */
+  readonly request: IncomingMessage
+  readonly transport: { readonly sid: string }
+  close(discard: boolean): void
+}
 
 interface ConnectionsOptions {
   readonly limits: Pick<ServerLimits, 'connections' | 'addressConnections' | 'sendBuffers'>
@@ -52,8 +62,8 @@ export class Connections {
     return this.#bySession.size < limits.connections && (this.#countByAddress.get(addressOf(request)) ?? 0) < limits.addressConnections
   }
 
-  watch(engine: Server['engine']): void {
-    engine.use((request: IncomingMessage, response: unknown, next: () => void) => {
+  watch(engine: Engine): void {
+    engine.use((request, response, next) => {
       const output = { stream: request.socket, response: response instanceof ServerResponse ? response : null }
       // engine.io has parsed the query. Another parser could find another session in it.
       const { sid = '' } = Reflect.get(request, '_query') as { readonly sid?: string }
