@@ -27,7 +27,7 @@ export interface KeeperLimits extends OpenListLimits {
   readonly lists: number
   /** New ones an hour from one address. */
   readonly newAnHour: number
-  /** With so many bytes in its folder, it takes no new ones. Those that it has may still grow. */
+  /** With so many bytes in its folder, it takes no new ones. Those that it has may grow, within the limits of open lists. */
   readonly bytes: number
   /** The most Stops that are stored. */
   readonly stops: number
@@ -99,7 +99,7 @@ export class Keeper implements ListKeeper {
     const rate = { perSecond: (1_000 * limits.newAnHour) / HOUR, burst: limits.newAnHour }
     this.#newLists = new AddressRate('new-lists', rate, redis)
     this.#unknownStops = new AddressRate('unknown-stops', rate, redis)
-    this.#openLists = new OpenLists({ ...options, storage: this.#storage, secretOf: (room) => this.#secrets.get(room) })
+    this.#openLists = new OpenLists({ count() {}, ...options, storage: this.#storage, secretOf: (room) => this.#secrets.get(room) })
   }
 
   /** `isNew`: the folder does not exist yet, and nothing is written. Rejects if another process uses the folder, or it cannot be read. */

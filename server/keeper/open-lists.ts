@@ -10,7 +10,7 @@ import type { TakeSeat } from '../residents.ts'
 import { Backoff, type Delays } from './backoff.ts'
 import { BufferGuard } from './buffer-guard.ts'
 import { MeteredDisk } from './metered-disk.ts'
-import { listToEvict, listToShed, OPEN_LIST_LIMITS, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
+import { listToEvict, listToShed, memoryOf, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
 import { portsOn } from './ports.ts'
 import { Queues } from './queues.ts'
 import { seatedBy } from './seat.ts'
@@ -20,12 +20,12 @@ import type { KeeperStorage } from './storage.ts'
 
 interface OpenListsOptions {
   readonly storage: KeeperStorage
-  readonly limits: Partial<OpenListLimits> & object
+  readonly limits: OpenListLimits
   /** Undefined if the list is not kept. */
   readonly secretOf: (room: string) => EditSecret | undefined
   readonly takeSeat: TakeSeat
   readonly log: Logger
-  readonly count?: (event: string) => void
+  readonly count: (event: string) => void
 }
 
 interface OpenList {
@@ -62,7 +62,7 @@ export const TROUBLES: Readonly<Record<ReasonToClose, string>> = {
 }
 
 export class OpenLists {
-  readonly #options: Required<OpenListsOptions> & { readonly limits: OpenListLimits }
+  readonly #options: OpenListsOptions
   readonly #clock: Clock & { close(): void }
   readonly #openPorts: ReturnType<typeof portsOn>
   readonly #open = new Map<string, OpenList>()
@@ -78,11 +78,11 @@ export class OpenLists {
   #isClosed = false
 
   constructor(options: OpenListsOptions, clock: Clock & { close(): void } = systemClock()) {
-    this.#options = { count() {}, ...options, limits: { ...OPEN_LIST_LIMITS, ...options.limits } }
+    this.#options = options
     this.#clock = clock
     this.#openPorts = portsOn(options.storage, clock)
     this.#backoff = new Backoff(clock)
-    this.#buffers = new BufferGuard(this.#options.limits.bufferBytes)
+    this.#buffers = new BufferGuard(options.limits.bufferBytes)
   }
 
   get size(): number {
@@ -153,7 +153,7 @@ export class OpenLists {
     const secret = secretOf(list.room)
     if (secret === undefined || !this.#isOpen(list)) return null
     const opening = this.#openPorts()
-    const measure = (): void => this.#resize(list, disk.bytes)
+    const measure = (): void => this.#resize(list, disk.bytes + memoryOf(list.member?.life.replica.unfinishedParts ?? []))
     const disk: MeteredDisk = new MeteredDisk(opening.ports.disk, measure)
     const introduceBy = (request: JoinRequest): Introduce =>
       seatedBy(this.#meteredSeat(list), request, this.#clock, () => this.#closeWhenIdle(list))

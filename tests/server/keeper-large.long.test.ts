@@ -1,10 +1,12 @@
-/** K21: the limits of a server leave space for the largest list that the rules allow. */
+/** K21: the limits of a server stop a list that is inflated, and leave space for the largest one that the rules allow. */
 import { expect, test } from 'vitest'
 import { foundList } from '../../client/tab/found-list.ts'
 import { systemClock } from '../../library/clock.ts'
 import { portsOn } from '../../server/keeper/ports.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
+import { MEGABYTE } from '../../server/limits.ts'
 import { LIMITS } from '../../shared/limits.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { newFolder } from './folders.ts'
 import { start } from './scene.ts'
@@ -25,4 +27,24 @@ test('K21: a newcomer gets the largest list from the server and edits it, and no
   await tab.until(({ life }) => life.replica.agreed.size === LIMITS.items)
   tab.close()
   expect(Object.keys(counts()).filter((event) => /^hung-up|^refused:(?!not-here)/.test(event))).toEqual([])
+})
+
+test.each([
+  ['in the journal', ['x'.repeat(15_000)]],
+  ['only in memory', Array.from({ length: 1_000 }, () => [])],
+])('K21: a list whose unfinished union is too large %s is closed and counted, and its tab loses nothing', async (_, sessions) => {
+  const { port, counts } = await start({}, { keep: newFolder(), keeperLimits: { listBytes: MEGABYTE / 4 } })
+  const browser = new NodeBrowser(port)
+  const tab = await browser.open(await browser.found('Tent'))
+  expect(await tab.keep(true)).toBeNull()
+  await tab.until(({ life: { status } }) => status.leader !== null && status.leader !== status.id && status.voters.length === 1)
+  expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+  const part = { type: 'union', more: true, time: 0, sessions, forgottenAt: null, commands: [] }
+  for (let at = 0; at < 20; at++) void tab.life.submit(packCommand({ ...part, at }))
+  await expect.poll(() => counts()['refused:list-too-large'], { timeout: 15_000 }).toBe(1)
+  await tab.until(({ life }) => life.canGoOn)
+  expect(await tab.life.goOn()).toBe(true)
+  expect(await tab.add('Rope')).toMatchObject({ ok: true })
+  expect(tab.items.toSorted()).toEqual(['Lamp', 'Rope', 'Tent'])
+  tab.close()
 })
