@@ -22,6 +22,8 @@ export async function foundNext(options: LifeOptions, empty: Empty, host: Host, 
   const newest = host.hosted.toSorted((a, b) => compareLogs(b.log, a.log))[0]
   if (options.locks === null) return host.cluster
   if (newest === undefined || host.cluster === null) return null
+  // A node that saw two leaders in one term may have received nothing yet. A new node replaces it.
+  if (newest.log.lastIndex === 0 && host.borrowing.lent === null) return host.cluster
   // A leader that contradicts this log is there, so the others stay with it.
   const isAfter = isMinority(host) || newest.isContradicted
   const cluster = nextCluster(host.cluster, isAfter, () => options.clock.random())

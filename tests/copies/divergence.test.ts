@@ -1,8 +1,10 @@
 /** A keeper, the only voter, is restored from a backup while nobody has the list open. Its visitors then have different histories. */
 import { describe, expect, test } from 'vitest'
+import { foundNext } from '../../shared/copies/founding.ts'
 import { retireNodes } from '../../shared/copies/retire-nodes.ts'
 import type { LifeOptions } from '../../shared/life/options.ts'
 import { ListLives } from '../../shared/open-list/list-lives.ts'
+import { ListReplica } from '../../shared/open-list/list-replica.ts'
 import { decodeRecord, encodeRecord } from '../../shared/wire/record.ts'
 import { Machine, ROOM } from '../life/machine.ts'
 import { add } from '../life/replicas.ts'
@@ -177,6 +179,16 @@ test('G12: an agreed edit survives a restore although its browser had not stored
   }
   await restore(0.75)
   await kept.expectAll([await kept.visit(ann)], 'lamp,tent')
+})
+
+test('G10: a diverged node that has no entry yet makes way for a new node in the same cluster', async () => {
+  const scene = await Scene.open(100)
+  await scene.tab(scene.laptop, 'a')
+  const newcomer = await scene.tab(scene.phone, 'b')
+  await scene.until(() => newcomer.host.main !== null)
+  expect(newcomer.host.main!.log.lastIndex).toBe(0)
+  const options = scene.phone.options('any')
+  expect(await foundNext(options, () => new ListReplica(options.replication), newcomer.host, 1)).toBe(newcomer.host.cluster)
 })
 
 describe('a follower whose state differs although its log matches', () => {
