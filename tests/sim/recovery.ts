@@ -1,5 +1,7 @@
 /** Runs the recovery simulation, optionally with mutants. */
 import type * as Recovery from '../../shared/sim/recovery/run.ts'
+import type { Scenario } from '../../shared/sim/recovery/scenario.ts'
+import type { Violation } from '../../shared/sim/world.ts'
 import type { Patch } from '../mutants/mutant.ts'
 import { plantIn } from '../mutants/plant.ts'
 
@@ -19,12 +21,12 @@ export function violationsIn(results: readonly Recovery.RecoveryResult[]): reado
   )
 }
 
-/** The first of `count` seeds that violates an invariant with these patches. Null if none does. */
-export async function firstViolation(patches: readonly Patch[], first: number, count: number): Promise<Recovery.RecoveryResult | null> {
+/** The first violation with these patches, from seed 1 on. Null if there is none in `count` seeds. */
+export async function firstViolation(patches: readonly Patch[], fixed: Partial<Scenario>, count: number): Promise<Violation | null> {
   const { runRecoverySeed } = await plantIn<typeof Recovery>(ENTRY, patches)
-  for (let seed = first; seed < first + count; seed++) {
-    const result = await runRecoverySeed({ seed })
-    if (result.violation !== null) return result
+  for (let seed = 1; seed <= count; seed++) {
+    const { violation } = await runRecoverySeed({ seed, fixed })
+    if (violation !== null) return violation
   }
   return null
 }

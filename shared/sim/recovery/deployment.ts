@@ -17,6 +17,8 @@ const RELOADS_AFTER: Millis = 1_000
 
 export class Deployment extends CheckedBrowsers {
   readonly keepers: SimKeeper[] = []
+  /** How many of the storage faults were damaged journals. */
+  damaged = 0
   /** Every machine id that a server has had. */
   readonly serverIds = new Set<MachineId>()
   readonly #clients = new WeakMap<SimPage, KeepClient>()
@@ -66,6 +68,7 @@ export class Deployment extends CheckedBrowsers {
   damage(machine: SimMachine, dice: Dice): void {
     if (machine.storage.journals.size === 0) return
     this.storageFaults++
+    this.damaged++
     this.restored++
     this.distrust(machine.storage)
     this.destroy(() => {

@@ -13,7 +13,15 @@ import type { PartedVerdict } from '../parted/run.ts'
 import { World } from '../world.ts'
 import type { Trace } from '../world.ts'
 import { Deployment } from './deployment.ts'
+import { drawScenario, type Scenario } from './scenario.ts'
 import { Workload } from './workload.ts'
+
+export interface RecoveryOptions {
+  readonly seed: number
+  readonly trace?: Trace
+  /** These parts of the scenario are not drawn from the seed. */
+  readonly fixed?: Partial<Scenario>
+}
 
 /** `restored` counts all faults of storage. */
 export interface RecoveryResult extends PartedVerdict {
@@ -31,22 +39,24 @@ const UNITED_WITHIN: Millis = 240_000
 /** A page looks for news in its browser's storage every five seconds. */
 const SHOWN_WITHIN: Millis = 6_000
 
-export async function runRecoverySeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RecoveryResult> {
+export async function runRecoverySeed({ seed, trace, fixed }: RecoveryOptions): Promise<RecoveryResult> {
   const world = new World({ seed, budget: BUDGET, trace: trace ?? null })
   // Frequent checksums would find a divergence that the product's do not.
   const profile = { ...profileOf(seed), checksumEvery: LIMITS.checksumEvery, sessions: SESSIONS, restAfter: 10_000 }
   const deployment = new Deployment(world, profile)
   const dice = world.dice('people')
+  const scenario = { ...drawScenario(world.dice('scenario')), ...fixed }
+  world.trace('run', JSON.stringify(scenario))
   void deployment.foundList(deployment.newMachine())
-  for (let k = dice.pick([0, 1, 1, 1, 2]); k > 0; k--) deployment.addKeeper()
+  for (let k = scenario.servers; k > 0; k--) deployment.addKeeper()
   watch(deployment, new Map())
   await world.run(1_000)
-  const workload = new Workload(deployment, dice)
+  const workload = new Workload(deployment, scenario, dice)
   for (let k = 1; k <= 3; k++) edit(deployment, deployment.tabs[0]!, dice, `first${k}`)
-  if (dice.chance(0.6)) workload.keep()
+  if (scenario.isKeptAtOnce) workload.keep()
   if (dice.chance(0.5)) deployment.open(deployment.newMachine())
   await world.run(5_000)
-  await (dice.chance(0.6) ? workload.visits(4 + dice.below(8)) : workload.together(50_000))
+  await (scenario.usersMeet ? workload.together(50_000) : workload.visits(4 + dice.below(8)))
   await checkReunion(deployment)
   const { clusters, unions, borrowed, truth, states, storageFaults: restored } = deployment
   const counts = { clusters, survivors: truth.required.length, unions, listed: truth.listed, restored, borrowed }
@@ -106,9 +116,9 @@ async function unite(deployment: Deployment): Promise<boolean> {
   return world.violation === null
 }
 
-/** Every voter is here, or was a keeper that a user has stopped. A guest forgets that it pressed Stop. */
-function isIntact({ storageFaults, browsers }: Deployment): boolean {
-  return storageFaults === 0 && browsers.every(({ isGuest }) => !isGuest)
+/** Every voter is here, or was a keeper that is stopped (K12) or damaged (K20). A guest forgets that it pressed Stop. */
+function isIntact({ storageFaults, damaged, browsers }: Deployment): boolean {
+  return storageFaults === damaged && browsers.every(({ isGuest }) => !isGuest)
 }
 
 function isUnited({ pages, keepers }: Deployment): boolean {

@@ -1,23 +1,11 @@
-/** What users and operators do in a recovery simulation. Each run draws which kinds of fault it has, so that rare orders come up. */
+/** What users and operators do in a recovery simulation. */
 import type { Millis } from '../../host/ports.ts'
 import type { Dice } from '../dice.ts'
 import type { SimMachine } from '../machine.ts'
 import type { SimPage } from '../page.ts'
 import { decide, edit, goOn } from '../parted/people.ts'
 import type { Deployment } from './deployment.ts'
-
-const FAULTS = [
-  'restore server',
-  'empty server',
-  'damage server',
-  'restart server',
-  'restore browser',
-  'empty browser',
-  'fresh copy',
-  'keep and stop',
-  'partition',
-] as const
-type Fault = (typeof FAULTS)[number]
+import type { Scenario } from './scenario.ts'
 
 const BROWSERS_MAX = 4
 /** Longer than a server keeps a list open for nobody. */
@@ -26,23 +14,15 @@ const LONG_PAUSE: Millis = 62_000
 export class Workload {
   readonly #deployment: Deployment
   readonly #dice: Dice
-  readonly #faults: readonly Fault[]
-  /** How likely a user who waits presses "Go on without it". */
-  readonly #impatience: number
-  readonly #hasGuests: boolean
+  readonly #scenario: Scenario
   #edits = 0
   #hasPressedKeep = false
   #hasEnded = false
 
-  constructor(deployment: Deployment, dice: Dice) {
+  constructor(deployment: Deployment, scenario: Scenario, dice: Dice) {
     this.#deployment = deployment
     this.#dice = dice
-    const possible = FAULTS.filter((fault) => deployment.keepers.length > 0 || !/server|keep/.test(fault))
-    const first = dice.pick([possible.find((fault) => fault.startsWith('restore'))!, 'partition', dice.pick(possible)])
-    this.#faults = possible.filter((fault) => fault === first || dice.chance(0.2))
-    this.#impatience = dice.pick([0, 0.3, 1, 1])
-    this.#hasGuests = dice.chance(0.15)
-    deployment.world.trace('run', `${deployment.keepers.length} servers; faults: ${this.#faults.join(', ')}`)
+    this.#scenario = scenario
   }
 
   /** Users open the list one after the other and never meet. Faults happen between visits, and sometimes during one. */
@@ -53,7 +33,7 @@ export class Workload {
     this.#backUpAll()
     for (let visit = 0; visit < count && this.#deployment.world.violation === null; visit++) {
       const machine = this.#browser()
-      const isOffline = this.#faults.includes('partition') && dice.chance(0.3)
+      const isOffline = this.#scenario.faults.includes('partition') && dice.chance(0.3)
       const reconnect = isOffline ? this.#deployment.isolate([machine]) : null
       this.#deployment.open(machine, machine.tabs[0])
       await this.#wait(dice.between(500, 4_000))
@@ -104,9 +84,9 @@ export class Workload {
 
   #act(page: SimPage): void {
     const dice = this.#dice
-    if (dice.chance(this.#impatience)) goOn(this.#deployment, page)
+    if (dice.chance(this.#scenario.impatience)) goOn(this.#deployment, page)
     if (!this.#hasPressedKeep && dice.chance(0.12)) this.keep()
-    if (this.#faults.includes('keep and stop') && dice.chance(0.08)) this.#press(false)
+    if (this.#scenario.faults.includes('keep and stop') && dice.chance(0.08)) this.#press(false)
     if (dice.chance(0.05)) decide(this.#deployment, page, dice)
     else edit(this.#deployment, page, dice, `w${++this.#edits}w`)
   }
@@ -114,7 +94,7 @@ export class Workload {
   #browser(): SimMachine {
     const { browsers } = this.#deployment
     const isNew = browsers.length < BROWSERS_MAX && this.#dice.chance(1 / (1 + browsers.length))
-    return isNew ? this.#deployment.newMachine(this.#hasGuests && this.#dice.chance(0.5)) : this.#dice.pick(browsers)
+    return isNew ? this.#deployment.newMachine(this.#scenario.hasGuests && this.#dice.chance(0.5)) : this.#dice.pick(browsers)
   }
 
   #open(): void {
@@ -138,7 +118,7 @@ export class Workload {
     const deployment = this.#deployment
     const dice = this.#dice
     const browser = dice.pick(deployment.browsers)
-    switch (dice.pick(this.#faults)) {
+    switch (dice.pick(this.#scenario.faults)) {
       case 'restore server':
         if (dice.chance(0.3)) return deployment.backUp(dice.pick(deployment.keepers).machine)
         return this.#restart((machine) => deployment.restore(machine))
