@@ -81,6 +81,8 @@ async function restore(folder: string, file: string): Promise<void> {
   const previous = await restoreBackup(folder, file)
   say(`Restored ${countOf((await inventoryOf(folder)).lists)} from ${file} to ${folder}, and verified them.`)
   if (previous !== null) say(`The previous contents are in ${previous}. Remove that folder when you no longer need it.`)
+  // A server that has never kept a list has not opened its folder, so it could not be noticed.
+  else say('Start the server now, or restart it if it is running.')
 }
 
 async function repair(folder: string): Promise<void> {
