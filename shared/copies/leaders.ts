@@ -88,10 +88,17 @@ const PAUSE_MS: Millis = 5_000
 export class Unled {
   #lasts: Millis = 0
   #lookedAt: Millis = 0
+  /** The value of `lasts` when the tab last tried to leave this cluster. */
+  #attemptedAt: Millis = 0
 
   /** 0 while there is a leader. */
   get lasts(): Millis {
     return this.#lasts
+  }
+
+  /** True if it is time to look for a cluster to go back to. */
+  get isAttemptDue(): boolean {
+    return this.#lasts - this.#attemptedAt >= UNLED_MS
   }
 
   /** Call repeatedly. */
@@ -99,10 +106,16 @@ export class Unled {
     const passed = Math.min(now - this.#lookedAt, PAUSE_MS)
     this.#lookedAt = now
     this.#lasts = isLed ? 0 : this.#lasts === 0 ? 1 : this.#lasts + passed
+    if (isLed) this.#attemptedAt = 0
   }
 
-  /** Counts from the beginning, because the tab is in another cluster, or has tried to leave this one. */
+  /** Delays only the next attempt. `lasts` must go on, or "Go on without it" would never be offered beside a connected majority. */
+  attempted(): void {
+    this.#attemptedAt = this.#lasts
+  }
+
+  /** Counts from the beginning, because the tab is in another cluster. */
   begin(): void {
-    this.#lasts = 0
+    this.#lasts = this.#attemptedAt = 0
   }
 }

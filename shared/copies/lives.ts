@@ -234,7 +234,7 @@ export class Lives<R, M extends HostedReplica<R>> {
     const next = whereTo({ cluster, unledFor, isAdmitted: main !== null && isMember(configurationOf(main), main.id) }, led)
     if (next !== null) return this.#move(next)
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)
-    if (unledFor >= UNLED_MS && !isVoting && !this.#led.isFresh(cluster, now) && this.#options.locks !== null) void this.#goBack()
+    if (this.#unled.isAttemptDue && !isVoting && !this.#led.isFresh(cluster, now) && this.#options.locks !== null) void this.#goBack()
   }
 
   #mayReconcile(): boolean {
@@ -260,8 +260,7 @@ export class Lives<R, M extends HostedReplica<R>> {
     this.#isBusy = true
     const to = await clusterLeft(this.#options, this.host, this.#copies)
     this.#isBusy = false
-    // Wait the same time again before the next attempt.
-    this.#unled.begin()
+    this.#unled.attempted()
     if (to === null || this.#hasLeft || isLed(this.host.main)) return
     if (here !== null) this.#led.leftInVain(here, this.host.routes.peers, this.#options.clock.now())
     this.#move(to)

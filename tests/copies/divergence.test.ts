@@ -181,6 +181,30 @@ test('G12: an agreed edit survives a restore although its browser had not stored
   await kept.expectAll([await kept.visit(ann)], 'lamp,tent')
 })
 
+test('G4: a tab is offered to go on if its only voter is connected, but was restored to a time when it needed other votes', async () => {
+  const kept = await KeptList.create()
+  const [ann, ben] = [new Machine(), new Machine()]
+  const [first, second] = [await kept.visit(ann, 'lamp'), await kept.visit(ben, 'rope')]
+  await kept.scene.until(() => kept.keeper.status.voters.length === 3)
+  const { journals, nodes } = kept.scene.laptop.storage
+  const backup = structuredClone({ journals, nodes })
+  await kept.close(second)
+  await kept.scene.until(() => first.status.voters.length === 1)
+  await kept.scene.give(first, add('map'))
+  await kept.close(first)
+  await kept.close(kept.keeper)
+  for (const [node, records] of backup.journals) journals.set(node, records)
+  for (const [node, record] of backup.nodes) nodes.set(node, record)
+  kept.keeper = await kept.open(kept.scene.laptop, { device: 'server' })
+
+  const returned = await kept.open(ann)
+  await kept.scene.pass(15_000)
+  expect(returned.status).toMatchObject({ leader: null, majority: true })
+  expect(returned.canGoOn).toBe(true)
+  void returned.goOn()
+  await kept.expectAll([returned], 'lamp,map,rope,tent')
+})
+
 test('G10: a diverged node that has no entry yet makes way for a new node in the same cluster', async () => {
   const scene = await Scene.open(100)
   await scene.tab(scene.laptop, 'a')
