@@ -175,7 +175,12 @@ test('N5: an event whose binary parts together exceed a frame ends the connectio
 test('K10: Keep requests of a room are refused while too many wait for the keeper', async () => {
   let release = (): void => {}
   const released = new Promise<null>((resolve) => (release = () => resolve(null)))
-  const keeper = { keeps: () => false, entered() {}, keep: () => released } as Partial<ListKeeper> as ListKeeper
+  const keeper = {
+    statusOf: () => ({ keeps: false }),
+    watch: () => () => {},
+    entered() {},
+    keep: () => released,
+  } as Partial<ListKeeper> as ListKeeper
   const http = createServer().listen(0, 'localhost')
   const limits = { ...SERVER_LIMITS, pendingKeeps: 1 }
   const switchboard = new Switchboard({ http, limits, ice: [], stun: null, trustProxy: false, keeper, log: logNothing })
