@@ -1,0 +1,90 @@
+/** When a press of Keep or Stop makes a tab go on, or repeat its Stop. The tab's node is A, and the keeper's is K. */
+import { expect, test } from 'vitest'
+import type { Host } from '../../shared/host/host.ts'
+import { KeepRequests, type RememberedStop } from '../../shared/keeper/keep-requests.ts'
+import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
+import { draw } from '../support/cluster.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+
+/** A tab without a leader, connected to nobody. */
+function tabWith(voters: readonly string[], keepStatus: KeepStatus, remembered: RememberedStop | null = null) {
+  const clock = new MemoryClock()
+  const host = { main: draw('A follower t2  1 2 |', voters), routes: { tabOf: () => null } }
+  const life = {
+    host: host as unknown as Host,
+    canGoOn: true,
+    forced: 0,
+    async goOn() {
+      life.forced++
+      host.main = draw('A leader t2  1 2 |', ['A'])
+      return true
+    },
+  }
+  const server = {
+    keepStatus,
+    refusal: null as SignalingRefusal | null,
+    sent: [] as KeepRequest[],
+    async keep(request: KeepRequest) {
+      server.sent.push(request)
+      if (server.refusal === null) server.keepStatus = { keeps: request.on, decidedAt: request.repeats ?? 900 }
+      return server.refusal
+    },
+  }
+  const stop = { value: remembered }
+  const requests = new KeepRequests({ clock, life, server, secret: 'secret', stop })
+  requests.update()
+  return { clock, life, server, stop, requests }
+}
+
+const KEPT = { keeps: true, decidedAt: 100 }
+
+test('K12: after Stop, a tab goes on once if the keeper left with the only vote, and remembers the Stop', async () => {
+  const { clock, life, stop, requests } = tabWith(['K'], KEPT)
+  await requests.stop(['K'])
+  await clock.pass(60_000)
+  expect([life.forced, stop.value]).toEqual([1, { at: 900, nodes: [] }])
+})
+
+test('K12: after Stop, a tab waits for a missing device with which it could elect a leader', async () => {
+  const { clock, life, requests } = tabWith(['A', 'B', 'K'], KEPT)
+  await requests.stop(['K'])
+  await clock.pass(60_000)
+  expect(life.forced).toBe(0)
+})
+
+test('K12: a Stop that the server refused is not remembered, and the tab does not go on', async () => {
+  const { clock, life, server, stop, requests } = tabWith(['K'], KEPT)
+  server.refusal = 'not-stored'
+  await requests.stop(['K'])
+  await clock.pass(60_000)
+  expect([life.forced, stop.value]).toEqual([0, null])
+})
+
+test('K12: at the next visit, the browser that pressed Stop goes on only once the server has said that it keeps nothing', async () => {
+  const { clock, life, server, requests } = tabWith(['K'], {}, { at: 101, nodes: ['K'] })
+  await clock.pass(60_000)
+  expect(life.forced).toBe(0)
+  server.keepStatus = { keeps: false, decidedAt: 900 }
+  requests.update()
+  await clock.pass(60_000)
+  expect(life.forced).toBe(1)
+})
+
+test('K12: a remembered Stop is repeated against an earlier Keep, dropped after a later one, and not sent to an older server', () => {
+  const remembered = { at: 500, nodes: [] }
+  expect(tabWith(['A'], KEPT, remembered).server.sent).toEqual([{ secret: 'secret', on: false, repeats: 500 }])
+  const later = tabWith(['A'], { keeps: true, decidedAt: 501 }, remembered)
+  expect([later.server.sent, later.stop.value]).toEqual([[], null])
+  expect(tabWith(['A'], { keeps: true }, remembered).server.sent).toEqual([])
+})
+
+test.each([
+  ['goes on without a keeper that had the only vote', ['K'], false, 1],
+  ['waits for a missing device', ['A', 'B'], false, 0],
+  ['waits if the server had the list all along', ['K'], true, 0],
+])('K12: after Keep, a tab %s', async (_, voters, keeps, forced) => {
+  const { clock, life, requests } = tabWith(voters, { keeps })
+  await requests.keep(['K'])
+  await clock.pass(60_000)
+  expect(life.forced).toBe(forced)
+})
