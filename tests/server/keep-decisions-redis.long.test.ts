@@ -118,6 +118,8 @@ describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
   test('G4: if the server with the vote is lost, one press lets the list go on with the copy of the other', LONG, async () => {
     const { servers } = await installation(0, 0)
     const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter: 500 }))
+    // A keeper is a member before the list has reached its disk.
+    for (const { folder } of servers) await vi.waitFor(() => expect(filesWith(folder, 'Tent')).not.toEqual([]), SOON)
     await vi.waitFor(() => expect(tab.life.status.voters).toHaveLength(1), SOON)
     tab.close()
     await Promise.all(servers.map((server) => server.close()))
@@ -126,7 +128,8 @@ describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
     for (const server of servers) {
       await server.restart()
       const next = await new NodeBrowser(server.port).open(secret)
-      await vi.waitFor(() => expect(next.items.length > 0 && (isLedByKeeper(next) || next.life.canGoOn)).toBe(true), SOON)
+      await vi.waitFor(() => expect(next.items).toEqual(['Tent']), SOON)
+      await vi.waitFor(() => expect(isLedByKeeper(next) || next.life.canGoOn).toBe(true), SOON)
       offers.push(await next.life.goOn())
       expect(await next.add('Lamp')).toMatchObject({ ok: true })
       next.close()
