@@ -11,7 +11,7 @@ import type { KeeperStorage, KeyChange } from './storage.ts'
  */
 type Remains = 'pending' | 'erased' | 'none'
 
-export interface StoredDecision extends KeepDecision {
+interface StoredDecision extends KeepDecision {
   /** By this server's wall clock. */
   readonly storedAt: Millis
   /** Missing for a Keep. */

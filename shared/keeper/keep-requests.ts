@@ -16,7 +16,7 @@ export interface RememberedStop {
   readonly nodes: readonly NodeId[]
 }
 
-export interface KeepRequestsPorts {
+interface KeepRequestsPorts {
   readonly clock: Clock
   readonly life: { readonly host: Host; readonly canGoOn: boolean; goOn(): Promise<boolean> }
   readonly server: {
