@@ -6,11 +6,12 @@ import { portsInMemory } from '../../client/disk/memory.ts'
 import { introducedAt } from '../../client/mesh/introducer.ts'
 import type { RoomInFolder } from '../../server/keeper/folder.ts'
 import { seatedBy } from '../../server/keeper/seat.ts'
-import { HAND_OVER_WITHIN, ServerMember } from '../../server/keeper/server-member.ts'
+import { ServerMember } from '../../server/keeper/server-member.ts'
 import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
 import { isSecret } from '../../shared/wire/link.ts'
 import { systemClock } from '../clock.ts'
 import { MemoryMachine } from '../locks.ts'
+import { NodeMember, type StartMember } from './node-member.ts'
 import { openRoomIn, type RoomPlace, type SomeOptions } from './open.ts'
 import type { SomeRoom } from './room-in-use.ts'
 import { serverFolder } from './server-address.ts'
@@ -35,12 +36,17 @@ async function open(options: SomeOptions): Promise<SomeRoom> {
         typeof server === 'string'
           ? { introduceBy: introducedAt(url, ports.clock), isInServer: false }
           : { introduceBy: (request: JoinRequest) => seatedBy(server.takeSeat, request, ports.clock, () => {}), isInServer: true }
-      // The app learns of it by `waiting`, and decides.
-      const keeping = { keeps: folder !== undefined, inTrouble: () => {} }
-      const member = await ServerMember.open({ ...about, ...reaching, ...keeping, opening }, begin)
+      const start: StartMember = (storage, inTrouble) =>
+        ServerMember.open({ ...about, ...reaching, keeps: folder !== undefined, inTrouble, opening: storage }, begin)
+      const member = await NodeMember.open(start, opening, folder === undefined ? null : () => inFolder(folder))
       await note(member.room, about.secret)
-      const leave = (): Promise<void> => member.close(HAND_OVER_WITHIN).then(close)
-      return { room: member.room, life: member.life, leave }
+      return {
+        room: member.room,
+        get life() {
+          return member.life
+        },
+        leave: () => member.close().then(close),
+      }
     },
   }
   return openRoomIn(place, options).catch(async (error: unknown) => {

@@ -32,6 +32,7 @@ export interface RoomPlace {
   open(about: AboutRoom, begin: (options: LifeOptions, changed?: () => void) => Promise<RoomLives>): Promise<OpenRoom>
 }
 
+/** `life` is replaced if the member starts again (O9). */
 interface OpenRoom extends Pick<OpenLink<unknown, RoomLives>, 'room' | 'life'> {
   leave(this: void): Promise<void>
 }
@@ -51,7 +52,7 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
   const secret = place.secret ?? (await foundRoom(ports, new RoomReplica(replication, rules), start))
   const { id: me } = await registry.person()
   let inUse: RoomInUse | null = null
-  const { life, room, leave } = await place.open({ secret, replication, settings: TAIL, shows: () => shown.text }, (given, changed) => {
+  const opened = await place.open({ secret, replication, settings: TAIL, shows: () => shown.text }, (given, changed) => {
     const told = (): void => {
       inUse?.changed()
       changed?.()
@@ -61,11 +62,23 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
   let hasLeft = false
   const end = (): Promise<void> => {
     hasLeft = true
-    return leave()
+    return opened.leave()
   }
   const link = place.linkTo(secret)
-  inUse = new RoomInUse({ life, rules, start, shown, me, clock, names: new Names(notes, room), link, leave: end })
-  clock.wake(clock.now() + SERVER_WITHIN_MS, () => !hasLeft && life.host.signaling === 'down' && warnOfNoServer(server))
+  inUse = new RoomInUse({
+    get life() {
+      return opened.life
+    },
+    rules,
+    start,
+    shown,
+    me,
+    clock,
+    names: new Names(notes, opened.room),
+    link,
+    leave: end,
+  })
+  clock.wake(clock.now() + SERVER_WITHIN_MS, () => !hasLeft && opened.life.host.signaling === 'down' && warnOfNoServer(server))
   await inUse.arrived()
   return inUse.room
 }

@@ -50,7 +50,7 @@ export type Waiting =
   | { readonly for: 'people'; readonly people: readonly { readonly id: string; readonly name?: string }[] }
   /** Nobody who has this room is here. */
   | { readonly for: 'anybody' }
-  /** A newer version of the app is in use. */
+  /** A newer version of the app is in use, or this member has stopped and has to be opened again. */
   | { readonly for: 'reload' }
   /** This browser stores nothing. */
   | { readonly for: 'storage' }
@@ -68,7 +68,10 @@ export interface Room<State, Commands, Me> {
   readonly do: Doing<Commands>
   /** Shows others something else of this person. Sent ten times a second at most. */
   show(me: Partial<Me>): void
-  /** Goes on without the people in `waiting`. What they have agreed on alone is run again when they return. */
+  /**
+   * Goes on without the people in `waiting`. Both sides may then agree on commands. When they meet, those of one side are run again after
+   * those of the other, and may have another outcome than their callers were told.
+   */
   goOn(): Promise<void>
   /** Calls the listener at once, and after each change. Returns what ends that. */
   subscribe(listener: (room: Room<State, Commands, Me>) => void): () => void

@@ -91,7 +91,10 @@ export class Proposals<R> {
   /** Takes over the commands that this page had under way in another cluster, with their waiting callers. */
   inherit(before: Proposals<R>): void {
     for (const owner of before.#owners) this.#owners.add(owner)
-    this.#older.push(...[...before.#older, before.#own].filter(({ waiting }) => waiting.size > 0))
+    const lines = [...before.#older, before.#own].filter(({ waiting }) => waiting.size > 0)
+    // A member that has started again finds the same sessions in the outbox, without their callers.
+    for (const { session } of lines) this.abandon(session)
+    this.#older.push(...lines)
     this.#hasUnsent = true
   }
 

@@ -1,0 +1,65 @@
+/** The member behind a room in Node. Nobody reloads a server, so it starts again by itself when its folder turns out to be restored (O9). */
+import type { RoomInFolder } from '../../server/keeper/folder.ts'
+import type { OpenPorts } from '../../server/keeper/ports.ts'
+import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../server/keeper/server-member.ts'
+import type { RoomLives } from './open.ts'
+
+export type StartMember = (storage: OpenPorts, inTrouble: (reason: ReasonToClose) => void) => Promise<ServerMember<RoomLives>>
+
+export class NodeMember {
+  readonly #start: StartMember
+  readonly #useFolder: (() => Promise<RoomInFolder>) | null
+  #member!: ServerMember<RoomLives>
+  /** Opened for restarts, and closed with this member. */
+  readonly #folders: RoomInFolder[] = []
+  #restarting: Promise<void> = Promise.resolve()
+  #isClosed = false
+
+  private constructor(start: StartMember, useFolder: (() => Promise<RoomInFolder>) | null) {
+    this.#start = start
+    this.#useFolder = useFolder
+  }
+
+  /** `useFolder` opens the same folder once more. Null for a member without one. */
+  static async open(start: StartMember, storage: OpenPorts, useFolder: (() => Promise<RoomInFolder>) | null): Promise<NodeMember> {
+    const opened = new NodeMember(start, useFolder)
+    opened.#member = await start(storage, opened.#handleTrouble)
+    return opened
+  }
+
+  get room(): string {
+    return this.#member.room
+  }
+
+  get life(): RoomLives {
+    return this.#member.life
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    await this.#restarting
+    await this.#member.close(HAND_OVER_WITHIN)
+    for (const { close } of this.#folders.splice(0)) await close()
+  }
+
+  /** The app learns of other failures, and of a failed restart, by `waiting`. */
+  readonly #handleTrouble = (reason: ReasonToClose): void => {
+    const useFolder = this.#useFolder
+    if (reason !== 'copied' || useFolder === null || this.#isClosed) return
+    this.#restarting = this.#restarting.then(() => this.#restart(useFolder)).catch(() => {})
+  }
+
+  /** Peers refuse the old tab id for good, so this takes a new connection as well as a new node. */
+  async #restart(useFolder: () => Promise<RoomInFolder>): Promise<void> {
+    const folder = await useFolder()
+    this.#folders.push(folder)
+    const stopped = this.#member
+    await stopped.close(0)
+    this.#member = await this.#start(folder.opening, this.#handleTrouble)
+    const { proposals, replica, host } = this.life
+    proposals.inherit(stopped.life.proposals)
+    proposals.restored(replica, host.options.clock.now())
+    host.propose()
+    this.#member.goOn()
+  }
+}
