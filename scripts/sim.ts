@@ -10,6 +10,7 @@
 //   npm run sim -- --mesh ...            worlds whose tabs are linked as in browsers, over each other too; they are not shrunk
 //   npm run sim -- --parted ...          worlds in which devices are lost and people go on without them; they are not shrunk
 //   npm run sim -- --recovery ...        keepers and browsers whose storage is restored, emptied or damaged; they are not shrunk
+//   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage; they are not shrunk
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { writeRecording } from '../shared/recording/file.ts'
@@ -34,6 +35,7 @@ const { values } = parseArgs({
     mesh: { type: 'boolean', default: false },
     parted: { type: 'boolean', default: false },
     recovery: { type: 'boolean', default: false },
+    rooms: { type: 'boolean', default: false },
     shrink: { type: 'boolean', default: false },
     record: { type: 'string' },
   },
@@ -44,7 +46,7 @@ process.on('unhandledRejection', (error) => {
   process.exit(1)
 })
 
-const kind: Kind = (['bare', 'mesh', 'parted', 'recovery'] as const).find((flag) => values[flag]) ?? 'whole'
+const kind: Kind = (['bare', 'mesh', 'parted', 'recovery', 'rooms'] as const).find((flag) => values[flag]) ?? 'whole'
 if (kind !== 'whole' && (values.record !== undefined || values.shrink)) {
   console.error('--record and --shrink are for whole worlds only.')
   process.exit(2)
@@ -151,7 +153,9 @@ function describe(verdict: AnyVerdict): string {
   const numbers =
     'unions' in verdict
       ? `${steps} events, ${counted(verdict)}`
-      : `${steps} events, ${verdict.commits} entries committed, ${verdict.reigns} leaders, ${verdict.answered} answers`
+      : 'owed' in verdict
+        ? `${steps} events, ${verdict.clusters} clusters, ${verdict.restored} restores, ${verdict.owed} commands to keep`
+        : `${steps} events, ${verdict.commits} entries committed, ${verdict.reigns} leaders, ${verdict.answered} answers`
   if (violation === null) return `seed ${seed}: all laws held; ${numbers}`
   return `seed ${seed} at ${violation.at.toFixed(3)}: ${violation.law}: ${violation.detail}\n(${numbers})`
 }

@@ -29,10 +29,10 @@ export async function searchRecovery(
   first: number,
   count: number,
 ): Promise<readonly Recovery.RoomRecoveryResult[]> {
-  const { runRecoverySeed } = await plantIn<typeof Recovery>('shared/sim/counted/recovery-run.ts', patches)
+  const { runRoomRecoverySeed } = await plantIn<typeof Recovery>('shared/sim/counted/recovery-run.ts', patches)
   const results: Recovery.RoomRecoveryResult[] = []
   for (let seed = first; seed < first + count; seed++) {
-    const result = await runRecoverySeed({ seed })
+    const result = await runRoomRecoverySeed({ seed })
     results.push(result)
     if (patches.length > 0 && result.violation !== null) break
   }

@@ -24,6 +24,8 @@ export class Hall extends Browsers {
   readonly commands = new CommandChecker(this.world, this.machines, () => this.#replicaWith(() => 0))
   readonly #divergence = new DivergenceChecker(this.world)
   readonly #lives = new WeakMap<SimPage, Lives<RoomAnswer, RoomReplica>>()
+  /** The commands whose callers are still waiting. */
+  readonly #unanswered = new Map<string, SimPage>()
   #given = 0
 
   async foundRoom(machine: SimMachine): Promise<void> {
@@ -46,7 +48,8 @@ export class Hall extends Browsers {
       if (life === null || life.proposals.count >= WAITING_MAX) return
       const id = `c${++this.#given}`
       this.world.trace(page.name, `gives ${id} as ${life.proposals.session}.${life.proposals.nextSeq}`)
-      void life.submit(addCommand(id)).then((answer) => this.#answered(page, answer))
+      this.#unanswered.set(id, page)
+      void life.submit(addCommand(id)).then((answer) => this.#answered(page, id, answer))
     })
   }
 
@@ -62,6 +65,11 @@ export class Hall extends Browsers {
 
   lifeOf(page: SimPage): Lives<RoomAnswer, RoomReplica> | null {
     return this.#lives.get(page) ?? null
+  }
+
+  /** The commands of open pages that have no answer yet. */
+  get unanswered(): readonly string[] {
+    return [...this.#unanswered].filter(([, page]) => page.isAlive).map(([id]) => id)
   }
 
   /** What each page shows. */
@@ -106,7 +114,8 @@ export class Hall extends Browsers {
     this.world.after(COMPARE_EVERY, () => this.#compareStates())
   }
 
-  #answered(page: SimPage, [isRefused, answer]: RoomAnswer): void {
+  #answered(page: SimPage, id: string, [isRefused, answer]: RoomAnswer): void {
+    this.#unanswered.delete(id)
     if (isRefused === 1) return
     if (this.answers.has(answer)) this.world.fail(UNIQUE_ANSWERS, `${page.name} was given ${String(answer)}, too`)
     this.answers.add(answer)

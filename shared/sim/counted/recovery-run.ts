@@ -26,7 +26,7 @@ const SETTLE: Millis = 180_000
 const FORCE_AFTER: Millis = 20_000
 const MACHINES_MAX = 5
 
-export async function runRecoverySeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RoomRecoveryResult> {
+export async function runRoomRecoverySeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RoomRecoveryResult> {
   const world = new World({ seed, budget: BUDGET, trace: trace ?? null })
   // Each cluster counts by itself.
   world.suspend([UNIQUE_ANSWERS])
@@ -76,6 +76,7 @@ class RoomFaults {
   #next(): void {
     const [hall, dice] = [this.#hall, this.#dice]
     if (hall.world.now >= this.#end) return
+    reloadStopped(hall)
     const machine = dice.pick(hall.machines)
     const page = hall.pages.length === 0 ? null : dice.pick(hall.pages)
     const kind = dice.below(100)
@@ -141,13 +142,21 @@ async function checkReconciliation(hall: Hall): Promise<void> {
   let ledAt = world.now
   do {
     await world.run(world.now + 1_000)
-    for (const page of hall.pages) if (hall.lifeOf(page)?.phase.at === 'stopped') hall.reload(page)
+    reloadStopped(hall)
     if (hall.pages.some(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))) ledAt = world.now
     if (world.now - ledAt >= FORCE_AFTER) for (const page of hall.pages) hall.forceNewCluster(page)
   } while (world.violation === null && !areReconciled(hall) && world.now < end)
   const hasRoom = hall.pages.some((page) => (hall.lifeOf(page)?.replica.lastApplied ?? 0) > 0)
   if (hasRoom && !areReconciled(hall)) world.fail('all members end in one cluster with one state', describe(hall))
+  if (hasRoom && hall.unanswered.length > 0) world.fail('every caller gets an answer', hall.unanswered.join())
   hall.commands.checkFinal(counterOf(hall.lifeOf(hall.pages[0]!)?.replica))
+}
+
+/** A page whose storage turned out to be restored asks for a reload, and a member with a folder starts again by itself (O9). */
+function reloadStopped(hall: Hall): void {
+  for (const page of hall.pages) {
+    if (hall.lifeOf(page)?.phase.at === 'stopped') hall.world.after(500, () => page.isAlive && hall.reload(page))
+  }
 }
 
 function areReconciled(hall: Hall): boolean {

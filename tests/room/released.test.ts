@@ -1,0 +1,56 @@
+/**
+ * A room that 17beb1e stored: 40 commands, a snapshot without a history, and the last 21 commands in the log. The file has the machine's
+ * id, the node's record in the registry, and the records of its journal as base64.
+ */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { expect, test } from 'vitest'
+import { foundNext } from '../../shared/copies/founding.ts'
+import { afterLog, readJournal, storedLog } from '../../shared/life/kept-log.ts'
+import type { NodeRecord } from '../../shared/life/ports.ts'
+import { REPLICA } from '../../shared/limits.ts'
+import { missingCommands } from '../../shared/room/missing-commands.ts'
+import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
+import { Machine, ROOM } from '../life/machine.ts'
+import { Rooms, type RoomTab } from './rooms.ts'
+
+interface StoredRoom {
+  readonly machine: string
+  readonly node: NodeRecord
+  readonly records: readonly (readonly [number, string])[]
+}
+
+const RULES = { commands: { say: (state: { said: string[] }, { word }: { word: string }) => void state.said.push(word) } }
+const WORDS = Array.from({ length: 40 }, (_, k) => `word ${k + 1}`)
+
+async function openReleased(): Promise<{ readonly rooms: Rooms; readonly browser: Machine; readonly tab: RoomTab }> {
+  const file = gunzipSync(readFileSync(join(import.meta.dirname, 'released-room.json.gz')))
+  const { machine, node, records } = JSON.parse(file.toString()) as StoredRoom
+  const [rooms, browser] = [await Rooms.begin({ said: [] }, RULES), new Machine()]
+  const { storage } = browser
+  storage.machine = machine
+  storage.nodes.set(node.node, node)
+  storage.journals.set(node.node, new Map(records.map(([number, bytes]) => [number, new Uint8Array(Buffer.from(bytes, 'base64'))])))
+  const tab = await rooms.tab(browser, 'ann')
+  await rooms.until(() => tab.status.role === 'leader')
+  return { rooms, browser, tab }
+}
+
+test('a room that 17beb1e stored opens whole and takes further commands', async () => {
+  const { rooms, tab } = await openReleased()
+  await rooms.ask(tab, 'say', { word: 'new' })
+  expect(tab.replica.agreed).toEqual({ said: [...WORDS, 'new'] })
+})
+
+test('O7: the commands in the log of a room that 17beb1e stored survive a forced new cluster', async () => {
+  const { rooms, browser, tab } = await openReleased()
+  const empty = (): RoomReplica => new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
+  const cluster = await foundNext({ ...browser.options('founder'), mintId: () => 'founder' }, empty, tab.host, 1)
+  const founder = (await browser.registry.nodes(ROOM)).find((record) => record.cluster === cluster)!
+  const read = await readJournal(browser.disk, founder.node)
+  if (!read.ok) throw new Error('the founder has no journal')
+  const log = storedLog(read.value)
+  const missing = missingCommands({ log, replica: afterLog(empty(), log)! }, empty())
+  expect(missing.map(({ argument }) => argument)).toEqual(WORDS.slice(-21).map((word) => ({ word })))
+})
