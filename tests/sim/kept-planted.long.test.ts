@@ -4,21 +4,22 @@ import { inFile } from '../mutants/mutant.ts'
 import type { Patch } from '../mutants/mutant.ts'
 import { searchKept } from './kept.ts'
 
-const SEEDS = 6
+/** The search begins at a seed that killed the mutant, and goes on if a change to the product has shifted the seeds. */
+const SEEDS = 150
 
 const besideKeeper = inFile('besideKeeper')
 
 describe('a list with a keeper', () => {
   test.each<[string, number, Patch]>([
-    ['a hidden phone keeps its vote', 50, besideKeeper('(tab?.seen === true && isListUsed)', 'isListUsed')],
+    ['a hidden phone keeps its vote', 53, besideKeeper('(tab?.seen === true && isListUsed)', 'isListUsed')],
     [
       'a vote is taken although the other voter may be gone',
-      1,
+      3,
       besideKeeper('staying.includes(voter) ? -Infinity : reasonFor(scene, voter)', '-Infinity'),
     ],
     [
       'the partner of a hidden phone loses its vote first',
-      16,
+      27,
       besideKeeper('others.filter((voter) => !staying.includes(voter))', 'others.toReversed()'),
     ],
   ])('is seen to wait where %s', async (_, first, ...patches) => {

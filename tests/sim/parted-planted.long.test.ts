@@ -4,7 +4,8 @@ import { inFile } from '../mutants/mutant.ts'
 import type { Patch } from '../mutants/mutant.ts'
 import { search } from './parted.ts'
 
-const SEEDS = 6
+/** The search begins at a seed that killed the mutant, and goes on if a change to the product has shifted the seeds. */
+const SEEDS = 150
 
 const keptLog = inFile('keptLog')
 const COMMITTED =
@@ -14,7 +15,7 @@ describe('a list that goes on in several clusters', () => {
   test.each<[string, number, ...Patch[]]>([
     [
       'only what is known to be committed goes on and comes in',
-      40,
+      41,
       keptLog('entries: log.slice(log.base.index + 1)', 'entries: log.slice(log.base.index + 1, arguments[0].commitIndex)'),
       keptLog('return { snapshot: compaction?.snapshot ?? null, entries }', COMMITTED),
     ],
