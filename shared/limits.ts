@@ -92,7 +92,9 @@ export const CONFLICT_LEVEL = 5
  * Level 4 added takes and the past. Level 5 added recorded conflicts and commands with conditions.
  */
 export const LEVELS = { min: 1, max: 5 } as const
+/** A list rises above this level only when it has a conflict to record, so that older builds can still join most lists (C32). */
+export const EAGER_LEVEL = 4
 const DAY = 24 * 60 * 60 * 1_000
 /** From which level on client sessions expire, how many a list remembers, and the log time after which it forgets an unused one. */
 export const SESSIONS = { from: 2, count: 10_000, idle: 30 * DAY } as const
-export const REPLICA = { levels: LEVELS, checksumEvery: LIMITS.checksumEvery, sessions: SESSIONS } as const
+export const REPLICA = { levels: LEVELS, eagerLevel: EAGER_LEVEL, checksumEvery: LIMITS.checksumEvery, sessions: SESSIONS } as const

@@ -6,8 +6,9 @@ import type { RefusedProposal } from '../raft/turn.ts'
 import type { Command, Index, Millis, NodeId, Term } from '../raft/types.ts'
 import { birthOf } from '../replica/session-name.ts'
 import type { HostedReplica, Completing } from './hosted-replica.ts'
+import { commonLevel } from './log-marks.ts'
 
-type Judge = Pick<HostedReplica<unknown>, 'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing'>
+type Judge = Pick<HostedReplica<unknown>, 'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing' | 'onDemand'>
 
 export interface Admitted {
   readonly inputs: readonly Input[]
@@ -25,6 +26,7 @@ export class Gate {
   #scanned: Index = 0
   #appended = new Map<string, number>()
   #editedBy: NodeId | null = null
+  #isLevelNeeded = false
   /** After everything in the log, and after the commands of this turn, which may not enter it. */
   #states: { readonly log: unknown; readonly turn: unknown } = { log: null, turn: null }
 
@@ -35,6 +37,11 @@ export class Gate {
   /** The node whose client sent the last command that was accepted. Null before the first. */
   get editedBy(): NodeId | null {
     return this.#editedBy
+  }
+
+  /** True once a command of this term has had to wait for the newest level. */
+  get isLevelNeeded(): boolean {
+    return this.#isLevelNeeded
   }
 
   /** Admits inputs, and sends every refusal on: to this tab's own clients, or as a message to another node. */
@@ -61,7 +68,7 @@ export class Gate {
     const isCurrent = completing === undefined && node.log.termAt(lastApplied) === node.currentTerm
     // The leader may be another node of this tab than the one whose log is applied here.
     const isBehind = completing !== undefined && node.log.base.index > lastApplied
-    const now = { time: Math.max(node.log.lastTime, this.#replica.time), isCurrent, isBehind }
+    const now = { time: Math.max(node.log.lastTime, this.#replica.time), isCurrent, isBehind, node }
     const refusals: { to: NodeId | null; refusal: RefusedProposal }[] = []
     const admitted = inputs.map((input): Input => {
       const to = input.type === 'message' ? input.message.from : null
@@ -90,7 +97,12 @@ export class Gate {
   #judge(
     turn: Map<string, number>,
     { header, bytes }: Command,
-    { time, isCurrent, isBehind }: { readonly time: Millis; readonly isCurrent: boolean; readonly isBehind: boolean },
+    {
+      time,
+      isCurrent,
+      isBehind,
+      node,
+    }: { readonly time: Millis; readonly isCurrent: boolean; readonly isBehind: boolean; readonly node: RaftNode },
   ): RefusedProposal | 'known' | null {
     const { session, seq } = header
     const last = turn.get(session) ?? this.#last(session)
@@ -101,9 +113,18 @@ export class Gate {
     if (last === 0 && birthOf(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
     if (seq > last + 1) return { session, seq, reason: 'gap', expected: last + 1 }
     if (isBehind) return { session, seq, reason: 'busy', expected: seq }
+    if (this.#awaitsLevel(node, bytes)) {
+      this.#isLevelNeeded = true
+      return { session, seq, reason: 'busy', expected: seq }
+    }
     if (!this.#replica.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }
     turn.set(session, seq)
     return null
+  }
+
+  #awaitsLevel(node: RaftNode, bytes: Uint8Array): boolean {
+    const { onDemand } = this.#replica
+    return onDemand !== undefined && !this.#replica.isValid(bytes) && onDemand.isNeededBy(bytes, commonLevel(node, onDemand.levels))
   }
 
   #complete(command: Command, completing: Completing<unknown>): Command {
@@ -121,6 +142,7 @@ export class Gate {
     if (this.#term !== node.currentTerm) {
       this.#term = node.currentTerm
       this.#appended = new Map()
+      this.#isLevelNeeded = false
       this.#scanned = -1
     }
     const { lastApplied, completing } = this.#replica

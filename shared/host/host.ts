@@ -304,7 +304,7 @@ export class Host {
     const tabs = (): ReturnType<typeof tabsSeen> => tabsSeen(this.#say(), this.#hostedSince, this.routes.peers)
     const own = { level: replica.level, completing: replica.completing, editedBy: this.#gate.editedBy, cannotStore: runner.cannotStore }
     const advice = this.#pilot.advise(after, tabs, own, now)
-    const mark = this.#marks.due(after, isMain, replica)
+    const mark = this.#marks.due(after, isMain, replica, this.#gate.isLevelNeeded)
     const rest = this.resting.hasTurned(before, after) ? ({ type: 'rest' } as const) : null
     for (const wish of [advice, mark, rest]) if (wish !== null) runner.deliver([wish])
     const taken = isMain ? this.#applying.snapshotDue(after) : null

@@ -13,10 +13,20 @@ import type { Millis } from './ports.ts'
 export interface ReplicaSettings {
   /** The levels that this build can apply. */
   readonly levels: Levels
+  /** Lists only: see `OnDemand`. Without it, they rise as soon as all members can. */
+  readonly eagerLevel?: number
   /** See `REPLICA` in limits.ts. */
   readonly checksumEvery: number
   /** Part of the level, so they are the same everywhere. */
   readonly sessions: SessionLimits
+}
+
+/** Levels lock older builds out, so a leader goes above `eagerLevel` only for a command that needs it (C32). */
+export interface OnDemand {
+  readonly eagerLevel: number
+  readonly levels: Levels
+  /** True if a command that is not valid yet would be at this level, and cannot do without it. */
+  isNeededBy(bytes: Uint8Array, level: number): boolean
 }
 
 export interface PendingCommand {
@@ -54,6 +64,7 @@ export const UNKNOWN = Symbol('not known whether it was applied')
 export class HostedReplica<R> extends Replica<R> {
   /** If the leader completes commands, those that are not valid wait for another leader. */
   declare readonly completing?: Completing<unknown>
+  declare readonly onDemand?: OnDemand
 
   constructor(machine: StateMachine<R>, { levels, checksumEvery, sessions }: ReplicaSettings) {
     super(machine, levels, { every: checksumEvery, hash: (snapshot) => checksum(pack(snapshot)) }, sessions)

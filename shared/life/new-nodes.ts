@@ -27,7 +27,8 @@ export async function beginWith(
   const founder: Member = { node, machine, levels: state.levels, votes: true }
   const last = { index: state.lastApplied, term: 1, time: Math.floor(state.time) }
   const configuration = { index: last.index, configuration: { voters: [founder], learners: [] } }
-  const level: Entry = { ...last, index: last.index + 1, body: { type: 'level', level: state.levels.max } }
+  const highest = Math.min(state.levels.max, Math.max(state.level, state.onDemand?.eagerLevel ?? Infinity))
+  const level: Entry = { ...last, index: last.index + 1, body: { type: 'level', level: highest } }
   const covered = tail.map(({ index, body }): Entry => ({ ...last, index, body: body.type === 'command' ? body : { type: 'noop' } }))
   const base = { ...last, index: last.index - covered.length }
   const compaction = { snapshot: { ...last, configuration, bytes, hash: hashOf(bytes) }, base }

@@ -1,4 +1,5 @@
 /** What `Life` and `Lives` have to know about lists: their state machine, and how the copies of two clusters are compared and united. */
+import { commonLevel } from '../host/log-marks.ts'
 import type { Millis } from '../host/ports.ts'
 import type { KeptSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
@@ -46,6 +47,11 @@ export function listKind(replication: ReplicaSettings, watch: ListWatch): Kind<C
   }
 }
 
+/** The level of the list once a union with conflicts has been proposed (C32). */
+export function reachableLevel({ host: { main }, replica }: Pick<ListLife, 'host' | 'replica'>): number {
+  return main === null ? replica.level : Math.max(replica.level, commonLevel(main, replica.levels))
+}
+
 /** A union without contents. */
 function raising(time: Millis): Uint8Array {
   const union: UnionPart = { type: 'union', at: 0, more: false, time, sessions: [], forgottenAt: null, commands: [] }
@@ -64,7 +70,7 @@ async function bring({
   const { clock, registry, room } = options
   const { replica, proposals, host } = life
   const person = await registry.person()
-  const { commands, retakes, unrecorded: conflicts, conflicting } = unionOf(old, replica, 0, isSecondHand, person.id)
+  const { commands, retakes, unrecorded: conflicts, conflicting } = unionOf(old, replica, 0, isSecondHand, person.id, reachableLevel(life))
   if (commands.length === 0) for (const { use } of retakes) for (const take of use) void life.submit(packCommand(take))
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null
   // Whoever compares the same copy later must find out that these were refused.

@@ -8,7 +8,7 @@ import { packCommand } from '../wire/commands.ts'
 import { planConflicts } from './conflict-plan.ts'
 import { asRecorded, conflictsIn, forgetConflict } from './conflicts.ts'
 import type { ListWatch } from './list-kind.ts'
-import { listKind } from './list-kind.ts'
+import { listKind, reachableLevel } from './list-kind.ts'
 import { Lives, type LivesWatch } from '../copies/lives.ts'
 import type { OpenLife } from './for-page.ts'
 import { readList } from './read-list.ts'
@@ -96,7 +96,8 @@ export class ListLives extends Lives<CommandResult, ListReplica> implements Open
     this.#canPublish = false
     try {
       for (const conflict of this.#stored.values()) {
-        const { changes, unrecorded } = planConflicts({ open: [conflict], closed: [] }, this.replica)
+        const { agreed, conflicts } = this.replica
+        const { changes, unrecorded } = planConflicts({ open: [conflict], closed: [] }, { level: reachableLevel(this), agreed, conflicts })
         if (unrecorded.size > 0) return
         const contents = [...changes.open, ...changes.closed]
         const results = contents.length === 0 ? [] : await Promise.all(packUnion(contents, 0).map((part) => this.submit(part)))

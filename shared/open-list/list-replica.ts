@@ -1,7 +1,7 @@
 /** The replica of a list in one tab. It also tells the page what was applied. */
 import type { PendingCommand } from '../host/proposals.ts'
 import { HostedReplica } from '../host/hosted-replica.ts'
-import type { AppliedEntry, ReplicaSettings } from '../host/hosted-replica.ts'
+import type { AppliedEntry, OnDemand, ReplicaSettings } from '../host/hosted-replica.ts'
 import { CONDITION_LEVEL } from '../limits.ts'
 import { commandId, COMMANDS, forLevel, itemsOf, sessionOf } from '../list/commands.ts'
 import type { Command, CommandId, CommandResult, ItemId } from '../list/commands.ts'
@@ -41,6 +41,7 @@ export interface United {
 }
 
 export class ListReplica extends HostedReplica<CommandResult> {
+  override readonly onDemand: OnDemand
   readonly #applied: ((applied: AppliedCommand) => void) | undefined
   readonly #united: ((united: United) => void) | undefined
   /** Unions whose last part has not arrived, by session. */
@@ -58,6 +59,8 @@ export class ListReplica extends HostedReplica<CommandResult> {
     this.#machine = machine
     this.#applied = applied
     this.#united = united
+    const isNeededBy = (bytes: Uint8Array, level: number): boolean => this.#unionIn(bytes, level)?.conflicts !== undefined
+    this.onDemand = { eagerLevel: settings.eagerLevel ?? Infinity, levels: settings.levels, isNeededBy }
   }
 
   /** The agreed list. Look at it or clone it, but apply nothing to it. */
@@ -158,9 +161,9 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return { ...outcome, isUnion: union !== null }
   }
 
-  #unionIn(bytes: Uint8Array): UnionPart | null {
+  #unionIn(bytes: Uint8Array, level = this.level): UnionPart | null {
     const unpacked = this.#unpack(bytes)
-    return unpacked.ok ? parseUnion(unpacked.value, this.level) : null
+    return unpacked.ok ? parseUnion(unpacked.value, level) : null
   }
 
   #tell({ more, commands }: UnionPart, { session, index, result }: AppliedEntry<CommandResult>): void {

@@ -38,8 +38,16 @@ const RESULTS_MAX = 50
 /**
  * `shared`: see `unseen`. `person`: who reconciles. Where the list cannot record a conflict, the losing commands of everybody else count as
  * refused, so that their authors find the conflict when they compare their own copies. With `leavesConflicts`, the person's own do, too.
+ * `level`: to which the list would rise to record conflicts.
  */
-export function unionOf(old: CopiedState, now: CopiedState, shared: number, leavesConflicts = false, person?: string): UnionPlan {
+export function unionOf(
+  old: CopiedState,
+  now: CopiedState,
+  shared: number,
+  leavesConflicts = false,
+  person?: string,
+  level = now.level,
+): UnionPlan {
   const { commands: untimed, conflicts, causes } = unseen(old, now, shared)
   const commands =
     now.level < PAST_LEVEL ? untimed : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
@@ -47,7 +55,10 @@ export function unionOf(old: CopiedState, now: CopiedState, shared: number, leav
   const retakes = person === undefined ? [] : lostTakes(conflicts, now.agreed, person)
   const found = new Map([...causes].flatMap(([one, by]) => (retakes.includes(one) ? [] : [[one, recordOf(one, by)] as const])))
   const carried = old.conflicts.snapshot()
-  const { changes, unrecorded } = planConflicts({ ...carried, open: [...carried.open, ...found.values()] }, now)
+  const { changes, unrecorded } = planConflicts(
+    { ...carried, open: [...carried.open, ...found.values()] },
+    { level, agreed: now.agreed, conflicts: now.conflicts },
+  )
   const left = [...found].flatMap(([one, { id }]) => (unrecorded.has(id) ? one : []))
   const conflicting = new Set([...left, ...retakes].flatMap((one) => causes.get(one)!))
   const plan = { conflicts, retakes, unrecorded: [...carried.open.filter(({ id }) => unrecorded.has(id)), ...left], conflicting }

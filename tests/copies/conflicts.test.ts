@@ -1,7 +1,8 @@
 /** Ben's edit loses a conflict, and another member of his cluster reconciles the two clusters while he is away. */
 import { expect, test } from 'vitest'
 import type { LifeOptions } from '../../shared/life/options.ts'
-import { CONFLICT_LEVEL, REPLICA } from '../../shared/limits.ts'
+import { CONFLICT_LEVEL, EAGER_LEVEL, REPLICA } from '../../shared/limits.ts'
+import { conditionOf } from '../../shared/list/conditions.ts'
 import { ListLives } from '../../shared/open-list/list-lives.ts'
 import { configurationOf } from '../../shared/raft/node.ts'
 import { isMember } from '../../shared/raft/quorum.ts'
@@ -41,7 +42,7 @@ async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
   const ann = await open(scene.laptop, 'ann')
   await scene.give(ann, add('Meet at 8'))
   const ben = await open(scene.phone, 'ben')
-  await scene.until(() => texts(ben).length === 1 && ben.status.voters.length === 2 && ben.replica.level === level)
+  await scene.until(() => texts(ben).length === 1 && ben.status.voters.length === 2 && ben.replica.level === Math.min(level, EAGER_LEVEL))
   const { id } = ben.replica.agreed.view().items[0]!
   scene.laptop.net.get('ann')!.cut(['ben', 'third'])
   await scene.until(() => ben.canGoOn)
@@ -116,10 +117,36 @@ test('G9: a conflict that a browser stored at level 4 is still shown at level 5,
   const { scene, ann, reconciler, join } = await reconciledBy('guest', 4)
   const ben = await join(scene.phone, 'ben-again')
   for (const list of [ann, reconciler, ben]) list.leave()
-  await scene.tab(scene.laptop, 'ann-again')
-  const reloaded = await scene.tab(scene.phone, 'ben-reloaded')
+  const openEagerly = async (machine: Machine, tab: string): Promise<ListLives> => {
+    const opened = ListLives.open({ ...scene.options(machine, tab), replication: { ...REPLICA, eagerLevel: CONFLICT_LEVEL } }, () => {})
+    await scene.pass(50)
+    return opened
+  }
+  await openEagerly(scene.laptop, 'ann-again')
+  const reloaded = await openEagerly(scene.phone, 'ben-reloaded')
   await scene.until(() => reloaded.replica.level === CONFLICT_LEVEL)
   expect(reloaded.conflicts).toMatchObject([{ isOwn: true, use: [{ text: 'Meet at 7' }] }])
   await reloaded.decide(reloaded.conflicts[0]!.id)
   expect([reloaded.conflicts, scene.conflictsIn(scene.phone)]).toEqual([[], []])
+})
+
+test('C32: an older build can join a list of new builds after a delete and a forced cluster, because only a conflict raises the level', async () => {
+  const scene = await Scene.open()
+  const { laptop, phone } = await scene.twoVoters()
+  const milk = phone.replica.agreed.view().items[0]!
+  await scene.give(phone, add('tea'))
+  expect(await scene.give(phone, { type: 'delete', id: milk.id, if: [conditionOf(milk)] })).toMatchObject({ ok: true })
+  scene.laptop.net.get('b')!.cut(['a'])
+  await scene.until(() => phone.canGoOn)
+  await phone.goOn()
+  await scene.give(phone, add('salt'))
+  scene.laptop.net.get('b')!.heal()
+  await scene.until(() => texts(laptop).length === 2 && laptop.host.cluster === phone.host.cluster)
+
+  const replication = { ...REPLICA, levels: { min: 1, max: EAGER_LEVEL } }
+  const opened = ListLives.open({ ...scene.options(new Machine(), 'older'), replication }, () => {})
+  await scene.pass(50)
+  const older = await opened
+  await scene.until(() => texts(older).length === 2)
+  expect(await scene.give(older, add('rice'))).toMatchObject({ ok: true })
 })

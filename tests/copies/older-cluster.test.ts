@@ -6,7 +6,7 @@ import type { ListLife } from '../../shared/open-list/list-kind.ts'
 import { underWay } from '../../shared/open-list/under-way.ts'
 import { mint } from '../../shared/host/birth.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
-import { LEVELS, PAST_LEVEL, TAKE_LEVEL } from '../../shared/limits.ts'
+import { EAGER_LEVEL, PAST_LEVEL, TAKE_LEVEL } from '../../shared/limits.ts'
 import { forLevel } from '../../shared/list/commands.ts'
 import type { Item } from '../../shared/list/list.ts'
 import { packCommand, unpackCommand } from '../../shared/wire/commands.ts'
@@ -79,7 +79,7 @@ test('C21: edits that are made while a tab moves to a cluster at a lower level a
   const scene = await Scene.open()
   const { phone, tablet } = await withOlder(scene, PAST_LEVEL - 1)
   await phone.goOn()
-  await scene.until(() => phone.replica.level === LEVELS.max)
+  await scene.until(() => phone.replica.level === EAGER_LEVEL)
   scene.laptop.net.get('b')!.heal()
   const given: string[] = []
   let hidden = 0
@@ -124,7 +124,7 @@ test.each([
   const laptop = await scene.tab(scene.laptop, 'a')
   await scene.give(laptop, add('milk'))
   const guest = await scene.tab(new Machine(), 'g', () => {}, {}, null)
-  await scene.until(() => texts(guest).length === 1 && guest.replica.level === LEVELS.max)
+  await scene.until(() => texts(guest).length === 1 && guest.replica.level === EAGER_LEVEL)
   laptop.leave()
   scene.laptop.net.crash('a')
   if (isElsewhere) await scene.phone.newcomer('empty', 'f'.repeat(32))
@@ -148,7 +148,7 @@ test('C13: a voter whose page is older is not refused, because the others may ne
   const phone = await scene.tab(scene.phone, 'b')
   const tablet = new Machine()
   const third = await scene.tab(tablet, 'c')
-  await scene.until(() => [laptop, phone, third].every((one) => one.status.voters.length === 3 && one.replica.level === LEVELS.max))
+  await scene.until(() => [laptop, phone, third].every((one) => one.status.voters.length === 3 && one.replica.level === EAGER_LEVEL))
   third.leave()
   const options = scene.options(tablet, 'd')
   const again = await ListLives.open(
@@ -175,7 +175,7 @@ test('C19, G7: a take is there again once the last older page is gone, though it
   scene.laptop.net.get('a')!.cut(['b'])
   await scene.until(() => phone.canGoOn)
   await phone.goOn()
-  await scene.until(() => phone.replica.level === LEVELS.max)
+  await scene.until(() => phone.replica.level === EAGER_LEVEL)
   const milk = (): Item => phone.replica.agreed.view().items[0]!
   await scene.give(phone, { type: 'take', id: milk().id, taken: true, from: null })
   scene.laptop.net.get('a')!.heal()

@@ -71,13 +71,13 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'the level is raised beyond what a learner can apply',
     'ours',
-    marks('membersOf(configurationOf(node)).map((member)', 'configurationOf(node).voters.map((member)', '#raise'),
+    marks('membersOf(configurationOf(node)).map((member)', 'configurationOf(node).voters.map((member)', 'commonLevel'),
     marks("import { membersOf } from '../raft/quorum.ts'\n", ''),
   ),
   mutant(
     'the level is raised beyond what its own build can apply',
     'ours',
-    marks('Math.min(levels.max, ...', 'Math.min(levels.max + 9, ...', '#raise'),
+    marks('Math.min(levels.max, ...', 'Math.min(levels.max + 9, ...', 'commonLevel'),
   ),
   mutant(
     'the level is raised while a change is in flight',

@@ -50,7 +50,7 @@ test.each(BUILDS)(
   async (build) => {
     const { machine, options, agreed } = await stored(build)
     // A list goes on at the least level at which lists unite, unless it has a higher one.
-    const level = build === 'c2ae9ae' || build === '17beb1e' ? REPLICA.levels.max : UNION_LEVEL
+    const level = build === 'c2ae9ae' || build === '17beb1e' ? REPLICA.eagerLevel : UNION_LEVEL
     const replication = { ...REPLICA, levels: { min: 1, max: level } }
     const list = await ListLives.open({ ...options, replication }, () => {})
     await machine.clock.pass(1_000)

@@ -9,7 +9,7 @@ import { Scene } from '../life/scene.ts'
 /** `level`: the highest one that the laptop's build knows. A text that begins with ✓ is done. */
 async function open(level: number, ...texts: readonly string[]) {
   const scene = await Scene.open(5)
-  const replication = { ...REPLICA, levels: { min: 1, max: level } }
+  const replication = { ...REPLICA, eagerLevel: level, levels: { min: 1, max: level } }
   const opening = ListLives.open({ ...scene.options(scene.laptop, 'a'), replication, isSeen: () => true }, () => {})
   await scene.pass(50)
   const laptop = await opening
