@@ -116,6 +116,8 @@ class Connection implements SendBuffer {
   /** The binary parts of the event that is arriving. socket.io holds them until the last one. */
   #attachments = 0
   #isDropped = false
+  /** Set once the connection has closed. */
+  #linger: NodeJS.Timeout | undefined
 
   constructor(socket: EngineSocket, address: string, buffers: SendBuffers, dropped: (why: DropReason) => void) {
     this.address = address
@@ -131,12 +133,15 @@ class Connection implements SendBuffer {
     socket.on('packet', (packet: Packet) => this.#received(packet))
     socket.once('close', () => {
       this.#queued = 0
-      setTimeout(() => this.#destroyOutputs(), LINGER_MS).unref()
+      this.#linger = setTimeout(() => this.#destroyOutputs(), LINGER_MS).unref()
+      this.#releaseIfDone()
     })
   }
 
   add(output: Output): void {
+    const writer: EventEmitter = output.response ?? output.stream
     this.#outputs.add(output)
+    writer.once('close', () => this.#releaseIfDone())
     // Pings of WebSocket and probes of an upgrade are answered past the queue. Unlike `on`, this does not start the stream.
     if (output.response === null) output.stream.prependListener('data', this.#update)
     this.#update()
@@ -177,7 +182,12 @@ class Connection implements SendBuffer {
     })
   }
 
+  #releaseIfDone(): void {
+    if (this.#linger !== undefined && [...this.#outputs].every(isFinished)) this.#destroyOutputs()
+  }
+
   #destroyOutputs(): void {
+    clearTimeout(this.#linger)
     for (const output of this.#outputs) if (!isFinished(output)) output.stream.destroy()
     this.#outputs.clear()
     this.#buffers.remove(this)
