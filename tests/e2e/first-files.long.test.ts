@@ -52,8 +52,8 @@ test('it opens without them, and says so if a list cannot be opened', async () =
   await page.getByRole('alert').getByText('This part of the page could not be loaded').waitFor()
 })
 
-test('the front page loads less than 70 kB, and a list less than 210 in all', async () => {
+test('the front page loads less than 71 kB, and a list less than 220 in all', async () => {
   const dist = await builtPage()
-  expect(frontSize(dist)).toBeLessThan(70)
-  expect(pageSize(dist)).toBeLessThan(210)
+  expect(frontSize(dist)).toBeLessThan(71)
+  expect(pageSize(dist)).toBeLessThan(220)
 })

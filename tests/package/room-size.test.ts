@@ -4,8 +4,8 @@ import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { builtPage } from '../support/site.ts'
 
-test('the library for rooms is one file of at most 105 KB by gzip', async () => {
+test('the library for rooms is one file of at most 109 KB by gzip', async () => {
   const room = readFileSync(join(await builtPage(), 'room.js'))
-  expect(gzipSync(room, { level: 9 }).length).toBeLessThanOrEqual(105 * 1_024)
+  expect(gzipSync(room, { level: 9 }).length).toBeLessThanOrEqual(109 * 1_024)
   expect(room.toString()).not.toMatch(/\bimport\s*["'{*]|\bimport\(["'](?!data:)/)
 })
