@@ -125,12 +125,13 @@ export class SimPage implements Station {
         if (!hasFailed && !this.#isLeaving && this.isAlive) owner.stopped(this, node)
       },
     }
+    const { eagerLevel = Infinity, checksumEvery, sessions } = owner.profile
     this.options = {
       tab: this.tab,
       room: ROOM,
       build: 'sim',
       settings: owner.settings,
-      replication: { levels: this.#build(), checksumEvery: owner.profile.checksumEvery, sessions: owner.profile.sessions },
+      replication: { levels: this.#build(), eagerLevel, checksumEvery, sessions },
       snapshotAfter: owner.profile.snapshotAfter,
       restAfter: owner.profile.restAfter,
       device: home.isKeeper === true ? 'server' : undefined,

@@ -70,6 +70,8 @@ export interface Profile {
   readonly checksumEvery: number
   /** A run takes seconds, so sessions expire in it only if few are remembered, or for a short time. */
   readonly sessions: SessionLimits
+  /** See `ReplicaSettings`. Without it, a list rises to the newest level at once. */
+  readonly eagerLevel?: number
   /** When pages begin to load a build with a newer level. Infinity: never. */
   readonly newBuildAt: Millis
   /** The share of pages that still load the old build. */

@@ -1,7 +1,7 @@
 /** One run in which devices are lost, people go on without them, whether needed or not, and all meet again. */
 import type { Millis } from '../../host/ports.ts'
 import { ListLives } from '../../open-list/list-lives.ts'
-import { LEVELS, SESSIONS, UNION_LEVEL } from '../../limits.ts'
+import { EAGER_LEVEL, LEVELS, SESSIONS, UNION_LEVEL } from '../../limits.ts'
 import { configurationOf } from '../../raft/node.ts'
 import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import { Dice } from '../dice.ts'
@@ -67,6 +67,7 @@ export function profileOf(seed: number): Profile {
     // A build of the future is one level ahead.
     newBuildAt: LEVELS.max < UNION_LEVEL ? 0 : Infinity,
     restAfter: seed % 3 === 1 ? 10_000 : Infinity,
+    eagerLevel: seed % 2 === 0 ? EAGER_LEVEL : Infinity,
     oldBuilds: 0,
     lag: 0,
     // In some runs, sessions are forgotten soon. As in real lists, there are more than are in use at the same time.

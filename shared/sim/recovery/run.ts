@@ -4,7 +4,7 @@
  */
 import { isLed } from '../../host/hosted-nodes.ts'
 import type { Millis } from '../../host/ports.ts'
-import { LIMITS, SESSIONS } from '../../limits.ts'
+import { REPLICA } from '../../limits.ts'
 import { ListLives } from '../../open-list/list-lives.ts'
 import type { SimPage } from '../page.ts'
 import { edit, goOn } from '../parted/people.ts'
@@ -41,8 +41,8 @@ const SHOWN_WITHIN: Millis = 6_000
 
 export async function runRecoverySeed({ seed, trace, fixed }: RecoveryOptions): Promise<RecoveryResult> {
   const world = new World({ seed, budget: BUDGET, trace: trace ?? null })
-  // Frequent checksums would find a divergence that the product's do not.
-  const profile = { ...profileOf(seed), checksumEvery: LIMITS.checksumEvery, sessions: SESSIONS, restAfter: 10_000 }
+  // The product's settings. More frequent checksums would find a divergence that it does not.
+  const profile = { ...profileOf(seed), ...REPLICA, restAfter: 10_000 }
   const deployment = new Deployment(world, profile)
   const dice = world.dice('people')
   const scenario = { ...drawScenario(world.dice('scenario')), ...fixed }
