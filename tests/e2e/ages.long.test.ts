@@ -74,6 +74,28 @@ test('C12, N12: a list that an older page has, too, has no takes until that page
     expect(await scene.agree()).toHaveLength(2)
   }))
 
+test('C31: beside a page of 17beb1e, Delete done from an offline tab spares what that page changed', () =>
+  stage.play(async (scene) => {
+    scene.expectTrouble(UNKNOWN_PAGE)
+    await releasedPage((await stage.machine('before-conditions')).context, '17beb1e')
+    const older = await scene.found('before-conditions', 'Older', 'Shopping')
+    for (const text of ['Milk', 'Eggs', 'Coffee']) {
+      await older.add(text)
+      await older.check(text)
+    }
+    const newer = await scene.open('newer', 'Newer', older.link)
+    await scene.seated([older, newer])
+    await scene.agree()
+    await newer.cut([older])
+    await newer.page.getByRole('button', { name: /^Delete 3 done/ }).click()
+    await older.check('Milk')
+    await older.edit('Eggs', 'Six eggs')
+    await scene.agree([older])
+    await newer.heal()
+    await newer.page.locator('.toast', { hasText: /Left 2 items alone.*Milk.*Six eggs/ }).waitFor()
+    expect(await scene.agree()).toEqual(['Milk', 'Six eggs'])
+  }))
+
 test.each(BUILDS)('G5, G7: a lost browser with the page of %s comes back, and what only it had comes in', (build) =>
   stage.play(async (scene) => {
     scene.expectTrouble(UNKNOWN_PAGE)
@@ -99,7 +121,7 @@ test.each(BUILDS)('G5, G7: a lost browser with the page of %s comes back, and wh
     await releasedPage(context, build)
     const back = await scene.open('lost', 'Back', left.link)
     // Builds before protocol 6 cannot follow a list to another cluster, so they ask their user to reload.
-    if (build !== 'c2ae9ae') {
+    if (build !== 'c2ae9ae' && build !== '17beb1e') {
       const reload = back.slip('Reload to join them').getByRole('button', { name: 'Reload' })
       await scene.until('it is asked to reload', () => reload.isVisible())
       await context.unrouteAll()
