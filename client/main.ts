@@ -3,7 +3,6 @@ import { mount, type Component } from 'svelte'
 // Before anything else listens for `pagehide`, so that open edits are submitted before the list closes.
 import './ui/browser/leaving.ts'
 import App from './ui/App.svelte'
-import { submitTypedText } from './ui/browser/closing-list.ts'
 import { missingStylesheets } from './ui/browser/stylesheets.ts'
 import { language } from './ui/languages/language.svelte.ts'
 import type { LaterParts, ListProps } from './ui/parts/later-parts.ts'
@@ -44,12 +43,14 @@ const parts: LaterParts = {
 }
 
 let listPage: Component<ListProps> | null = null
+let submitTypedText: (() => void) | null = null
 
 /** The page of a list, and the cluster behind it. */
 async function loadLists(): Promise<Lists> {
   const [{ lists }, ui] = await Promise.all([import('./state/lists.ts'), import('./ui/list/ListPage.svelte')])
   if (listPage === null) setTimeout(loadRest, REST_AFTER_MS)
   listPage = ui.default
+  submitTypedText = ui.submitTypedText
   return lists
 }
 
@@ -67,7 +68,7 @@ function loadRest(): void {
   for (const part of rest) part().catch(() => {}) // Tried again when it is opened.
 }
 
-const page = new Page(browser, loadLists, submitTypedText)
+const page = new Page(browser, loadLists, () => submitTypedText?.())
 window.flotilla = makeConsole(() => page.open, page.listeners, browser.onlookers)
 // In another language than English, nothing is drawn before its texts are there.
 if (loading.length === 0) draw()

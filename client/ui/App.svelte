@@ -3,7 +3,6 @@
   import type { Component } from 'svelte'
   import './flotilla.css'
   import { leaveToInputMethod } from './rows/composition.ts'
-  import BoundListPage from './list/BoundListPage.svelte'
   import { leaveTyped } from './list/drafts.svelte.ts'
   import Front from './front/Front.svelte'
   import Later from './parts/Later.svelte'
@@ -43,5 +42,6 @@
 {:else if screen?.at === 'practice'}
   <Later load={parts.practice} props={{ scenario: screen.scenario, onwish }} />
 {:else if screen !== null}
-  {#key screen.link}<BoundListPage ListPage={listPage()} {screen} {onwish} {parts} />{/key}
+  {@const ListPage = listPage()}
+  {#key screen.link}<ListPage {screen} {onwish} {parts} />{/key}
 {/if}

@@ -1,3 +1,7 @@
+<script lang="ts" module>
+  export { submitTypedText } from '../browser/closing-list.ts'
+</script>
+
 <script lang="ts">
   /** The page of one list: masthead, notice, title, rows, field for new items, and whatever panel or sheet is open. */
   import { onDestroy, untrack } from 'svelte'
@@ -36,22 +40,29 @@
   import Title from './Title.svelte'
   import Toast from '../parts/Toast.svelte'
   import { obeyToast, toastLabel } from './toast-acts.ts'
-  import type { Item } from '../view.ts'
+  import type { Item, Screen, Wish } from '../view.ts'
   import Waiting from '../cluster/Waiting.svelte'
   import { whoIsInSight } from '../words/cluster.ts'
   import { copying, othersCopy, WORDS } from '../words/general.ts'
   import { outOfStep, ownCopy } from '../words/going-on.ts'
   import { toastWords } from '../words/items.ts'
 
-  let { screen, onwish, parts }: ListProps = $props()
+  let { screen: newest, onwish: send, parts }: ListProps = $props()
+
+  // Timers, blur handlers and teardown can run after the address has changed. They still see this list, and their actions name it.
+  let ownScreen = untrack(() => newest)
+  const { link } = ownScreen
+  const onwish = (wish: Wish): void => send(wish, link)
+  let screen = $derived.by(() => {
+    const shown = newest as Screen | null
+    if (shown?.at === 'list' && shown.link === link) ownScreen = shown
+    return ownScreen
+  })
 
   // Anything typed must be sent before the list says farewell.
   $effect(() => beforeLeaving(() => controls.leave()))
   $effect(() => beforeListCloses(() => controls.submitBeforeClose()))
-  const controls = new Controls(
-    untrack(() => screen.link),
-    (wish) => edit(wish, notice, onwish),
-  )
+  const controls = new Controls(link, (wish) => edit(wish, notice, onwish))
   onDestroy(() => controls.end())
   const seek = new Seek(controls)
   const endSearch = () => void seek.close()

@@ -95,7 +95,8 @@ export interface NewListsProps extends Record<string, unknown> {
 
 export interface ListProps extends Record<string, unknown> {
   readonly screen: ListScreen
-  readonly onwish: (wish: Wish) => void
+  /** `link`: of the list on whose page the user acted. */
+  readonly onwish: (wish: Wish, link: string) => void
   readonly parts: LaterParts
 }
 
