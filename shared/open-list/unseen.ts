@@ -153,6 +153,9 @@ class Comparison {
     if (this.#now.level < TAKE_LEVEL) return
     const [had, has] = [old.item.holder, now.item.holder]
     const isNew = this.#hasSeen(this.#now, changedBy(old, 'holder'), this.#old) === 'no'
+    // An undo here may have brought back the very take that the old state has given up since.
+    const isGivenBack = had === undefined && has !== undefined && this.#hasSeen(this.#old, has, this.#now) === 'yes'
+    if (isNew && isGivenBack) return this.#set('holder', old, now)
     if (isNew && had !== undefined && has === undefined) this.#set('holder', old, now)
     else this.#compare('holder', old, now, had !== undefined && had !== has)
   }

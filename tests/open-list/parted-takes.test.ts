@@ -32,6 +32,18 @@ test('C19, G7: so does a give-back of an item that nobody here took since', () =
   expect(holderIn(now)).toBe(undefined)
 })
 
+test('C19, G7: a give-back comes in although somebody here took the item over and undid that', () => {
+  const { old, now } = parted()
+  for (const copy of [old, now]) copy.give('t0_ada', 2, take())
+  old.give('t0_ada', 3, { ...take('t0_ada.2'), taken: false })
+  now.give('t0_ben', 1, take('t0_ada.2'))
+  now.give('t0_ben', 2, { ...take('t0_ben.1'), back: { from: 't0_ben.1', to: 't0_ada.2' } })
+  expect(holderIn(now)).toBe('t0_ada.2')
+  expect(now.unite(old, 't0_tab')).toMatchObject({ ok: true })
+  expect(holderIn(now)).toBe(undefined)
+  expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
+})
+
 test('C19, G7: an item that both deleted is still taken when somebody restores it', () => {
   const { old, now } = parted()
   old.give('t0_ada', 2, take())
