@@ -17,8 +17,9 @@ export function conditionsHold(order: Pick<Order, 'find'>, command: Command): bo
   })
 }
 
-export function withoutConditions({ if: _, ...command }: Command): Command {
-  return command
+export function withoutConditions(command: Command): Command {
+  const { if: _, ...unconditional } = command
+  return unconditional
 }
 
 /**

@@ -15,7 +15,7 @@ afterAll(async () => {
 
 export const SOON = { timeout: 20_000 }
 
-export function newFolder(): string {
+function newFolder(): string {
   const parent = mkdtempSync(join(tmpdir(), 'decisions-'))
   cleanups.push(() => rmSync(parent, { recursive: true, force: true }))
   return join(parent, 'lists')

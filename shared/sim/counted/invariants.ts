@@ -8,9 +8,9 @@ import type { SimPage } from '../page.ts'
 import type { World } from '../world.ts'
 import { counterOf, type Counter } from './counter.ts'
 
-export const SAME_STATE = 'connected members that have applied the same index have the same state'
+const SAME_STATE = 'connected members that have applied the same index have the same state'
 export const NONE_LOST = 'every agreed command that a member still has is run in the final state'
-export const RUN_ONCE = 'no command is run twice in one state'
+const RUN_ONCE = 'no command is run twice in one state'
 
 /** How long connected members may differ after a restore. A leader has to be elected and reach them first. */
 const DETECTED_WITHIN: Millis = 10_000
