@@ -43,7 +43,7 @@ const GROUPS = [
   { name: 'page', tags: ['$initial' as const], priority: 1 },
   // These include what they need.
   { name: 'list', test: /ui.list.ListPage\.svelte$/ },
-  { name: 'cluster', test: /state.lists\.ts$/ },
+  { name: 'cluster', test: /state.list-api\.ts$/ },
 ]
 
 export default defineConfig({

@@ -4,16 +4,16 @@ import { mount, type Component } from 'svelte'
 import './ui/browser/leaving.ts'
 import App from './ui/App.svelte'
 import { missingStylesheets } from './ui/browser/stylesheets.ts'
-import { language } from './ui/languages/language.svelte.ts'
-import type { LaterParts, ListProps } from './ui/parts/later-parts.ts'
-import { keepWhereInstalled } from './ui/list/keeping.ts'
-import type { Lists } from './state/lists.ts'
+import { language } from './i18n/language.svelte.ts'
+import type { LaterParts, ListProps } from './ui/components/lazy-parts.ts'
+import { keepWhereInstalled } from './ui/list/persistent-storage.ts'
+import type { Lists } from './state/list-api.ts'
 import { Page } from './state/page.svelte.ts'
 import { openBrowser } from './tab/browser.ts'
 import { makeConsole } from './tab/console.ts'
 import type { Flotilla } from './tab/console.ts'
 import { openHereFromHomeScreen } from './tab/home-screen.ts'
-import { OPEN_LIST } from './tab/open-list-key.ts'
+import { OPEN_LIST } from './tab/context-key.ts'
 
 declare global {
   interface Window {
@@ -32,14 +32,14 @@ const browser = openBrowser()
 const parts: LaterParts = {
   sheets: async () => (await import('./ui/list/ListSheets.svelte')).default,
   share: async () => (await import('./ui/list/ShareSheet.svelte')).default,
-  bringIn: async () => (await import('./ui/bring-in/BringIn.svelte')).default,
+  bringIn: async () => (await import('./ui/import/ImportSheet.svelte')).default,
   history: async () => (await import('./ui/list/HistorySheet.svelte')).default,
   save: async () => (await import('./ui/list/SaveSheet.svelte')).default,
   saveAll: async () => (await import('./ui/front/SaveAll.svelte')).default,
-  newLists: async () => (await import('./ui/bring-in/NewLists.svelte')).default,
-  language: async () => (await import('./ui/languages/LanguageSheet.svelte')).default,
-  practice: async () => (await import('./lab/Practice.svelte')).default,
-  cluster: async () => (await import('./lab/ClusterPanel.svelte')).default,
+  newLists: async () => (await import('./ui/import/NewLists.svelte')).default,
+  language: async () => (await import('./ui/components/LanguageSheet.svelte')).default,
+  practice: async () => (await import('./visualizer/Practice.svelte')).default,
+  cluster: async () => (await import('./visualizer/ClusterPanel.svelte')).default,
 }
 
 let listPage: Component<ListProps> | null = null
@@ -47,7 +47,7 @@ let submitTypedText: (() => void) | null = null
 
 /** The page of a list, and the cluster behind it. */
 async function loadLists(): Promise<Lists> {
-  const [{ lists }, ui] = await Promise.all([import('./state/lists.ts'), import('./ui/list/ListPage.svelte')])
+  const [{ lists }, ui] = await Promise.all([import('./state/list-api.ts'), import('./ui/list/ListPage.svelte')])
   if (listPage === null) setTimeout(loadRest, REST_AFTER_MS)
   listPage = ui.default
   submitTypedText = ui.submitTypedText

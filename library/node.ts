@@ -1,20 +1,19 @@
 /** Runs one node of a cluster in this process, with the caller's state machine. */
-import { create, mint, reopen } from '../shared/host/birth.ts'
-import type { Alive } from '../shared/host/birth.ts'
+import { create, mint, reopen } from '../shared/host/node-start.ts'
+import type { Alive } from '../shared/host/node-start.ts'
 import { Host } from '../shared/host/host.ts'
 import type { Disk, OpenError, Result, Transport } from '../shared/host/ports.ts'
-import { Proposals } from '../shared/host/proposals.ts'
-import type { CommandStore } from '../shared/host/proposals.ts'
+import { Proposals, type CommandStore } from '../shared/host/proposals.ts'
 import { HostedReplica, UNKNOWN } from '../shared/host/hosted-replica.ts'
 import { SETTINGS } from '../shared/host/settings.ts'
 import { statusOf } from '../shared/host/status.ts'
 import type { Status } from '../shared/host/status.ts'
 import { LIMITS } from '../shared/limits.ts'
-import type { StateMachine } from '../shared/replica/machine.ts'
+import type { StateMachine } from '../shared/replica/state-machine.ts'
 import { sessionName } from '../shared/replica/session-name.ts'
 import type { ClusterId } from '../shared/wire/envelope.ts'
-import { systemClock } from './clock.ts'
-import { clusterOf, foundingState, REPLICATION } from './founding.ts'
+import { systemClock } from '../shared/adapters/clock.ts'
+import { clusterOf, foundingState, REPLICATION } from './bootstrap.ts'
 
 export interface NodeOptions<R> {
   /** 1 to 40 characters of `a-z 0-9 _ -`. A node that has lost its disk must not use its old id again. */

@@ -1,9 +1,9 @@
 /** `flotilla/replica`: applies the commands in a log of your own exactly once, with any state machine. */
 import { Replica } from '../shared/replica/replica.ts'
-import type { StateMachine } from '../shared/replica/machine.ts'
+import type { StateMachine } from '../shared/replica/state-machine.ts'
 import { checksum } from '../shared/wire/hash.ts'
 import { pack } from '../shared/wire/msgpack.ts'
-import { REPLICATION } from './founding.ts'
+import { REPLICATION } from './bootstrap.ts'
 
 export type { Outcome, Replica, Stop } from '../shared/replica/replica.ts'
 export type {
@@ -13,7 +13,7 @@ export type {
   ReplicaBody,
   ReplicaEntry,
   ReplicaHeader,
-} from '../shared/replica/machine.ts'
+} from '../shared/replica/state-machine.ts'
 
 /**
  * Pass the entries to `applyEntry` in the order of the log. It returns the outcome of each command. A command that is in the log more

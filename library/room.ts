@@ -1,2 +1,2 @@
 /** `flotilla`, and `/flotilla/room.js` of the signaling server: state that all tabs with one link agree on. */
-export { openRoom } from './room/in-page.ts'
+export { openRoom } from './room/open-in-browser.ts'

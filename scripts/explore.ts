@@ -5,12 +5,12 @@
 //   npm run explore -- leaving --states 2000000     farther (a million states take about 2 GB and two minutes)
 //   npm run explore -- --rules                      every rule switched off in turn, with the shortest way to harm
 import { parseArgs } from 'node:util'
-import { BROKEN_RULES } from '../tests/explore/broken-rules.ts'
+import { BROKEN_RULES } from '../tests/explore/mutants.ts'
 import type * as Entry from '../tests/explore/entry.ts'
 import { explore } from '../tests/explore/search.ts'
 import type { Report } from '../tests/explore/search.ts'
-import { WORLDS } from '../tests/explore/worlds.ts'
-import { plantIn } from '../tests/mutants/plant.ts'
+import { WORLDS } from '../tests/explore/configurations.ts'
+import { plantIn } from '../tests/mutants/inject.ts'
 
 const { values, positionals } = parseArgs({
   options: { states: { type: 'string' }, rules: { type: 'boolean', default: false } },

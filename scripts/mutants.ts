@@ -10,17 +10,18 @@
 //   npm run mutants -- --only table       writes the tables anew and plants nothing
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { isCaught, isCaughtSoon, KILLS, PAGE, pageOf, readKills } from '../tests/mutants/kills.ts'
 import type { Kill } from '../tests/mutants/kills.ts'
 import { MUTANTS } from '../tests/mutants/list.ts'
-import { misfits } from '../tests/mutants/misfits.ts'
+import { misfits } from '../tests/mutants/stale-patches.ts'
 import type { Mutant } from '../tests/mutants/mutant.ts'
 import { SURVIVORS } from '../tests/mutants/survivors.ts'
-import { isInCore, isInWorlds, swarm } from '../tests/mutants/swarm.ts'
-import type { Swarmed, Worlds } from '../tests/mutants/swarm.ts'
+import { isInCore, isInWorlds, swarm } from '../tests/mutants/simulations.ts'
+import type { Swarmed, Worlds } from '../tests/mutants/simulations.ts'
 import { NOT_LOADED, unitTests } from '../tests/mutants/units.ts'
 import type { CaughtByTest } from '../tests/mutants/units.ts'
 
@@ -161,6 +162,7 @@ async function search(planter: Planter, mutant: Mutant, worlds: Worlds, to: numb
 function write(kills: ReadonlyMap<string, Kill>): void {
   const inOrder = MUTANTS.flatMap(({ name }) => kills.get(name) ?? [])
   writeFileSync(KILLS, inOrder.map((kill) => `${JSON.stringify(kill)}\n`).join(''))
+  mkdirSync(dirname(PAGE), { recursive: true })
   writeFileSync(PAGE, pageOf(new Map(inOrder.map((kill) => [kill.name, kill]))))
 }
 

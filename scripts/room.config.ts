@@ -10,7 +10,7 @@ export default defineConfig({
   root: 'library',
   base: './',
   publicDir: false,
-  resolve: { alias: [{ find: /^\.\/(?:watching|carets)\.ts$/, replacement: at('room/unwatched.ts') }] },
+  resolve: { alias: [{ find: /^\.\/(?:trace-publisher|carets)\.ts$/, replacement: at('room/stubs.ts') }] },
   plugins: [simplePeer(), compressed()],
   worker: { format: 'es' },
   build: {

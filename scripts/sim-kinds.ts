@@ -1,15 +1,15 @@
 /** The kinds of simulated worlds. */
-import { runBareSeed } from '../shared/sim/bare/run.ts'
-import { runRoomRecoverySeed, type RoomRecoveryResult } from '../shared/sim/counted/recovery-run.ts'
-import { runPartedSeed } from '../shared/sim/parted/run.ts'
-import type { PartedVerdict } from '../shared/sim/parted/run.ts'
-import { runRecoverySeed } from '../shared/sim/recovery/run.ts'
-import { runSeed } from '../shared/sim/run.ts'
-import type { Verdict } from '../shared/sim/verdict.ts'
-import type { Trace } from '../shared/sim/world.ts'
-import { runMeshSeed } from '../tests/support/mesh-world/run.ts'
+import { runBareSeed } from '../tests/sim/core/run.ts'
+import { runRoomRecoverySeed, type RoomRecoveryResult } from '../tests/sim/room/recovery-run.ts'
+import { runPartedSeed } from '../tests/sim/recovery/run.ts'
+import type { PartedVerdict } from '../tests/sim/recovery/run.ts'
+import { runRecoverySeed } from '../tests/sim/restore/run.ts'
+import { runSeed } from '../tests/sim/harness/run.ts'
+import type { Verdict } from '../tests/sim/harness/run-result.ts'
+import type { Trace } from '../shared/sim/simulation.ts'
+import { runMeshSeed } from '../tests/sim/mesh/run.ts'
 
-export type Kind = 'whole' | 'bare' | 'mesh' | 'parted' | 'recovery' | 'rooms'
+export type Kind = 'whole' | 'bare' | 'mesh' | 'parted' | 'restore' | 'rooms'
 export type AnyVerdict = Verdict | PartedVerdict | RoomRecoveryResult
 
 export const runIn: Readonly<Record<Kind, (options: { readonly seed: number; readonly trace?: Trace }) => Promise<AnyVerdict>>> = {
@@ -17,6 +17,6 @@ export const runIn: Readonly<Record<Kind, (options: { readonly seed: number; rea
   bare: runBareSeed,
   mesh: runMeshSeed,
   parted: runPartedSeed,
-  recovery: runRecoverySeed,
+  restore: runRecoverySeed,
   rooms: runRoomRecoverySeed,
 }

@@ -9,15 +9,15 @@
 //   npm run sim -- --bare ...            worlds of cores alone, without tabs, bytes and list; they are not shrunk
 //   npm run sim -- --mesh ...            worlds whose tabs are linked as in browsers, over each other too; they are not shrunk
 //   npm run sim -- --parted ...          worlds in which devices are lost and people go on without them; they are not shrunk
-//   npm run sim -- --recovery ...        keepers and browsers whose storage is restored, emptied or damaged; they are not shrunk
+//   npm run sim -- --restore ...        keepers and browsers whose storage is restored, emptied or damaged; they are not shrunk
 //   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage; they are not shrunk
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { writeRecording } from '../shared/recording/file.ts'
-import { recordSeed } from '../shared/sim/record.ts'
-import { runSeed, scheduleOf } from '../shared/sim/run.ts'
-import { asTest, shrink } from '../shared/sim/shrink.ts'
-import type { RunOptions } from '../shared/sim/run.ts'
+import { writeRecording } from '../client/visualizer/playback/recording-file.ts'
+import { recordSeed } from '../tests/sim/harness/record.ts'
+import { runSeed, scheduleOf } from '../tests/sim/harness/run.ts'
+import { asTest, shrink } from '../tests/sim/harness/shrink.ts'
+import type { RunOptions } from '../tests/sim/harness/run.ts'
 import { runIn, type AnyVerdict, type Kind } from './sim-kinds.ts'
 import { search } from './sim-search.ts'
 
@@ -34,7 +34,7 @@ const { values } = parseArgs({
     bare: { type: 'boolean', default: false },
     mesh: { type: 'boolean', default: false },
     parted: { type: 'boolean', default: false },
-    recovery: { type: 'boolean', default: false },
+    restore: { type: 'boolean', default: false },
     rooms: { type: 'boolean', default: false },
     shrink: { type: 'boolean', default: false },
     record: { type: 'string' },
@@ -46,7 +46,7 @@ process.on('unhandledRejection', (error) => {
   process.exit(1)
 })
 
-const kind: Kind = (['bare', 'mesh', 'parted', 'recovery', 'rooms'] as const).find((flag) => values[flag]) ?? 'whole'
+const kind: Kind = (['bare', 'mesh', 'parted', 'restore', 'rooms'] as const).find((flag) => values[flag]) ?? 'whole'
 if (kind !== 'whole' && (values.record !== undefined || values.shrink)) {
   console.error('--record and --shrink are for whole worlds only.')
   process.exit(2)

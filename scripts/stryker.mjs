@@ -1,6 +1,6 @@
 // `npm run stryker`: Stryker changes the code token by token and tells which changes no test notices (docs/evidence.md).
 //
-//   npm run stryker                                shared/raft, shared/replica and shared/life
+//   npm run stryker                                shared/raft, shared/replica and shared/supervisor
 //   npm run stryker -- shared/raft/log.ts ...      these files or folders
 //
 // What was tried is kept and tried again only where code or tests changed. Stryker is fetched into artefacts/ at its first run:
@@ -54,4 +54,4 @@ async function main(places) {
 }
 
 const places = process.argv.slice(2)
-await main(places.length > 0 ? places : ['shared/raft', 'shared/replica', 'shared/life'])
+await main(places.length > 0 ? places : ['shared/raft', 'shared/replica', 'shared/supervisor'])

@@ -24,12 +24,12 @@ const LIMIT_MS = 30 * 60_000
  * real clock, so they can also have a low priority.
  */
 const PURE = [
-  ...'raft replica list wire host life copies open-list recording mesh tab state lab ui/text ui/bring-in'.split(' '),
+  ...'raft autopilot replica list wire host supervisor recovery list-client keeper mesh tab state visualizer text import'.split(' '),
   ...'scenes mutants fuzz calibration'.split(' '),
 ]
 /** For them and for the simulated worlds, which keep no state either. */
 const SHARING = ['--no-isolate']
-/** How many simulated worlds (tests/sim/swarm.ts) and damaged inputs of each kind (tests/fuzz/rounds.ts) are tried. */
+/** How many simulated worlds (tests/sim/full-stack.ts) and damaged inputs of each kind (tests/fuzz/rounds.ts) are tried. */
 const QUICK = { WORLDS: '200', FUZZ: '20000' }
 const ALL = { WORLDS: '2000', FUZZ: '200000' }
 const LONG = '**/*.long.test.ts'

@@ -4,12 +4,12 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import type { Duplex } from 'node:stream'
 import { ROOMS, type IceServer } from '../shared/signaling.ts'
-import { SERVER_LIMITS } from './limits.ts'
+import { SERVER_LIMITS } from './signaling/limits.ts'
 import { logNothing } from './log.ts'
-import { pathOf, readLibrary } from './site.ts'
-import type { SignalingHere } from './residents.ts'
-import { Switchboard } from './switchboard.ts'
-import { takeOff } from './ways-in.ts'
+import { pathOf, readLibrary } from './http/static-site.ts'
+import type { SignalingHere } from './signaling/virtual-peers.ts'
+import { Switchboard } from './signaling/socket-server.ts'
+import { takeOff } from './http/listeners.ts'
 
 const OURS = [`${ROOMS}room.js`, `${ROOMS}socket.io/`]
 

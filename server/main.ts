@@ -1,13 +1,13 @@
 /** Starts the server with settings from the environment. Everything else is in server.ts, which tests start in their own process. */
 import { X509Certificate } from 'node:crypto'
 import { join } from 'node:path'
-import { addressesOutside, localName } from './addresses.ts'
-import { ownCertificate, type Certificate } from './certificate.ts'
+import { addressesOutside, localName } from './http/public-urls.ts'
+import { ownCertificate, type Certificate } from './http/certificate.ts'
 import { logToStdout, reasonOf } from './log.ts'
 import { startServer } from './server.ts'
 import { readSettings, type ServerSettings } from './settings.ts'
 import { closeOnSignals } from './shutdown.ts'
-import { whyNoPort } from './ways-in.ts'
+import { whyNoPort } from './http/listeners.ts'
 
 // LevelDB creates its files with the default mode, and they hold the links of lists.
 process.umask(0o077)

@@ -2,19 +2,19 @@
 import { createServer, type Server as HttpServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { ROOMS, type IceServer } from '../shared/signaling.ts'
-import { addressHere, addressesOutside, isFromHere, localName } from './addresses.ts'
-import { answerJson, Health } from './health.ts'
+import { addressHere, addressesOutside, isFromHere, localName } from './http/public-urls.ts'
+import { answerJson, Health } from './http/health.ts'
 import type { KeeperLimits } from './keeper/keeper.ts'
 import type { KeeperService } from './keeper/service.ts'
-import type { Neighbours } from './neighbours.ts'
-import type { TakeSeat } from './residents.ts'
-import { SERVER_LIMITS, type ServerLimits } from './limits.ts'
+import type { Neighbours } from './signaling/redis-bridge.ts'
+import type { TakeSeat } from './signaling/virtual-peers.ts'
+import { SERVER_LIMITS, type ServerLimits } from './signaling/limits.ts'
 import { logNothing, type Logger } from './log.ts'
 import { countingFailures, Problems } from './problems.ts'
-import { contentSecurityPolicy, originsOf, pathOf, readSite, withItsHash } from './site.ts'
+import { contentSecurityPolicy, originsOf, pathOf, readSite, withItsHash } from './http/static-site.ts'
 import { startStun, type StunServer } from './stun.ts'
-import { Switchboard } from './switchboard.ts'
-import { openHttps, socketsOf, takeOff, type HttpsOptions, type SecureWay } from './ways-in.ts'
+import { Switchboard } from './signaling/socket-server.ts'
+import { openHttps, socketsOf, takeOff, type HttpsOptions, type SecureWay } from './http/listeners.ts'
 
 export interface ServerOptions {
   /** 0 uses any free port. */
@@ -134,7 +134,7 @@ function isOwnPort({ publicUrl, https }: ServerOptions): boolean {
 
 async function findNeighbours({ redis }: ServerOptions, log: Logger): Promise<Neighbours | null> {
   if (redis === undefined) return null
-  const { Neighbours } = await import('./neighbours.ts')
+  const { Neighbours } = await import('./signaling/redis-bridge.ts')
   return Neighbours.connect(redis, log)
 }
 

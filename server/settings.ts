@@ -5,8 +5,8 @@ import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import type { IceServer } from '../shared/signaling.ts'
-import type { Certificate } from './certificate.ts'
-import { originsOf } from './site.ts'
+import type { Certificate } from './http/certificate.ts'
+import { originsOf } from './http/static-site.ts'
 
 export interface ServerSettings {
   readonly port: number

@@ -5,7 +5,7 @@
 import { createSocket, type Socket } from 'node:dgram'
 import { lookup } from 'node:dns/promises'
 import { isIPv4 } from 'node:net'
-import { addressBytes } from './address.ts'
+import { addressBytes } from './ip-address.ts'
 
 const HEADER = 20
 const BINDING_REQUEST = 0x0001

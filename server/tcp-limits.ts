@@ -1,7 +1,7 @@
 /** Limits open TCP connections. Idle ones are kept for minutes, and each takes a file descriptor that the keeper's database may need. */
 import type { Server as HttpServer } from 'node:http'
 import type { Socket } from 'node:net'
-import { addressKey } from './address.ts'
+import { addressKey } from './ip-address.ts'
 
 /** The event by which the https server tells the http server of a TCP connection. */
 export const HTTPS_CONNECTION = 'https-connection'

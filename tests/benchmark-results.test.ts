@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { ratiosOf } from './bench/beside.ts'
+import { ratiosOf } from './bench/compare-commits.ts'
 import { withFigures } from './bench/readme-figures.ts'
 import { PAGE, README, pageOf, readResults } from './bench/results.ts'
 

@@ -1,9 +1,11 @@
 /** What the list remembers of one item, as the page tells it. */
 import type { Command, CommandId } from '../../shared/list/commands.ts'
-import { changedBy } from '../../shared/list/order.ts'
-import type { Setters, Slot } from '../../shared/list/order.ts'
-import type { Past } from '../../shared/list/past.ts'
-import type { ItemDeed, ItemHistory, Millis, Person } from '../ui/view.ts'
+import { changedBy, type Setters, type Slot } from '../../shared/list/order.ts'
+import type { Past } from '../../shared/list/history.ts'
+import type { ItemDeed, ItemHistory, Millis, Person, ItemId, View } from '../view.ts'
+import type { OpenLife } from '../../shared/list-client/queries.ts'
+import type { People } from './people.ts'
+import { ownerSession } from './overwritten-text.ts'
 
 const MINUTE_MS = 60_000
 const CHANGES = {
@@ -61,4 +63,42 @@ function stateOf({ item, deleted }: Slot, what: Exclude<keyof Setters, 'place'>)
 /** The clock of another device may be ahead. */
 function timeOf(minutes: number | null): Millis | null {
   return minutes === null ? null : Math.min(minutes * MINUTE_MS, Date.now())
+}
+
+// Who made the items as they are, as the list remembers it: their words, their ticks, and deletions.
+
+export type WhoDidWhat = Pick<View, 'deletedBy' | 'deleted' | 'did' | 'history'>
+
+export function whoDidWhat(life: Pick<OpenLife, 'replica'>, people: People): WhoDidWhat {
+  const slotOf = (id: ItemId): Slot | null => life.replica.agreed.order.find(id)
+  const personOf = (command: CommandId): Person | null => people.ofSession(ownerSession(command))
+  const deletedBy = (id: ItemId): Person | null => {
+    const slot = slotOf(id)
+    return slot?.deleted === true ? personOf(changedBy(slot, 'presence')) : null
+  }
+  return {
+    deletedBy,
+    deleted() {
+      const all = [...life.replica.agreed.tombstones].toReversed().flatMap((id) => slotOf(id)?.item ?? [])
+      return all.map(({ id, text, done }) => ({ id, text, done, by: deletedBy(id), at: deletedAt(life.replica.agreed.past, id) }))
+    },
+    history(id) {
+      const { past } = life.replica.agreed
+      const slot = slotOf(id)
+      return slot === null || past === null ? null : historyOf(slot, past, personOf)
+    },
+    did(id) {
+      const slot = slotOf(id)
+      if (slot === null) return []
+      const steps = [
+        ['added', id],
+        ['edited', changedBy(slot, 'text')],
+        [slot.item.done ? 'finished' : 'reopened', changedBy(slot, 'done')],
+      ] as const
+      return steps.flatMap(([did, command]) => {
+        const by = did !== 'added' && command === id ? null : personOf(command)
+        return by === null ? [] : [{ by, did }]
+      })
+    },
+  }
 }

@@ -1,13 +1,13 @@
 /** The items as the page draws them: agreed, pending or refused. Each stays the same object while nothing about it changes. */
-import type { StoredIn } from '../../shared/open-list/for-page.ts'
+import type { StoredIn } from '../../shared/list-client/queries.ts'
 import type { Index } from '../../shared/raft/types.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import type { Item as ListItem } from '../../shared/list/list.ts'
-import type { Overlay } from '../../shared/list/overlay.ts'
+import type { Overlay } from '../../shared/list/optimistic.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, CommandId } from '../../shared/list/commands.ts'
-import type { Holder, Item, ItemId, Person, Standing, Stored } from '../ui/view.ts'
+import type { Holder, Item, ItemId, Person, Standing, Stored } from '../view.ts'
 
 const AGREED: Standing = { is: 'agreed' }
 

@@ -1,35 +1,41 @@
 /** The state of one open list for the page. It is not reactive: its owner asks for a view once a frame. */
-import type { ListRecord, Person as Known } from '../../shared/life/ports.ts'
+import type { ListRecord, Person as Known } from '../../shared/supervisor/ports.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
-import type { ListLivesWatch } from '../../shared/open-list/list-lives.ts'
-import { callMe, companyOf, isElecting, isMain, isResting, lastChangeIn, membersIn, storedIn } from '../../shared/open-list/for-page.ts'
-import type { AppliedCommand, United } from '../../shared/open-list/list-replica.ts'
-import { commandId } from '../../shared/list/commands.ts'
-import type { CommandResult } from '../../shared/list/commands.ts'
+import type { ListLivesWatch } from '../../shared/list-client/list-client.ts'
+import {
+  callMe,
+  companyOf,
+  isElecting,
+  isMain,
+  isResting,
+  lastChangeIn,
+  membersIn,
+  storedIn,
+  theirCarets,
+  type Hosting,
+} from '../../shared/list-client/queries.ts'
+import type { AppliedCommand, United } from '../../shared/list-client/list-replica.ts'
+import { commandId, type CommandResult, type CommandId } from '../../shared/list/commands.ts'
 import { isOf } from '../../shared/replica/session-name.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent } from '../tab/console.ts'
 import { withoutRoom } from '../tab/ports.ts'
-import { openList } from '../tab/open-list.ts'
-import type { OpenList } from '../tab/open-list.ts'
-import type { ListView, Notice, View } from '../ui/view.ts'
-import { Arrival } from './arrival.ts'
+import { openList, type OpenList } from '../tab/open-list.ts'
+import type { ListView, Notice, View, Typist } from '../view.ts'
+import { Arrival } from './join-progress.ts'
 import { Edits } from './edits.ts'
-import { fleetOf, missingTabs, statusIn } from './fleet.ts'
-import { GoingOnState } from './going-on.ts'
+import { fleetOf, missingTabs, statusIn } from './cluster-view.ts'
+import { GoingOnState } from './recovery.ts'
 import { Items } from './items.ts'
-import { MajorityWatch } from './majority.ts'
-import { NewsOfOthers } from './news-of-others.ts'
-import { hasNoRoom, noticesOf } from './notices.ts'
-import { OwnTabs } from './own-tabs.ts'
+import { NewsOfOthers } from './activity-feed.ts'
+import { hasNoRoom, noticesOf, setTold } from './notices.ts'
+import { OwnTabs } from './practice-guide.ts'
 import { People } from './people.ts'
-import { commandsReceived } from './received.ts'
-import { Refusals } from './refusals.ts'
-import { ReplacedWords } from './replaced-words.ts'
+import { Refusals } from './refused-edits.ts'
+import { ReplacedWords } from './overwritten-text.ts'
 import { Takes } from './takes.ts'
-import { setTold } from './told-once.ts'
-import { typistsIn } from './typists.ts'
-import { whoDidWhat, type WhoDidWhat } from './who-did-what.ts'
+import { whoDidWhat, type WhoDidWhat } from './item-history.ts'
+import { entriesTaken, type Transition } from '../../shared/host/transition.ts'
 
 /** How long a list that is being closed waits for its pending edits. */
 const DRAIN_MS = 500
@@ -311,4 +317,46 @@ export class ListState {
     this.#news.add(command, { by: this.#people.ofSession(session), item: result.id, text })
     this.takes.heard(applied)
   }
+}
+
+/** Measures how long this tab has been without a majority, and counts the edits that it kept meanwhile. */
+class MajorityWatch {
+  /** Null while a majority is connected. */
+  #missingSince: number | null = null
+  #kept = 0
+
+  get missingSince(): number | null {
+    return this.#missingSince
+  }
+
+  /**
+   * Once all edits that were kept without a majority are agreed, returns their number. Otherwise 0. `pending`: the number of edits that
+   * are not agreed yet.
+   */
+  look(isThere: boolean, pending: number, now: number): number {
+    if (!isThere) {
+      this.#missingSince ??= now
+      this.#kept = Math.max(this.#kept, pending)
+      return 0
+    }
+    this.#missingSince = null
+    const agreed = pending === 0 ? this.#kept : 0
+    if (pending === 0) this.#kept = 0
+    return agreed
+  }
+}
+
+/** The commands that a node received in this turn. They may still be replaced. */
+function commandsReceived(transition: Transition): readonly CommandId[] {
+  return entriesTaken(transition).flatMap(({ body }) => {
+    if (body.type !== 'command') return []
+    const { session, seq } = body.command.header
+    return [commandId(session, seq)]
+  })
+}
+
+// Who types where in other tabs, as the page shows it.
+
+function typistsIn(life: Hosting, people: People, me: { readonly id: string }): readonly Typist[] {
+  return theirCarets(life).map(({ tab, person, item, at }) => ({ tab, by: people.person(person), me: person.id === me.id, item, at }))
 }

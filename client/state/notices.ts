@@ -1,12 +1,10 @@
 /** What the page must say about the state of things; the page shows one, by rank. */
-import { canOthersAgree, companyOf, isBehind } from '../../shared/open-list/for-page.ts'
-import type { OpenLife } from '../../shared/open-list/for-page.ts'
-import type { Phase } from '../../shared/life/options.ts'
+import { canOthersAgree, companyOf, isBehind, type OpenLife } from '../../shared/list-client/queries.ts'
+import type { Phase } from '../../shared/supervisor/options.ts'
 import type { Status } from '../../shared/host/status.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
-import type { Fleet, Notice, OwnTabsStep, Person } from '../ui/view.ts'
-import { secureLink } from './secure-link.ts'
-import { isTold } from './told-once.ts'
+import type { Fleet, Notice, OwnTabsStep, Person } from '../view.ts'
+import { read, write } from '../storage/web-storage.ts'
 
 /** Shorter times without a majority are caused by elections and slow links, and are not worth a notice. */
 const TOO_FEW_AFTER_MS = 1_500
@@ -118,4 +116,28 @@ const isGuest = (life: OpenLife): boolean => !companyOf(life).own.votes
 function canLend(life: OpenLife): boolean {
   const { phase } = life
   return !(phase.at === 'stopped' && phase.why.why === 'storage') && canOthersAgree(life)
+}
+
+/** The https address of this page, as its server says. Null if there is none, or if this page is as secure. */
+function secureLink(): string | null {
+  if (globalThis.isSecureContext) return null
+  const told = document.querySelector<HTMLMetaElement>('meta[name=secure]')?.content
+  if (told === undefined) return null
+  // The server names either a port of the same host or the address of a proxy.
+  const folder = /^\d+$/.test(told) ? `https://${location.hostname}:${told}/` : told
+  return folder + location.hash
+}
+
+// Notices that a browser shows only until somebody has answered them.
+
+const KEYS: { readonly [is in Notice['is']]?: string } = { twin: 'flotilla:twin-seen', opened: 'flotilla:name-seen' }
+
+function isTold(notice: Notice['is']): boolean {
+  const key = KEYS[notice]
+  return key !== undefined && read('localStorage', key) !== null
+}
+
+export function setTold(notice: Notice['is']): void {
+  const key = KEYS[notice]
+  if (key !== undefined) write('localStorage', key, 'yes')
 }

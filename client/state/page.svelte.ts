@@ -1,19 +1,17 @@
 /** The state of the running page as a rune: the screen that the address names, updated at most once an animation frame. */
-import { formatLink, parseFragment } from '../../shared/wire/link.ts'
-import type { Link, LinkPage } from '../../shared/wire/link.ts'
+import { formatLink, parseFragment, type Link, type LinkPage } from '../../shared/wire/share-link.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent, Listeners } from '../tab/console.ts'
 import type { OpenList } from '../tab/open-list.ts'
-import { forgetKey } from '../ui/browser/storage.ts'
-import type { FrontProblem, FrontScreen, ListCopy, PracticeScreen, Screen, Wish } from '../ui/view.ts'
-import { EMPTY_FRONT, linkTo, personOf, summaries, whyNotFounded } from './front.ts'
-import { ListMemory } from './list-memory.ts'
+import { forgetKey } from '../storage/web-storage.ts'
+import type { FrontProblem, FrontScreen, ListCopy, PracticeScreen, Screen, Wish } from '../view.ts'
+import { EMPTY_FRONT, linkTo, personOf, summaries, whyNotFounded } from './front-page.ts'
+import { ListMemory } from './list-metadata.ts'
 import type { ListState } from './list-state.ts'
-import type { Lists } from './lists.ts'
-import { Pacer, documentFrames } from './pacer.ts'
-import { scenarioIn } from './practice-address.ts'
-import { isOfPage, type PageWish } from './page-wishes.ts'
-import { cleanFragment, isLink, isLinkAsName, readAddress, readLink } from '../../shared/wire/wrapped-link.ts'
+import type { Lists } from './list-api.ts'
+import { Pacer, documentFrames } from './render-scheduler.ts'
+import { isOfPage, type PageWish } from './page-actions.ts'
+import { cleanFragment, isLink, isLinkAsName, readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
 
 const RESTLESS_MS = 250
 /** While no list is open, or the cluster rests. */
@@ -326,4 +324,11 @@ export class Page {
 function practiceScreen(): PracticeScreen | null {
   const scenario = scenarioIn(location.hash)
   return scenario === null ? null : { at: 'practice', scenario }
+}
+
+// `#practice` and `#practice/<scenario>`. No list can have such an address, because secrets are longer.
+
+/** The scenario in the fragment of an address, perhaps an empty string. Null if the address does not lead to practice. */
+function scenarioIn(fragment: string): string | null {
+  return /^#practice(?:\/([\w-]*))?$/.exec(fragment)?.[1] ?? (fragment === '#practice' ? '' : null)
 }

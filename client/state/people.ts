@@ -1,12 +1,12 @@
 /** The people behind tabs and nodes, as their HELLOs say. They are remembered after they have gone, and over a reload of this page. */
-import type { Company, ListMember } from '../../shared/open-list/for-page.ts'
+import type { Company, ListMember } from '../../shared/list-client/queries.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { isOf } from '../../shared/replica/session-name.ts'
-import type { KnownMember, ListRecord, Person as Known } from '../../shared/life/ports.ts'
-import { flagOf, flagsOf, HUES, PATTERNS } from '../ui/flags.ts'
-import type { Flag, Person } from '../ui/view.ts'
-import { calledBy } from '../ui/words/called.ts'
-import { Boats } from './boats.ts'
+import type { KnownMember, ListRecord, Person as Known } from '../../shared/supervisor/ports.ts'
+import { flagOf, flagsOf, HUES, PATTERNS } from '../flags.ts'
+import type { Flag, Person } from '../view.ts'
+import { calledBy } from '../i18n/default-names.ts'
+import { Boats } from './tab-badges.ts'
 
 /** Who is here is stored at most this often. */
 const MINUTE_MS = 60_000

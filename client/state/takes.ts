@@ -1,12 +1,12 @@
 /** Who has which item, as the page shows it, and what becomes of the user's own takes. */
-import type { OpenLife } from '../../shared/open-list/for-page.ts'
-import type { AppliedCommand } from '../../shared/open-list/list-replica.ts'
+import type { OpenLife } from '../../shared/list-client/queries.ts'
+import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { TAKE_LEVEL } from '../../shared/limits.ts'
 import type { CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
-import type { Holder, Person, Wish } from '../ui/view.ts'
+import type { Holder, Person, Wish } from '../view.ts'
 import type { Edits } from './edits.ts'
-import { ownerSession } from './replaced-words.ts'
+import { ownerSession } from './overwritten-text.ts'
 
 /** Whoever waited longer than this for an item is told that they have it. */
 const LATE_MS = 2_000

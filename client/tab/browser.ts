@@ -1,9 +1,8 @@
 /** This browser, as the page of lists sees it. Created once for each page. */
 import type { PlainTransition } from '../../shared/host/transition.ts'
-import { pageSources, TabClock } from './clock.ts'
+import { pageSources, TabClock } from '../../shared/adapters/clock.ts'
 import { portsOfBrowser, type Ports } from './ports.ts'
-import { isPrivateWindow } from './private-window.ts'
-import { storePage, type NewerBuild } from './stored-page.ts'
+import { storePage, type NewerBuild } from './offline-cache.ts'
 
 export interface Browser extends Ports {
   /** True if this window is known to forget everything when it is closed. */
@@ -23,4 +22,20 @@ export function openBrowser(): Browser {
   let isKnownPrivate = false
   void isPrivateWindow().then((is) => (isKnownPrivate = is))
   return { ...portsOfBrowser(clock), isPrivate: () => isKnownPrivate, newerBuild: storePage(), onlookers: new Set() }
+}
+
+/**
+ * Whether this window forgets everything when it is closed. Firefox and Safari give private windows no file system, and say so without
+ * asking the user. Chromium (156) lets pages find out nothing about incognito windows. The answer is then false, because a wrong warning
+ * would be worse.
+ */
+export async function isPrivateWindow(storage: StorageManager | undefined = globalThis.navigator?.storage): Promise<boolean> {
+  if (storage?.getDirectory === undefined) return false
+  try {
+    await storage.getDirectory()
+    return false
+  } catch (error) {
+    // Firefox: SecurityError. Safari: UnknownError, "for an unknown transient reason".
+    return error instanceof DOMException && (error.name === 'SecurityError' || /unknown transient reason/.test(error.message))
+  }
 }

@@ -1,7 +1,7 @@
 /** `flotilla` in the console: the page's stable interface for scripts and tests (docs/console.md). */
 import type { Status } from '../../shared/host/status.ts'
-import type { Consistency, ListRead } from '../../shared/open-list/read-list.ts'
-import { underWay } from '../../shared/open-list/under-way.ts'
+import type { Consistency, ListRead } from '../../shared/list-client/list-client.ts'
+import { underWay } from '../../shared/list-client/pending-commands.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
 import { END } from '../../shared/list/commands.ts'
 import type { Onlookers, SeenTransition } from './browser.ts'

@@ -4,8 +4,8 @@
  */
 import type { Clock } from '../../shared/host/ports.ts'
 import type { Status } from '../../shared/host/status.ts'
-import { nodeLock } from '../../shared/life/held-locks.ts'
-import type { ListRecord } from '../../shared/life/ports.ts'
+import { nodeLock } from '../../shared/supervisor/held-locks.ts'
+import type { ListRecord } from '../../shared/supervisor/ports.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
 import type { Browser } from './browser.ts'
 import { openList } from './open-list.ts'

@@ -1,6 +1,6 @@
 /** The Locks adapter: Web Locks, which the browser releases when a document dies, and a channel to ask which pages are alive. */
 import type { NodeId } from '../../shared/host/ports.ts'
-import type { HeldLock, Locks } from '../../shared/life/ports.ts'
+import type { HeldLock, Locks } from '../../shared/supervisor/ports.ts'
 
 const CHANNEL = 'flotilla-hosts'
 /** A running page answers within a few milliseconds. If a busy one answers too late, this tab only waits longer for the lock. */

@@ -1,25 +1,25 @@
 /** An open list in this tab, connected to the others by a real mesh. It ends when the page closes. */
-import { canLink, type LaterMesh } from '../mesh/later.ts'
-import { openLoaded } from '../mesh/loaded.ts'
-import { Obstacles, type Obstacle } from '../mesh/obstacle.ts'
-import type { Reach } from '../mesh/owner.ts'
-import type { Way } from '../mesh/types.ts'
+import { canLink, type LaterMesh } from '../network/lazy-mesh.ts'
+import { openLoaded } from '../network/load-mesh.ts'
+import { Obstacles, type Obstacle } from '../network/ice-diagnostics.ts'
+import type { Reach } from '../../shared/mesh/options.ts'
+import type { Way } from '../../shared/mesh/types.ts'
 import type { Clock, TabId } from '../../shared/host/ports.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import { plainTransition, type Transition } from '../../shared/host/transition.ts'
 import { KeepRequests } from '../../shared/keeper/keep-requests.ts'
-import type { LifeOptions } from '../../shared/life/options.ts'
+import type { LifeOptions } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
-import { ListLives } from '../../shared/open-list/list-lives.ts'
-import type { ListLivesWatch } from '../../shared/open-list/list-lives.ts'
+import { ListLives, type ListLivesWatch } from '../../shared/list-client/list-client.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
-import { isPractice } from '../../shared/wire/link.ts'
+import { isPractice } from '../../shared/wire/share-link.ts'
 import type { Browser } from './browser.ts'
-import { bytesOf } from './command-bytes.ts'
-import { Faults } from './faults.ts'
-import { isOlderMember } from './older-member.ts'
-import { OnServer, rememberedStop } from './on-server.ts'
+import { bytesOf } from './encode-command.ts'
+import { Faults } from './practice-faults.ts'
+import { OnServer, rememberedStop } from './keeper-request.ts'
 import { openInTab } from './open-in-tab.ts'
+import { configurationOf, type RaftNode } from '../../shared/raft/node.ts'
+import { decodeHello } from '../../shared/wire/hello.ts'
 
 export interface OpenList {
   readonly secret: string
@@ -116,3 +116,21 @@ function tell(transition: Transition, { onlookers }: Browser, told: ListLivesWat
 }
 
 const isLong = (way: Way): boolean => way !== 'straight' && way !== 'near'
+
+// Tabs of older builds do not prove that they know the link's secret. Some of them are answered all the same.
+
+/** From this level on, every build proves it. */
+const PROVEN_LEVEL = 3
+
+/**
+ * True if the tab hosts a member of this list that has an older build, according to our log. Node ids are random, so somebody who was
+ * never on the list does not know any. Without a log the answer is false: a tab that is looking for a list accepts it only from tabs that
+ * prove the secret.
+ */
+export function isOlderMember(main: RaftNode | null, hello: Uint8Array): boolean {
+  const read = decodeHello(hello)
+  if (main === null || !read.ok) return false
+  const hosted = new Set(read.value.hosted.map(({ node }) => node))
+  const { voters, learners } = configurationOf(main)
+  return [...voters, ...learners].some(({ node, levels }) => levels.max < PROVEN_LEVEL && hosted.has(node))
+}

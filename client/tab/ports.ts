@@ -1,12 +1,12 @@
 /** What the nodes of a page need from this browser: clock, disk, locks and stored data. */
-import { journalDisk } from '../disk/journal.ts'
-import { mintId } from '../disk/id.ts'
-import { portsInMemory } from '../disk/memory.ts'
-import { OriginDatabase } from '../disk/origin.ts'
-import { DatabaseOutbox } from '../disk/outbox.ts'
-import { DatabaseRegistry } from '../disk/registry.ts'
-import type { LifePorts } from '../../shared/life/options.ts'
-import type { TabClock } from './clock.ts'
+import { journalDisk } from '../storage/journal.ts'
+import { mintId } from '../../shared/adapters/random-id.ts'
+import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
+import { OriginDatabase } from '../storage/origin-database.ts'
+import { DatabaseOutbox } from '../storage/outbox.ts'
+import { DatabaseRegistry } from '../storage/registry.ts'
+import type { LifePorts } from '../../shared/supervisor/options.ts'
+import type { TabClock } from '../../shared/adapters/clock.ts'
 import { WebLocks } from './locks.ts'
 
 export interface Ports extends LifePorts {

@@ -5,11 +5,11 @@
   import { leaveToInputMethod } from './rows/composition.ts'
   import { leaveTyped } from './list/drafts.svelte.ts'
   import Front from './front/Front.svelte'
-  import Later from './parts/Later.svelte'
-  import type { LaterParts, ListProps } from './parts/later-parts.ts'
+  import Later from './components/Lazy.svelte'
+  import type { LaterParts, ListProps } from './components/lazy-parts.ts'
   import { keepFocus } from './browser/kept-focus.ts'
   import { bearTranslation } from './browser/translation.ts'
-  import type { Screen, Wish } from './view.ts'
+  import type { Screen, Wish } from '../view.ts'
 
   interface Props {
     /** Null while there is nothing to show yet. */

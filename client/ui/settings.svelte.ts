@@ -1,5 +1,5 @@
 /** The user's settings for this browser: theme and single-key shortcuts. Stored in localStorage if possible. */
-import { read, write } from './browser/storage.ts'
+import { read, write } from '../storage/web-storage.ts'
 
 export type Theme = 'system' | 'light' | 'dark'
 

@@ -1,5 +1,5 @@
 /** The link of a room. Its secret comes after the `#`, which browsers never send to a server. */
-import { isSecret } from '../../shared/wire/link.ts'
+import { isSecret } from '../../shared/wire/share-link.ts'
 
 /** The secret in a link, or in the page's address. Null if a new room is wanted. */
 export function secretIn(link: string | undefined): string | null {

@@ -1,7 +1,7 @@
 /** The member behind a room in Node. Nobody reloads a server, so it starts again by itself when its folder turns out to be restored (O9). */
-import type { RoomInFolder } from '../../server/keeper/folder.ts'
+import type { RoomInFolder } from '../../server/keeper/room-store.ts'
 import type { OpenPorts } from '../../server/keeper/ports.ts'
-import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../server/keeper/server-member.ts'
+import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../server/keeper/headless-member.ts'
 import type { RoomLives } from './open.ts'
 
 export type StartMember = (storage: OpenPorts, inTrouble: (reason: ReasonToClose) => void) => Promise<ServerMember<RoomLives>>

@@ -1,19 +1,21 @@
 /** Opens a room, or founds one, wherever the app runs. */
-import { Lives } from '../../shared/copies/lives.ts'
+import { Lives } from '../../shared/recovery/cluster-client.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
-import type { LifeOptions, LifePorts } from '../../shared/life/options.ts'
-import type { Opening, OpenLink } from '../../shared/life/open-link.ts'
+import type { LifeOptions, LifePorts } from '../../shared/supervisor/options.ts'
+import type { Opening, OpenLink } from '../../shared/supervisor/connect.ts'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
-import { roomKind } from '../../shared/room/room-kind.ts'
-import { foundRoom } from './founding.ts'
-import { Names, type Notes } from './names.ts'
-import { RoomInUse, type SomeRoom } from './room-in-use.ts'
+import { roomKind } from '../../shared/room/recovery-strategy.ts'
+import { Names, type Notes } from './known-people.ts'
+import { RoomInUse, type SomeRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
-import { Shown } from './shown.ts'
+import { Shown } from './presence.ts'
 import type { Command, RoomOptions } from './types.ts'
+import { beginWith, storeFounder } from '../../shared/supervisor/create-node.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { mintSecret } from '../../shared/wire/share-link.ts'
 
 export type SomeOptions = RoomOptions<object, Record<string, Command<object>>, object>
 export type RoomLives = Lives<RoomAnswer, RoomReplica>
@@ -88,4 +90,22 @@ function rulesOf({ commands, version = 1, upgrade }: SomeOptions, wall: () => nu
   const wrong = Object.entries(commands).find(([name, command]) => name === '' || typeof command !== 'function')
   if (wrong !== undefined) throw new Error(`The command "${wrong[0]}" is no function with a name.`)
   return { version, commands, upgrade, wall }
+}
+
+// Stores a new room in this browser. Its link exists only afterwards.
+
+/** Returns the secret of its link. */
+async function foundRoom(ports: LifePorts, replica: RoomReplica, start: unknown): Promise<string> {
+  const { clock, disk, locks, mintId, remembered } = ports
+  if (locks === null)
+    throw new Error(
+      'This browser stores nothing for this page, so it cannot begin a room. Open the page by https or at localhost, and allow its data.',
+    )
+  const secret = mintSecret(crypto.getRandomValues(new Uint8Array(16)))
+  const { room } = keysOf(secret)
+  replica.begin(start, Math.round(clock.wall()))
+  const founded = await storeFounder({ ...ports, room }, { cluster: mintId() }, (minting) => beginWith(disk, minting, replica))
+  if (founded?.ok !== true) throw new Error('This browser could not store the room. It may have no room left.', { cause: founded?.error })
+  remembered.set(room, founded.value)
+  return secret
 }

@@ -1,5 +1,5 @@
 /** The interface of `openRoom`. The package has these types for the built file. */
-import type { SignalingHere } from '../../server/residents.ts'
+import type { SignalingHere } from '../../server/signaling/virtual-peers.ts'
 
 /** What a command is told besides its argument. */
 export interface CommandContext {

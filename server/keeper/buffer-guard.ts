@@ -1,6 +1,6 @@
 /** Watches the binary buffers of the process, as the last limit for whatever members can make a keeper hold. */
 import type { Millis } from '../../shared/host/ports.ts'
-import { MEGABYTE } from '../limits.ts'
+import { MEGABYTE } from '../signaling/limits.ts'
 
 const MEASURE_EVERY: Millis = 1_000
 /** Freed buffers still count until the next garbage collection, which V8 starts after about this much growth. */

@@ -1,7 +1,7 @@
 /** The operator's commands for a folder of kept lists or rooms: `lists`, `delete`, `backup`, `restore` and `repair`. */
 import { existsSync } from 'node:fs'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { isLink, readLink } from '../../shared/wire/wrapped-link.ts'
+import { isLink, readLink } from '../../shared/wire/share-link-parser.ts'
 import { logNothing, reasonOf } from '../log.ts'
 import { Problems } from '../problems.ts'
 import { readSettings } from '../settings.ts'

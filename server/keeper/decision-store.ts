@@ -2,7 +2,7 @@
 import type { Millis } from '../../shared/host/ports.ts'
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import { isDecisionNumber } from '../../shared/signaling.ts'
-import { STOP_LASTS } from '../residents.ts'
+import { STOP_LASTS } from '../signaling/virtual-peers.ts'
 import type { KeeperStorage, KeyChange } from './storage.ts'
 
 /**

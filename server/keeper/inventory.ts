@@ -1,5 +1,5 @@
 /** What a keeper's folder holds. It is read from the files, so another process may be using the folder. */
-import { decodeRecord } from '../../shared/wire/record.ts'
+import { decodeRecord } from '../../shared/wire/journal-record.ts'
 import { inspectFolder } from './folder-files.ts'
 import { withSnapshot, type DatabaseSnapshot } from './leveldb/snapshot.ts'
 import { readListRecord, readNodeRecord } from './registry.ts'

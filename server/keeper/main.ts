@@ -3,8 +3,8 @@
  * others over that server.
  */
 import { hostname } from 'node:os'
-import { systemClock } from '../../library/clock.ts'
-import { isLink, readLink } from '../../shared/wire/wrapped-link.ts'
+import { systemClock } from '../../shared/adapters/clock.ts'
+import { isLink, readLink } from '../../shared/wire/share-link-parser.ts'
 import { reasonOf } from '../log.ts'
 import { Problems } from '../problems.ts'
 import { closeOnSignals } from '../shutdown.ts'

@@ -1,6 +1,6 @@
 /** How many lists a keeper opens at a time, how large they may be, and which one is closed to make space for another (K21). */
 import { LIMITS } from '../../shared/limits.ts'
-import { MEGABYTE } from '../limits.ts'
+import { MEGABYTE } from '../signaling/limits.ts'
 
 export interface OpenListLimits {
   /** The most lists that are open at a time. */

@@ -2,7 +2,7 @@
  * The Outbox adapter of a keeper. It gives no commands of its own, but it brings what another cluster of a list has (G7), and that must
  * survive a stop, too. Commands are stored as `outbox/<room>/<session>/<seq>`, and `…/settled` has the last seq with a known result.
  */
-import type { Outbox, OutboxSession } from '../../shared/life/ports.ts'
+import type { Outbox, OutboxSession } from '../../shared/supervisor/ports.ts'
 import type { KeyChange, KeeperStorage } from './storage.ts'
 
 const DIGITS = 12

@@ -1,8 +1,8 @@
 /** What a life needs from its surroundings, on a server: storage in one folder, and locks within this process. */
-import { mintId } from '../../client/disk/id.ts'
-import { MemoryMachine } from '../../library/locks.ts'
+import { mintId } from '../../shared/adapters/random-id.ts'
+import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 import type { Clock } from '../../shared/host/ports.ts'
-import type { LifePorts } from '../../shared/life/options.ts'
+import type { LifePorts } from '../../shared/supervisor/options.ts'
 import type { Problems } from '../problems.ts'
 import { KeeperDisk } from './disk.ts'
 import { KeeperOutbox } from './outbox.ts'

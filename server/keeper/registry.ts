@@ -1,10 +1,10 @@
 /** The Registry adapter of a keeper. Records are JSON. The lists are those that it keeps. A damaged record affects only its own list. */
-import { mintId } from '../../client/disk/id.ts'
-import { conflictsOf } from '../../shared/copies/stored-nodes.ts'
+import { mintId } from '../../shared/adapters/random-id.ts'
+import { conflictsOf } from '../../shared/recovery/node-records.ts'
 import type { MachineId, NodeId } from '../../shared/host/ports.ts'
-import type { ListRecord, NodeRecord, Person, Registry } from '../../shared/life/ports.ts'
+import type { ListRecord, NodeRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { isSecret } from '../../shared/wire/link.ts'
+import { isSecret } from '../../shared/wire/share-link.ts'
 import type { KeyChange, KeeperStorage } from './storage.ts'
 
 type Unchecked<T> = { readonly [K in keyof T]?: unknown }

@@ -1,14 +1,14 @@
 /** One list of `flotilla keep`. It says truthfully whether there is a copy, and its failures do not affect the other lists. */
-import { introducedAt } from '../../client/mesh/introducer.ts'
+import { introducedAt } from '../../shared/adapters/signaling-client.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import type { EditSecret } from '../../shared/wire/link.ts'
+import type { EditSecret } from '../../shared/wire/share-link.ts'
 import { reasonOf } from '../log.ts'
 import { TROUBLES } from './open-lists.ts'
 import type { KeeperPorts } from './ports.ts'
 import type { RemoteServer } from './remote-server.ts'
-import { serveList, type ServedList } from './served-list.ts'
-import { HAND_OVER_WITHIN, type ReasonToClose } from './server-member.ts'
+import { serveList, type ServedList } from './list-member.ts'
+import { HAND_OVER_WITHIN, type ReasonToClose } from './headless-member.ts'
 
 export type RemoteListState = { readonly is: 'kept' | 'waiting' } | { readonly is: 'unreachable' | 'failed'; readonly why: string }
 

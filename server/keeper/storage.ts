@@ -9,7 +9,7 @@ import { Problems } from '../problems.ts'
 import { inspectFolder, makePrivate, removeStaging } from './folder-files.ts'
 import { FolderInUse, isCorruption, isInUse, openDatabase, type Database } from './leveldb/database.ts'
 import { withSnapshot } from './leveldb/snapshot.ts'
-import { Queues } from './queues.ts'
+import { Queues } from './keyed-queue.ts'
 import { repairFolder } from './salvage.ts'
 
 export type KeyChange =

@@ -3,9 +3,9 @@
  * caret that is not repeated is forgotten. No node depends on it.
  */
 import { LIMITS } from '../limits.ts'
-import { decodeEditing, encodeEditing, type Caret } from '../wire/editing.ts'
+import { decodeEditing, encodeEditing, type Caret } from '../wire/caret-frame.ts'
 import type { Hello } from '../wire/hello.ts'
-import type { InnerHost } from './inner-host.ts'
+import type { InnerHost } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 
 /** Tabs with this protocol know these frames. */

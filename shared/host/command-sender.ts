@@ -1,12 +1,12 @@
 /** Sends waiting commands and reads to the leader, and again when their time has come. */
 import { leaderOf, type RaftNode } from '../raft/node.ts'
-import type { RefusedProposal } from '../raft/turn.ts'
+import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command } from '../raft/types.ts'
 import { TIMES } from '../limits.ts'
-import type { InnerHost } from './inner-host.ts'
+import type { InnerHost } from './host-context.ts'
 import type { Millis } from './ports.ts'
 import type { Reads } from './reads.ts'
-import type { Runner } from './runner.ts'
+import type { Runner } from './node-runner.ts'
 
 /** By then, a tab that came from another cluster of the list has brought in what it has. Others may be away for a month. */
 const BRINGS_MS: Millis = 20_000

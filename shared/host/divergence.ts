@@ -9,8 +9,8 @@ import type { Step } from '../raft/step.ts'
 import type { Index, Snapshot, Term } from '../raft/types.ts'
 import { isSameHash, type Checksum } from '../replica/checksum.ts'
 import { decodeChecksum, encodeChecksum } from '../wire/checksum-frame.ts'
-import { DIVERGENCE_PROTOCOL } from '../wire/protocol.ts'
-import type { InnerHost } from './inner-host.ts'
+import { DIVERGENCE_PROTOCOL } from '../wire/messages.ts'
+import type { InnerHost } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 
 interface ChecksumRequest extends Checksum {

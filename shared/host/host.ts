@@ -1,38 +1,36 @@
 /** Runs the nodes of one tab for one list, and connects them with the other tabs. */
 import type { Message } from '../raft/messages.ts'
 import type { Input, Step } from '../raft/step.ts'
-import type { RefusedProposal } from '../raft/turn.ts'
+import type { RefusedProposal } from '../raft/step-context.ts'
 import { configurationOf, type RaftNode } from '../raft/node.ts'
 import type { Index } from '../raft/types.ts'
 import { isVoter } from '../raft/quorum.ts'
 import { frameKind, type ClusterId } from '../wire/envelope.ts'
-import { decodeHello, encodeHello, type Hello } from '../wire/hello.ts'
-import type { Replayed } from '../wire/replay.ts'
-import { Applying } from './applying.ts'
-import { Borrowing } from './borrowing.ts'
+import { decodeHello, encodeHello, type Hello, type HostedNode } from '../wire/hello.ts'
+import type { Replayed } from '../wire/journal-replay.ts'
+import { Applying, LogMarks } from './applier.ts'
+import { Borrowing, Lending } from './state-transfer.ts'
 import { Carets } from './carets.ts'
-import { CopiedProfiles } from './copied-profiles.ts'
+import { CopiedProfiles } from './clone-detector.ts'
 import { DivergenceDetector } from './divergence.ts'
-import { Elections } from './elections.ts'
+import { Elections } from './election-stats.ts'
 import { farewellFrames } from './farewell-frames.ts'
-import { Gate } from './gate.ts'
-import { Lending } from './lending.ts'
-import { LogMarks } from './log-marks.ts'
+import { Gate } from './admission.ts'
 import type { HostEvents, HostOptions } from './options.ts'
 import type { Journal, Millis, NodeId, TabId } from './ports.ts'
 import { isLed, looksSame, makesWay, place, unneeded } from './hosted-nodes.ts'
-import { Pilot, tabsSeen } from './pilot.ts'
-import { ownHello, whyRefused } from './own-hello.ts'
+import { Pilot, tabsSeen } from './autopilot-driver.ts'
 import { CommandSender } from './command-sender.ts'
 import { Reads } from './reads.ts'
-import { Reports } from './reports.ts'
-import { Resting } from './resting.ts'
+import { Reports } from './peer-reports.ts'
+import { Resting } from './idle-tracker.ts'
 import { Routes } from './routes.ts'
-import { Runner, type Stopped } from './runner.ts'
-import { Traffic } from './traffic.ts'
+import { Runner, type Stopped } from './node-runner.ts'
+import { Traffic } from './frame-io.ts'
 import type { Transition } from './transition.ts'
 import { TruncatedCommands } from './truncated-commands.ts'
-import { Watching } from './watching.ts'
+import { Watching } from './trace-publisher.ts'
+import { PROTOCOL, UNION_LEVEL } from '../limits.ts'
 
 export class Host {
   readonly routes = new Routes()
@@ -338,4 +336,45 @@ export class Host {
     if (!this.#hasLeft) this.announce()
     this.#events.stopped(node, stopped)
   }
+}
+
+// The HELLO by which this tab introduces itself to the others.
+
+type HelloSource = Pick<HostOptions, 'tab' | 'machine' | 'build' | 'votes' | 'person' | 'device' | 'isSeen' | 'asks' | 'shows'> &
+  Pick<Hello, 'cluster' | 'late' | 'activity'> & { readonly isLed: boolean }
+
+/** The main node comes first. */
+function ownHello(
+  { tab, machine, build, votes, person, cluster, late, device, isSeen, isLed, asks, shows, activity }: HelloSource,
+  { level, levels }: HostOptions['replica'],
+  running: ReadonlyMap<NodeId, Omit<HostedNode, 'node'>>,
+): Hello {
+  const hosted = [...running].map(([node, { incarnation, nonce }]) => ({ node, incarnation, nonce }))
+  const unites = levels.max >= UNION_LEVEL
+  return {
+    protocol: PROTOCOL,
+    build,
+    cluster,
+    tab,
+    machine,
+    person,
+    votes,
+    levels,
+    hosted,
+    late,
+    device,
+    seen: isSeen?.(),
+    led: unites ? isLed : undefined,
+    asks: asks?.(),
+    activity,
+    level: unites ? level : undefined,
+    shows: shows?.(),
+  }
+}
+
+/** Why no link is kept to the sender of this HELLO, or null. Builds that can unite two clusters of a list keep links between them. */
+function whyRefused(hello: Hello, own: Hello): 'protocol' | 'another cluster' | null {
+  if (hello.protocol.min > PROTOCOL.max || hello.protocol.max < PROTOCOL.min) return 'protocol'
+  const isElsewhere = hello.cluster !== null && own.cluster !== null && hello.cluster !== own.cluster
+  return isElsewhere && (hello.led === undefined || own.led === undefined) ? 'another cluster' : null
 }

@@ -1,7 +1,7 @@
 /** What a host asks about its own nodes: which is the main one, which are not needed, and whether they have a leader. */
 import { isRemoved } from '../raft/membership.ts'
 import { leaderOf, type RaftNode } from '../raft/node.ts'
-import type { Replayed } from '../wire/replay.ts'
+import type { Replayed } from '../wire/journal-replay.ts'
 import type { NodeId } from './ports.ts'
 
 /** Nodes other than the main one that are no longer members: by their own log, or by that of a leader in this tab. */

@@ -1,7 +1,7 @@
 /** A replica of any state machine as a host needs it: its snapshots are bytes, and it judges commands before they are in the log. */
 import type { Command, Entry, Index, Levels } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
-import type { StateMachine } from '../replica/machine.ts'
+import type { StateMachine } from '../replica/state-machine.ts'
 import { Replica } from '../replica/replica.ts'
 import type { SessionLimits } from '../replica/sessions.ts'
 import { checksum } from '../wire/hash.ts'

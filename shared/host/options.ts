@@ -1,12 +1,12 @@
 /** What a host is given, and what it tells its owner. */
-import type { Words } from '../recording/portrait.ts'
+import type { Words } from '../trace/node-view.ts'
 import type { Settings } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Device } from '../wire/hello.ts'
 import type { HostedReplica } from './hosted-replica.ts'
 import type { Clock, MachineId, Millis, NodeId, TabId, Transport } from './ports.ts'
 import type { Proposals } from './proposals.ts'
-import type { Stopped } from './runner.ts'
+import type { Stopped } from './node-runner.ts'
 import type { Transition } from './transition.ts'
 
 export interface HostOptions {

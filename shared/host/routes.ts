@@ -1,7 +1,7 @@
 /** Which tab hosts which node, according to the tabs' HELLOs. The newest incarnation wins (K3). */
 import type { Message } from '../raft/messages.ts'
 import type { Hello, HostedNode } from '../wire/hello.ts'
-import { inProtocol } from '../wire/protocol.ts'
+import { inProtocol } from '../wire/messages.ts'
 import { PROTOCOL } from '../limits.ts'
 import type { Millis, NodeId, TabId } from './ports.ts'
 

@@ -1,5 +1,5 @@
 /** The state of a tab as one value: the stable result of `flotilla.status()`. */
-import { bytesUnderWay } from '../raft/flow.ts'
+import { bytesUnderWay } from '../raft/flow-control.ts'
 import { configurationOf, leaderOf } from '../raft/node.ts'
 import type { Progress, RaftNode } from '../raft/node.ts'
 import { isQuorum } from '../raft/quorum.ts'

@@ -9,7 +9,7 @@ import type { Step } from '../raft/step.ts'
 import type { Command } from '../raft/types.ts'
 import type { HostOptions } from './options.ts'
 import type { Millis } from './ports.ts'
-import type { Runner } from './runner.ts'
+import type { Runner } from './node-runner.ts'
 
 /** A leader may refuse a command for good, for example at a lower level. */
 const ATTEMPTS_MAX = 30

@@ -1,10 +1,10 @@
 /** Supervises a member that has no page and no user: reports when it has failed, and hands its vote over before it leaves (A18). */
 import type { Host } from '../host/host.ts'
 import { isLed } from '../host/hosted-nodes.ts'
-import { isLeavingServer } from '../host/pilot.ts'
+import { isLeavingServer } from '../host/autopilot-driver.ts'
 import type { Clock, Millis } from '../host/ports.ts'
-import type { Lack } from '../life/lacks.ts'
-import { isCopied, type Phase } from '../life/options.ts'
+import type { Lack } from '../supervisor/storage-errors.ts'
+import { isCopied, type Phase } from '../supervisor/options.ts'
 import { configurationOf, isChangeInFlight, type RaftNode } from '../raft/node.ts'
 import { isVoter } from '../raft/quorum.ts'
 

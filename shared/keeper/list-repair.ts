@@ -5,13 +5,13 @@
 import type { Host } from '../host/host.ts'
 import { isLed } from '../host/hosted-nodes.ts'
 import type { Disk, JournalRecord, NodeId } from '../host/ports.ts'
-import { stateOf } from '../life/node-state.ts'
-import type { LifePorts } from '../life/options.ts'
-import type { NodeRecord } from '../life/ports.ts'
+import { stateOf } from '../supervisor/node-state.ts'
+import type { LifePorts } from '../supervisor/options.ts'
+import type { NodeRecord } from '../supervisor/ports.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isMember } from '../raft/quorum.ts'
-import { replay } from '../wire/replay.ts'
-import { rewrite } from '../wire/rewrite.ts'
+import { replay } from '../wire/journal-replay.ts'
+import { rewrite } from '../wire/journal-rewrite.ts'
 
 type RepairPorts = Pick<LifePorts, 'disk' | 'registry'>
 

@@ -5,8 +5,8 @@ import type { CommandId, CommandResult, ItemId, Refusal } from './commands.ts'
 import { List } from './list.ts'
 import type { Remembered } from './list.ts'
 import type { Setters, WentBack } from './order.ts'
-import { Past } from './past.ts'
-import type { PastSnapshot } from './past.ts'
+import { Past } from './history.ts'
+import type { PastSnapshot } from './history.ts'
 import { isCount, isFields, isId, isWellFormed } from './parse.ts'
 
 /** id, text, revision, done, and the commands that set text, done, place and presence (null: the add itself). */

@@ -2,10 +2,10 @@
 import { isInEveryMajority } from './membership.ts'
 import { configurationOf } from './node.ts'
 import type { RaftNode } from './node.ts'
-import { checkQuorumTime, LATE_MS } from './pace.ts'
+import { checkQuorumTime, LATE_MS } from './adaptive-timeout.ts'
 import { quorumIndex } from './quorum.ts'
-import { becomeFollower } from './turn.ts'
-import type { Turn } from './turn.ts'
+import { becomeFollower } from './step-context.ts'
+import type { Turn } from './step-context.ts'
 import type { Millis } from './types.ts'
 
 /** Without this, a leader that can send but not receive would keep its followers from electing another. */

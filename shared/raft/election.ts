@@ -1,14 +1,12 @@
 /** Leader election (5.2, 5.4.1), pre-vote and stickiness (dissertation 4.2.3, 9.6). */
-import { newFlow } from './flow.ts'
+import { newFlow } from './flow-control.ts'
 import type { RequestVote, RequestVoteReply, VoteReason } from './messages.ts'
-import { configurationOf, mayCampaign, paced } from './node.ts'
-import type { Progress, RaftNode, Settings } from './node.ts'
-import { checkQuorumTime, hearVoter, LATE_MS, noteCampaign } from './pace.ts'
+import { configurationOf, mayCampaign, paced, NO_READS, NO_REST, type Progress, type RaftNode, type Settings } from './node.ts'
+import { checkQuorumTime, hearVoter, LATE_MS, noteCampaign } from './adaptive-timeout.ts'
 import { isQuorum } from './quorum.ts'
-import { NO_READS, NO_REST } from './leader-state.ts'
-import { rouse } from './rest.ts'
-import { appendAsLeader, becomeFollower, freshDeadline, others, send, sendWhenDurable } from './turn.ts'
-import type { Turn } from './turn.ts'
+import { rouse } from './idle.ts'
+import { appendAsLeader, becomeFollower, freshDeadline, others, send, sendWhenDurable } from './step-context.ts'
+import type { Turn } from './step-context.ts'
 import type { Index, Millis, NodeId, Term } from './types.ts'
 
 /** When the election timeout expires a follower becomes a candidate (5.2). With pre-vote it first asks whether it could win (9.6). */

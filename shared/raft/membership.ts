@@ -6,8 +6,8 @@ import { configurationIndex, configurationOf, isChangeInFlight } from './node.ts
 import type { Progress, RaftNode } from './node.ts'
 import { newProgress } from './election.ts'
 import { isMember, isVoter, majorityOf, membersOf } from './quorum.ts'
-import { appendAsLeader, becomeFollower, setProgress } from './turn.ts'
-import type { Leader, Turn } from './turn.ts'
+import { appendAsLeader, becomeFollower, setProgress } from './step-context.ts'
+import type { Leader, Turn } from './step-context.ts'
 import type { Configuration, Index, NodeId } from './types.ts'
 
 /** How long a leader keeps telling a removed node that it was removed. */

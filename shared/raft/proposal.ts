@@ -2,8 +2,8 @@
 import type { Propose, RefusalReason } from './messages.ts'
 import { leaderOf } from './node.ts'
 import type { RaftNode } from './node.ts'
-import { appendAsLeader, send } from './turn.ts'
-import type { Turn } from './turn.ts'
+import { appendAsLeader, send } from './step-context.ts'
+import type { Turn } from './step-context.ts'
 import type { Command, Mark } from './types.ts'
 
 /**

@@ -4,11 +4,10 @@
  * meanwhile share the next one.
  */
 import type { AppendEntriesReply, ReadId, ReadIndex, ReadIndexReply } from './messages.ts'
-import { configurationOf, leaderOf } from './node.ts'
-import type { AskedRead, OpenReads, Round } from './leader-state.ts'
+import { configurationOf, leaderOf, type AskedRead, type OpenReads, type Round } from './node.ts'
 import { isQuorum } from './quorum.ts'
-import { send } from './turn.ts'
-import type { Leader, Turn } from './turn.ts'
+import { send } from './step-context.ts'
+import type { Leader, Turn } from './step-context.ts'
 import type { Millis } from './types.ts'
 
 /** With this many reads waiting, a leader refuses more. */

@@ -2,18 +2,18 @@
  * Snapshots (7, Figure 13; dissertation 5). Every node takes its own from what it has applied, and then removes the log before it. A
  * member that needs removed entries is sent the snapshot in chunks, beside the heartbeats.
  */
-import { arrived, chunkBytes } from './flow.ts'
-import { acknowledge, hasRival, hearLeader } from './follow.ts'
+import { arrived, chunkBytes } from './flow-control.ts'
+import { acknowledge, hasRival, hearLeader } from './follower.ts'
 import { hashOf } from './hash.ts'
 import { Log } from './log.ts'
 import type { InstallSnapshot, InstallSnapshotReply } from './messages.ts'
 import { configurationOf, contradicts, leaderOf } from './node.ts'
 import type { Gathering, Progress, RaftNode, Sending } from './node.ts'
-import { hearing, isHeard, silentAfter } from './pace.ts'
+import { hearing, isHeard, silentAfter } from './adaptive-timeout.ts'
 import { isMember } from './quorum.ts'
-import { forgetDurable } from './saves.ts'
-import { becomeFollower, send, setProgress } from './turn.ts'
-import type { Leader, Turn } from './turn.ts'
+import { forgetDurable } from './persistence.ts'
+import { becomeFollower, send, setProgress } from './step-context.ts'
+import type { Leader, Turn } from './step-context.ts'
 import type { Index, NodeId, Snapshot } from './types.ts'
 
 /**

@@ -2,7 +2,7 @@
 import { assert, unreachable } from '../assert.ts'
 import { Checksums } from './checksum.ts'
 import type { Batch, Hashing } from './checksum.ts'
-import type { StateMachine, ReplicaEntry, ReplicaHeader, Union } from './machine.ts'
+import type { StateMachine, ReplicaEntry, ReplicaHeader, Union } from './state-machine.ts'
 import { isTime, Sessions } from './sessions.ts'
 import type { SessionLimits, SessionTable } from './sessions.ts'
 

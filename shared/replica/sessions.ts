@@ -2,7 +2,7 @@
  * Applies each command of a session once and in order (8, dissertation 6.3). Sessions that were unused for long are forgotten, on every
  * replica at the same entry. Their commands are then expired, and are never taken for those of a new session.
  */
-import type { ReplicaHeader } from './machine.ts'
+import type { ReplicaHeader } from './state-machine.ts'
 import { birthOf } from './session-name.ts'
 
 interface Session<R> {

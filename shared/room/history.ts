@@ -3,7 +3,7 @@
  * run them again in another cluster (O7).
  */
 import { LIMITS } from '../limits.ts'
-import type { MachineHistory } from '../replica/machine.ts'
+import type { MachineHistory } from '../replica/state-machine.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
 import type { RoomCall } from './payload.ts'
 

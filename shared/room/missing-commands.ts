@@ -1,5 +1,5 @@
 /** Finds the commands of a previous cluster that a room has not run (O5, O8). */
-import type { Copy } from '../copies/kind.ts'
+import type { Copy } from '../recovery/strategy.ts'
 import { birthOf, sessionName } from '../replica/session-name.ts'
 import { checksum } from '../wire/hash.ts'
 import { pack } from '../wire/msgpack.ts'

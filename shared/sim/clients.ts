@@ -1,15 +1,15 @@
 /** Simulated people who edit the list from random tabs. */
-import type { ListReplica } from '../open-list/list-replica.ts'
+import type { ListReplica } from '../list-client/list-replica.ts'
 import type { Millis } from '../host/ports.ts'
 import { PAST_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../limits.ts'
 import { commandId, END } from '../list/commands.ts'
 import type { Anchor, Command } from '../list/commands.ts'
 import { packCommand } from '../wire/commands.ts'
-import type { Dice } from './dice.ts'
-import { History } from './history.ts'
+import type { Dice } from './prng.ts'
+import { History } from './client-history.ts'
 import type { Oracle } from './oracle.ts'
 import type { SimPage } from './page.ts'
-import type { World } from './world.ts'
+import type { World } from './simulation.ts'
 
 export class Clients {
   readonly #world: World

@@ -1,8 +1,8 @@
 /** The Clock of one page, with its own start, rate and rounding. Its timers are late while the page is throttled. */
 import type { Clock, Millis } from '../host/ports.ts'
-import type { Dice } from './dice.ts'
+import type { Dice } from './prng.ts'
 import type { Station } from './transport.ts'
-import type { World } from './world.ts'
+import type { World } from './simulation.ts'
 
 /** Virtual time begins in November 2023. */
 const WALL_ORIGIN: Millis = 1_700_000_000_000

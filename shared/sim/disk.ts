@@ -1,9 +1,9 @@
 /** The Disk, Registry and Outbox of one page, over the storage of its machine. */
 import type { Disk, Journal, JournalRecord, JournalStart, MachineId, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
-import { nodesThatAre } from '../life/node-state.ts'
-import type { ListRecord, NodeRecord, Outbox, OutboxSession, Person, Registry } from '../life/ports.ts'
-import type { Dice } from './dice.ts'
-import type { DiskProfile } from './profile.ts'
+import { nodesThatAre } from '../supervisor/node-state.ts'
+import type { ListRecord, NodeRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
+import type { Dice } from './prng.ts'
+import type { DiskProfile } from './parameters.ts'
 import type { Records, Storage } from './storage.ts'
 
 /** How a page's writes reach the disk: later, in order for each journal, and perhaps not at all if the page dies first. */

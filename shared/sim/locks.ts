@@ -1,8 +1,8 @@
 /** The Web Locks of one machine, and which page answers for which node. The locks of a dead page are released with a short delay. */
 import type { Millis, NodeId } from '../host/ports.ts'
-import type { HeldLock, Locks } from '../life/ports.ts'
+import type { HeldLock, Locks } from '../supervisor/ports.ts'
 import type { Station } from './transport.ts'
-import type { World } from './world.ts'
+import type { World } from './simulation.ts'
 
 const ANSWER_MS: Millis = 200
 

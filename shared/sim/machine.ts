@@ -2,10 +2,9 @@
 import type { MachineId, NodeId } from '../host/ports.ts'
 import type { ClockWish } from './clock.ts'
 import { LockTable } from './locks.ts'
-import type { Home } from './home.ts'
-import type { SimPage, BrowserTab } from './page.ts'
+import type { Home, SimPage, BrowserTab } from './page.ts'
 import { Storage } from './storage.ts'
-import type { World } from './world.ts'
+import type { World } from './simulation.ts'
 
 export class SimMachine implements Home {
   readonly index: number

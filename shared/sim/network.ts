@@ -3,14 +3,23 @@
  * when the silence ends, as in the real mesh. Pings are not simulated one by one; whether they would have been heard is computed.
  */
 import type { Millis, TabId } from '../host/ports.ts'
-import { Barriers } from './barriers.ts'
-import type { Dice } from './dice.ts'
-import type { NetworkProfile } from './profile.ts'
+import type { Dice } from './prng.ts'
+import type { NetworkProfile } from './parameters.ts'
 import { Signaling } from './signaling.ts'
-import { fallSilent, laneBetween, lostAfter, off, SimTransport } from './transport.ts'
-import type { Barrier, Lane, Medium, Station, WorldNetwork } from './transport.ts'
+import {
+  fallSilent,
+  laneBetween,
+  lostAfter,
+  off,
+  SimTransport,
+  type Barrier,
+  type Lane,
+  type Medium,
+  type Station,
+  type WorldNetwork,
+} from './transport.ts'
 import { decodeHello } from '../wire/hello.ts'
-import type { World } from './world.ts'
+import type { World } from './simulation.ts'
 
 const PING: Millis = 250
 
@@ -289,5 +298,42 @@ export class Network implements Medium, WorldNetwork {
 
   #passes({ from, to }: Lane): boolean {
     return !from.cutOff.has(to.station.tab) && !to.cutOff.has(from.station.tab) && this.#barriers.passes(from.station, to.station)
+  }
+}
+
+// What stands between two pages: barriers that let nothing pass, and clogs that delay every frame.
+
+export class Barriers {
+  readonly #all = new Set<Barrier>()
+  readonly #clogs = new Map<Barrier, Millis>()
+
+  block(barrier: Barrier): void {
+    this.#all.add(barrier)
+  }
+
+  clog(barrier: Barrier, delay: Millis): void {
+    this.#clogs.set(barrier, delay)
+  }
+
+  free(barrier: Barrier): void {
+    this.#all.delete(barrier)
+    this.#clogs.delete(barrier)
+  }
+
+  heal(): void {
+    this.#all.clear()
+    this.#clogs.clear()
+  }
+
+  passes(from: Station, to: Station): boolean {
+    for (const barrier of this.#all) if (barrier(from, to)) return false
+    return true
+  }
+
+  /** What all clogs together add. */
+  delay(from: Station, to: Station): Millis {
+    let sum = 0
+    for (const [clog, delay] of this.#clogs) if (clog(from, to)) sum += delay
+    return sum
   }
 }

@@ -4,17 +4,16 @@
  */
 import type { CommandResult } from '../list/commands.ts'
 import type { ListView } from '../list/list.ts'
-import { ListMachine } from '../list/machine.ts'
-import { SKIP } from '../open-list/list-replica.ts'
-import type { ListRead } from '../open-list/read-list.ts'
-import type { ListReplica } from '../open-list/list-replica.ts'
+import { ListMachine } from '../list/state-machine.ts'
+import { SKIP, type ListReplica } from '../list-client/list-replica.ts'
+import type { ListRead } from '../list-client/list-client.ts'
 import { LEVELS } from '../limits.ts'
 import type { Entry, Index } from '../raft/types.ts'
 import type { SessionLimits } from '../replica/sessions.ts'
 import { unpackCommand } from '../wire/commands.ts'
-import { isSameBytes } from './entries.ts'
-import { SessionModel } from './sessions.ts'
-import type { World } from './world.ts'
+import { isSameBytes } from './entry-equality.ts'
+import { SessionModel } from './session-model.ts'
+import type { World } from './simulation.ts'
 
 interface AskedCommand {
   readonly bytes: Uint8Array

@@ -1,28 +1,25 @@
 /** One page load: the real client code of a list with simulated ports. The tab outlives the page. */
-import type { Millis, NodeId, TabId } from '../host/ports.ts'
+import type { Millis, NodeId, TabId, MachineId } from '../host/ports.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { Transition } from '../host/transition.ts'
-import { ListLives } from '../open-list/list-lives.ts'
-import type { ListLivesWatch } from '../open-list/list-lives.ts'
-import type { ListLife } from '../open-list/list-kind.ts'
-import type { Living } from '../life/open-link.ts'
-import type { LifeOptions } from '../life/options.ts'
+import { ListLives, type ListLivesWatch } from '../list-client/list-client.ts'
+import { listKind, type ListLife, type ListWatch } from '../list-client/recovery-strategy.ts'
+import type { Living } from '../supervisor/connect.ts'
+import type { LifeOptions } from '../supervisor/options.ts'
 import { LEVELS } from '../limits.ts'
 import type { CommandResult } from '../list/commands.ts'
 import type { RaftNode, Settings } from '../raft/node.ts'
 import type { Levels } from '../raft/types.ts'
-import { SimClock } from './clock.ts'
-import { SimDisk, SimOutbox, SimRegistry } from './disk.ts'
-import type { Writing } from './disk.ts'
-import { SimLocks } from './locks.ts'
-import type { Planned } from './agenda.ts'
-import type { Dice } from './dice.ts'
-import type { Home } from './home.ts'
-import { openLife } from './one-cluster.ts'
-import type { Profile } from './profile.ts'
+import { SimClock, type ClockWish } from './clock.ts'
+import { SimDisk, SimOutbox, SimRegistry, type Writing } from './disk.ts'
+import { SimLocks, type LockTable } from './locks.ts'
+import type { Planned } from './event-queue.ts'
+import type { Dice } from './prng.ts'
+import type { Profile } from './parameters.ts'
 import type { Storage } from './storage.ts'
 import type { Station, WorldNetwork } from './transport.ts'
-import type { World } from './world.ts'
+import type { World } from './simulation.ts'
+import { Life } from '../supervisor/supervisor.ts'
 
 /** The stage of a save at which a crash happens. The rules about durability (S3 to S7) differ in these cases. */
 export type SaveStage = 'asked' | 'half' | 'landed' | 'told'
@@ -298,4 +295,26 @@ export class SimPage implements Station {
     planned.run = null
     if (isAdd && fate >= lost) world.at(planned.at + dice.disk.between(0, 300), what)
   }
+}
+
+// What a page knows of the device on which it runs.
+
+/** The browser in which a page runs. */
+export interface Home {
+  readonly index: number
+  readonly id: MachineId
+  readonly clock: ClockWish
+  readonly storage: Storage
+  readonly locks: LockTable
+  /** Its pages vote nowhere, and what they store is gone when they close. */
+  readonly isGuest?: boolean
+  /** A member on a server. Undefined in worlds without one, whose tabs do not say whether they are visible. */
+  readonly isKeeper?: boolean | undefined
+}
+
+// A list whose tabs stay in one cluster, as in older builds, and in worlds about nothing else.
+
+export function openLife(options: LifeOptions, changed: () => void, watch: ListWatch = {}): Promise<ListLife> {
+  const content = listKind(options.replication, watch).content({ isNew: () => true, isBehind: false })
+  return Life.open(options, content, changed)
 }

@@ -1,13 +1,12 @@
 /** Simulated people who ask random tabs for a linearizable read. */
 import type { Millis } from '../host/ports.ts'
-import { readList } from '../open-list/read-list.ts'
-import type { ListRead } from '../open-list/read-list.ts'
+import { readList, type ListRead } from '../list-client/list-client.ts'
 import type { Clients } from './clients.ts'
-import type { Dice } from './dice.ts'
-import { NAME, seenOf } from './history.ts'
+import type { Dice } from './prng.ts'
+import { NAME, seenOf } from './client-history.ts'
 import type { Oracle } from './oracle.ts'
 import type { SimPage } from './page.ts'
-import type { World } from './world.ts'
+import type { World } from './simulation.ts'
 
 export class Readers {
   readonly #world: World

@@ -3,9 +3,9 @@
  * know.
  */
 import type { Millis } from '../host/ports.ts'
-import type { Dice } from './dice.ts'
+import type { Dice } from './prng.ts'
 import type { SimTransport } from './transport.ts'
-import type { World } from './world.ts'
+import type { World } from './simulation.ts'
 
 const NEWS: readonly [Millis, Millis] = [1, 20]
 /** After an outage, the probability that a page reconnects later than others, who then see it as gone. */

@@ -2,7 +2,7 @@
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { KeepDecision } from '../keeper/decision.ts'
 import type { RememberedStop } from '../keeper/keep-requests.ts'
-import type { ListRecord, NodeRecord } from '../life/ports.ts'
+import type { ListRecord, NodeRecord } from '../supervisor/ports.ts'
 
 export type Records = Map<number, Uint8Array>
 

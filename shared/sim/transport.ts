@@ -1,6 +1,8 @@
 /** The Transport port over the simulated network. Each page has one, with a lane to and from every other page. */
 import type { Clock, Millis, TabId, Transport, TransportListener } from '../host/ports.ts'
-import type { Planned } from './agenda.ts'
+import type { Planned } from './event-queue.ts'
+import type { Message } from '../raft/messages.ts'
+import { decodeFrame } from '../wire/envelope.ts'
 
 /** A page as the network sees it. */
 export interface Station {
@@ -180,4 +182,12 @@ export function fallSilent(lane: Lane): void {
 export function off(planned: { run: (() => void) | null }): null {
   planned.run = null
   return null
+}
+
+// Reads the messages between pages.
+
+/** The messages of a frame. None for frames of another kind. */
+export function overhear(bytes: Uint8Array): readonly Message[] {
+  const frame = decodeFrame(bytes)
+  return frame.ok ? frame.value.messages : []
 }

@@ -1,6 +1,6 @@
 /** A follower asks its leader for the hash of the state at an index, and the leader answers with the same kind of frame (C23). */
 import { bytes, cluster, group, orNull, uint, type Of } from './codec.ts'
-import { framed } from './framed.ts'
+import { framed } from './frame-kinds.ts'
 import { CHECKSUM_BYTES } from './hash.ts'
 
 const FRAME_BYTES = 64

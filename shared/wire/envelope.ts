@@ -6,7 +6,7 @@
 import { LIMITS } from '../limits.ts'
 import type { Message } from '../raft/messages.ts'
 import { clusterBytes, clusterText, type ClusterId } from './fields.ts'
-import { FRAME_KINDS, type FrameKind } from './framed.ts'
+import { FRAME_KINDS, type FrameKind } from './frame-kinds.ts'
 import { decodeMessage, encodeMessageBriefly } from './messages.ts'
 import { accept, reject, type Result, type WireError } from './result.ts'
 

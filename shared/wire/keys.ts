@@ -1,6 +1,6 @@
 /** The keys of a list: edit secret -> view secret -> room id and signal key. */
 import { derive } from './hash.ts'
-import { fromBase64url, toBase64url, type EditSecret } from './link.ts'
+import { fromBase64url, toBase64url, type EditSecret } from './share-link.ts'
 
 const SECRET_BYTES = 16
 const KEY_BYTES = 32

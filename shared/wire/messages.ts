@@ -2,8 +2,25 @@
 import { LIMITS } from '../limits.ts'
 import type { AppendEntries, AppendEntriesReply, AppendResult, Message } from '../raft/messages.ts'
 import type { Entry, Index, NodeId } from '../raft/types.ts'
-import { always, bool, bytes, checked, group, id, list, millis, one, oneOf, orNull, packed, positive, row, uint, upTo } from './codec.ts'
-import type { Format } from './codec.ts'
+import {
+  always,
+  bool,
+  bytes,
+  checked,
+  group,
+  id,
+  list,
+  millis,
+  one,
+  oneOf,
+  orNull,
+  packed,
+  positive,
+  row,
+  uint,
+  upTo,
+  type Format,
+} from './codec.ts'
 import { command, packEntries, readEntries } from './entries.ts'
 import * as field from './fields.ts'
 import { fields, reading, refuse, Unreadable } from './fields.ts'
@@ -217,4 +234,21 @@ function readQuiet(value: unknown, entries: readonly Entry[], isLast: boolean): 
 function readRests(value: unknown): { readonly rests?: true } {
   if (value !== undefined && value !== true) refuse('rests', 'not true')
   return value === true ? { rests: true } : {}
+}
+
+// What each protocol added. 4: no change to messages, but its tabs report what happens to their nodes (lab.ts). 5: `rests` in AppendEntries
+// and their replies. 6: no change to messages, but its tabs know where others type (editing.ts). 7: no change to messages, but its tabs
+// lend a state that can be stored (lending.ts). 8: `prevLogTime` in AppendEntries, and checksum frames (checksum-frame.ts).
+
+const MAY_REST = 5
+/** From this protocol on, tabs detect divergence by `prevLogTime` and by checksum frames. */
+export const DIVERGENCE_PROTOCOL = 8
+
+/** The message for a tab whose newest protocol is `newest`. Older builds refuse a message with fields that they do not know. */
+export function inProtocol<M extends Message>(message: M, newest: number): M {
+  if (newest >= DIVERGENCE_PROTOCOL || !('prevLogTime' in message || 'rests' in message)) return message
+  const older = { ...message } as M & { prevLogTime?: unknown; rests?: unknown }
+  delete older.prevLogTime
+  if (newest < MAY_REST) delete older.rests
+  return older
 }

@@ -1,6 +1,6 @@
 /** MessagePack. Only this file uses the library, and only for packing. Bytes from outside are read by reader.ts, which is stricter. */
 import { Encoder } from '@msgpack/msgpack'
-import { DEPTH_MAX, Malformed, readValue } from './reader.ts'
+import { DEPTH_MAX, Malformed, readValue } from './msgpack-reader.ts'
 import { accept, reject, type Result, type WireError } from './result.ts'
 
 /** Extensions are not used. The library's own would turn a Date into a timestamp. */

@@ -4,7 +4,7 @@
  */
 import { LIMITS } from '../limits.ts'
 import { cluster, group, id, list, oneOf, orNull, row, uint, type Of } from './codec.ts'
-import { framed } from './framed.ts'
+import { framed } from './frame-kinds.ts'
 
 const NODE = group('', {
   node: id,

@@ -3,17 +3,17 @@
  * network are simulated. A message and a save take a millisecond each. Everything that a tab does is counted.
  */
 import { vi } from 'vitest'
-import { MemoryDisk, MemoryOutbox, MemoryRegistry, MemoryStorage } from '../../client/disk/memory.ts'
-import type * as LaterMeshes from '../../client/mesh/later.ts'
-import { lists } from '../../client/state/lists.ts'
+import { MemoryDisk, MemoryOutbox, MemoryRegistry, MemoryStorage } from '../../shared/adapters/memory-storage.ts'
+import type * as LaterMeshes from '../../client/network/lazy-mesh.ts'
+import { lists } from '../../client/state/list-api.ts'
 import { Page } from '../../client/state/page.svelte.ts'
 import type { Browser } from '../../client/tab/browser.ts'
-import type { Item } from '../../client/ui/view.ts'
+import type { Item } from '../../client/view.ts'
 import type { Disk, Journal } from '../../shared/host/ports.ts'
-import { MemoryAir } from '../support/memory-air.ts'
-import type { AirTab } from '../support/memory-air.ts'
+import { MemoryAir } from '../support/fake-network.ts'
+import type { AirTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
-import { MemoryMachine } from '../../library/locks.ts'
+import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 
 /** What a tab has done since it was opened. */
 export interface Costs {
@@ -39,7 +39,7 @@ const FRAME_MS = 20
 /** The tab that is being opened. */
 let opening: AirTab | null = null
 
-vi.mock('../../client/mesh/later.ts', async (original): Promise<typeof LaterMeshes> => {
+vi.mock('../../client/network/lazy-mesh.ts', async (original): Promise<typeof LaterMeshes> => {
   const { LaterMesh } = await original<typeof LaterMeshes>()
   return {
     LaterMesh,

@@ -4,7 +4,7 @@ import { LIMITS } from '../../shared/limits.ts'
 import { p50, p99, round, suffixed } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { untilShown, untilWhole } from './reopen.ts'
-import { withRoomFor } from './roomy.ts'
+import { withRoomFor } from './large-list-build.ts'
 import { LATEST_MS, closeTabs, foundList, inOneBrowser, leaderFirst, openTab, pause, untilVoters } from './tabs.ts'
 
 /** The time between two edits while the new tab joins. */

@@ -1,7 +1,7 @@
 /** V6: what the tabs of a large room tell each other about their nodes. Real pages, nodes and links, in virtual time. */
 import { expect, test, vi } from 'vitest'
 import { decodeHello } from '../../shared/wire/hello.ts'
-import { encodeWatch } from '../../shared/wire/lab.ts'
+import { encodeWatch } from '../../shared/wire/trace-frames.ts'
 import { CountedWorld } from './counted-tabs.ts'
 import type { CountedTab } from './counted-tabs.ts'
 

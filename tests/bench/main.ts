@@ -2,7 +2,7 @@
  * `npm run bench`: every figure of docs/benchmarks.md, in one run on profiles on disk. Writes docs/benchmark-results.md. With
  * `--beside`, it compares this commit with another one instead.
  */
-import { compare } from './beside.ts'
+import { compare } from './compare-commits.ts'
 import type { Figures } from './figures.ts'
 import { ROOT, measure } from './measure.ts'
 import { readOptions } from './options.ts'

@@ -20,7 +20,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     return { ...(await served((base) => oneMachine(base, closings))), ...sizes }
   },
   async y() {
-    const { besideY } = await import('./beside-y.ts')
+    const { besideY } = await import('./compare-yjs.ts')
     const { inOneBrowser } = await import('./tabs.ts')
     return served((base) => inOneBrowser((context) => besideY([context, context, context], base)))
   },
@@ -37,7 +37,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     const { threeMachines } = await import('./three-machines.ts')
     return served((base) => threeMachines(base, options))
   },
-  class: async () => served((await import('./class.ts')).classes),
+  class: async () => served((await import('./large-room.ts')).classes),
   rest: async () => served((await import('./rest.ts')).rest),
   signaling: async () => (await import('./signaling.ts')).signaling(),
   keeper: async () => (await import('./keeper.ts')).keeper(),

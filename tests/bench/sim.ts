@@ -1,8 +1,8 @@
 /** The speed of simulated worlds on one core. */
 import { bundleSimulator } from '../../scripts/sim-bundle.ts'
-import type { runBareSeed } from '../../shared/sim/bare/run.ts'
-import type { runSeed } from '../../shared/sim/run.ts'
-import type { Verdict } from '../../shared/sim/verdict.ts'
+import type { runBareSeed } from '../sim/core/run.ts'
+import type { runSeed } from '../sim/harness/run.ts'
+import type { Verdict } from '../sim/harness/run-result.ts'
 import type { Figures } from './figures.ts'
 
 /** The first worlds warm up the engine and are not counted. */
@@ -11,8 +11,8 @@ const SEEDS = 100
 
 /** Compiled as for `npm run sim` and the tests. */
 export async function simulatorSpeed(): Promise<Figures> {
-  const whole = await load<{ runSeed: typeof runSeed }>('shared/sim/run.ts')
-  const bare = await load<{ runBareSeed: typeof runBareSeed }>('shared/sim/bare/run.ts')
+  const whole = await load<{ runSeed: typeof runSeed }>('tests/sim/harness/run.ts')
+  const bare = await load<{ runBareSeed: typeof runBareSeed }>('tests/sim/core/run.ts')
   const [ofWhole, ofBare] = [await timed((seed) => whole.runSeed({ seed })), await timed((seed) => bare.runBareSeed({ seed }))]
   return {
     sim_events_per_s: Math.round(ofWhole.events / ofWhole.seconds),

@@ -1,6 +1,6 @@
 /** The same with three browsers that share only the network of one computer. */
 import { LIMITS } from '../../shared/limits.ts'
-import { besideY } from './beside-y.ts'
+import { besideY } from './compare-yjs.ts'
 import { editFigures } from './edits.ts'
 import { spread, suffixed } from './figures.ts'
 import type { Figures } from './figures.ts'

@@ -5,13 +5,13 @@
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Durable } from '../../shared/raft/node.ts'
 import { start } from '../../shared/raft/node.ts'
-import type { Save } from '../../shared/raft/saves.ts'
+import type { Save } from '../../shared/raft/persistence.ts'
 import type { Input } from '../../shared/raft/step.ts'
 import type { Entry, Millis, NodeId, Term } from '../../shared/raft/types.ts'
-import { Agenda } from '../../shared/sim/agenda.ts'
-import { serverOf, type SceneServer } from '../support/cluster-life.ts'
+import { Agenda } from '../../shared/sim/event-queue.ts'
+import { serverOf, type SceneServer } from '../support/cluster-node.ts'
 import { appendEntries } from '../support/cluster-messages.ts'
-import { SETTINGS, configuration, drawnEntry } from '../support/cluster-picture.ts'
+import { SETTINGS, configuration, drawnEntry } from '../support/cluster-diagram.ts'
 
 /** Computed for each message and save from a random number in [0, 1). */
 export type Delay = (random: number) => Millis

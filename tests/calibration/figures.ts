@@ -1,5 +1,5 @@
 /** Published results about Raft's elections, and the same measurements with our core. */
-import { diceOf } from '../support/dice.ts'
+import { diceOf } from '../support/prng.ts'
 import { elect } from './election.ts'
 import type { Delay, World } from './election.ts'
 

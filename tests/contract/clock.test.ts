@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { TabClock, messageTasks, timerAlarm, type OneTimer } from '../../client/tab/clock.ts'
+import { TabClock, messageTasks, timerAlarm, type OneTimer } from '../../shared/adapters/clock.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { clockScenes, type ClockWorld } from './clock.ts'
 

@@ -1,6 +1,6 @@
 /** The contract of every Clock. */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
-import { check, same, within, type Scene } from './scene.ts'
+import { check, same, within, type Scene } from './scenario.ts'
 
 export interface ClockWorld {
   readonly clock: Clock

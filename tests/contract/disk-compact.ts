@@ -1,6 +1,6 @@
 /** The contract of every Disk for journals that are compacted while they are open (J7). */
-import { BIRTH, bytes, created, noise, opened, record, saved, stored, type DiskWorld } from './disk-world.ts'
-import { check, same, type Scene } from './scene.ts'
+import { BIRTH, bytes, created, noise, opened, record, saved, stored, type DiskWorld } from './disk-environment.ts'
+import { check, same, type Scene } from './scenario.ts'
 
 const COLLISION = { ok: false, error: { type: 'collision' } } as const
 

@@ -1,7 +1,7 @@
 /** The contract of every Disk if the browser closes the database: the journal shows what was stored. */
-import { BIRTH, bytes, created, opened, record, saved, stored, type DiskWorld } from './disk-world.ts'
+import { BIRTH, bytes, created, opened, record, saved, stored, type DiskWorld } from './disk-environment.ts'
 import type { Loss } from './lose.ts'
-import { same, type Scene } from './scene.ts'
+import { same, type Scene } from './scenario.ts'
 
 const LOSSES: readonly Loss[] = ['idle', 'stored', 'not-stored']
 const OK = { ok: true, value: null } as const

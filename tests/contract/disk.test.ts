@@ -3,8 +3,8 @@ import { describe, test } from 'vitest'
 import { diskScenes } from './disk.ts'
 import { outboxScenes } from './outbox.ts'
 import { registryScenes } from './registry.ts'
-import { playable } from './scene.ts'
-import { databaseDiskWorld, databaseOriginWorld, memoryDiskWorld, memoryOriginWorld } from './worlds.ts'
+import { playable } from './scenario.ts'
+import { databaseDiskWorld, databaseOriginWorld, memoryDiskWorld, memoryOriginWorld } from './environments.ts'
 
 describe.each([
   ['in memory', memoryDiskWorld],

@@ -1,10 +1,10 @@
 /** The contract of every Disk (J1 to J8). */
 import type { JournalRecord } from '../../shared/host/ports.ts'
-import { BIRTH, bytes, created, opened, record, saved, stored, type DiskWorld } from './disk-world.ts'
+import { BIRTH, bytes, created, opened, record, saved, stored, type DiskWorld } from './disk-environment.ts'
 import { compactScenes } from './disk-compact.ts'
 import { lostScenes } from './disk-lost.ts'
-import { troubleScenes } from './disk-trouble.ts'
-import { check, same, within, type Scene } from './scene.ts'
+import { troubleScenes } from './disk-failures.ts'
+import { check, same, within, type Scene } from './scenario.ts'
 
 export const diskScenes: readonly Scene<DiskWorld>[] = [
   ...troubleScenes,

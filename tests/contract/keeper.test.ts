@@ -8,12 +8,12 @@ import { KeeperDisk } from '../../server/keeper/disk.ts'
 import { KeeperOutbox } from '../../server/keeper/outbox.ts'
 import { KeeperRegistry } from '../../server/keeper/registry.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
-import { created } from './disk-world.ts'
+import { created } from './disk-environment.ts'
 import { diskScenes } from './disk.ts'
 import { outboxScenes } from './outbox.ts'
 import { registryScenes } from './registry.ts'
-import { playable } from './scene.ts'
-import { unused } from './worlds.ts'
+import { playable } from './scenario.ts'
+import { unused } from './environments.ts'
 
 const folders: string[] = []
 const storages: KeeperStorage[] = []

@@ -1,9 +1,9 @@
 import { describe, test } from 'vitest'
-import { TabClock, messageTasks, timerAlarm } from '../../client/tab/clock.ts'
-import { MemoryMachine, type MemoryLocks } from '../../library/locks.ts'
+import { TabClock, messageTasks, timerAlarm } from '../../shared/adapters/clock.ts'
+import { MemoryMachine, type MemoryLocks } from '../../shared/adapters/memory-locks.ts'
 import { LocalDocument, locksScenes, type LocksDocument, type LocksWorld } from './locks.ts'
-import { playable } from './scene.ts'
-import { unused } from './worlds.ts'
+import { playable } from './scenario.ts'
+import { unused } from './environments.ts'
 
 function memory(): LocksWorld {
   const machine = new MemoryMachine(

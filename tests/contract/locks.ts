@@ -1,6 +1,6 @@
 /** The contract of every Locks, between documents that open and die. A document may be a real tab. */
-import type { HeldLock, Locks } from '../../shared/life/ports.ts'
-import { check, same, type Scene } from './scene.ts'
+import type { HeldLock, Locks } from '../../shared/supervisor/ports.ts'
+import { check, same, type Scene } from './scenario.ts'
 
 /** Locks of one document, with answers that can leave the document. */
 export interface LocksDocument {

@@ -1,6 +1,6 @@
 /** The contract of every Outbox: commands that were put and are not settled are there for the next page, in order. */
-import type { Outbox, OutboxSession } from '../../shared/life/ports.ts'
-import { same, type Scene } from './scene.ts'
+import type { Outbox, OutboxSession } from '../../shared/supervisor/ports.ts'
+import { same, type Scene } from './scenario.ts'
 import type { OriginWorld } from './registry.ts'
 
 const command = (seq: number): Uint8Array => Uint8Array.of(seq, seq)

@@ -1,6 +1,6 @@
 /** The answers of browsers in private windows: Firefox 153 was tested in both kinds, Safari's error is from reports. */
 import { expect, test } from 'vitest'
-import { isPrivateWindow } from '../../client/tab/private-window.ts'
+import { isPrivateWindow } from '../../client/tab/browser.ts'
 
 const answering = (getDirectory?: () => Promise<unknown>): StorageManager => ({ getDirectory }) as StorageManager
 const refusing = (name: string, message: string): StorageManager => answering(() => Promise.reject(new DOMException(message, name)))

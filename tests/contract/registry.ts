@@ -1,7 +1,7 @@
 /** The contract of every Registry: it remembers everything across pages, and its machine id never changes. */
-import type { ListRecord, NodeRecord, Outbox, Registry } from '../../shared/life/ports.ts'
+import type { ListRecord, NodeRecord, Outbox, Registry } from '../../shared/supervisor/ports.ts'
 import type { Loss } from './lose.ts'
-import { check, same, type Scene } from './scene.ts'
+import { check, same, type Scene } from './scenario.ts'
 
 export interface OriginWorld {
   /** Another page of the same browser, with its stored data. */

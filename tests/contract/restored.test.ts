@@ -2,11 +2,11 @@
 import { IDBFactory } from 'fake-indexeddb'
 import 'fake-indexeddb/auto'
 import { expect, test } from 'vitest'
-import { BucketNotes } from '../../client/disk/bucket-notes.ts'
-import type { Buckets } from '../../client/disk/buckets.ts'
-import { journalDisk } from '../../client/disk/journal.ts'
-import { OriginDatabase } from '../../client/disk/origin.ts'
-import { DatabaseRegistry } from '../../client/disk/registry.ts'
+import { BucketNotes } from '../../client/storage/bucket-metadata.ts'
+import type { Buckets } from '../../client/storage/buckets.ts'
+import { journalDisk } from '../../client/storage/journal.ts'
+import { OriginDatabase } from '../../client/storage/origin-database.ts'
+import { DatabaseRegistry } from '../../client/storage/registry.ts'
 
 function memoryBuckets(): Buckets {
   const all = new Map<string, IDBFactory>()

@@ -4,8 +4,8 @@ import { expect, test, vi } from 'vitest'
 import { diskScenes } from './disk.ts'
 import { outboxScenes } from './outbox.ts'
 import { registryScenes } from './registry.ts'
-import { playable } from './scene.ts'
-import { databaseDiskWorld, databaseOriginWorld } from './worlds.ts'
+import { playable } from './scenario.ts'
+import { databaseDiskWorld, databaseOriginWorld } from './environments.ts'
 
 test('J2: every write of journals, registry and outbox is strict', async () => {
   const begun = vi.spyOn(IDBDatabase.prototype, 'transaction')

@@ -1,5 +1,5 @@
 import { describe, test, vi } from 'vitest'
-import { MemoryNet } from '../../library/memory-transport.ts'
+import { MemoryNet } from '../../shared/adapters/memory-transport.ts'
 import { Recorder } from '../support/recorder.ts'
 import { transportScenes } from './transport.ts'
 import type { TransportWorld } from './watched.ts'

@@ -1,6 +1,6 @@
 /** The contract of every Transport. */
 import { LIMITS } from '../../shared/limits.ts'
-import { same, type Scene } from './scene.ts'
+import { same, type Scene } from './scenario.ts'
 import { bytesOf, isOf, Watched, type TransportWorld } from './watched.ts'
 
 async function linked(world: TransportWorld): Promise<readonly [Watched, Watched]> {

@@ -3,7 +3,7 @@
  * (support/recorder.ts).
  */
 import { fromBase64, toBase64, type TransportEvent } from '../support/recorder.ts'
-import { within } from './scene.ts'
+import { within } from './scenario.ts'
 
 /** One tab under test. */
 export interface TransportTab {

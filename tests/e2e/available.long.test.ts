@@ -3,7 +3,7 @@ import { afterAll, expect, test } from 'vitest'
 import { leftBehind, twoAges } from '../support/available.ts'
 import { killMachine } from '../support/kill.ts'
 import { serveSiteApart, type SiteApart } from '../support/site.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 let site: SiteApart
 const stage = new Stage(async () => (site = await serveSiteApart()))

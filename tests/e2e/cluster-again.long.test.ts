@@ -1,6 +1,6 @@
 /** Tabs that are reloaded are the same nodes. */
 import { afterAll, describe, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

@@ -1,6 +1,6 @@
 /** One tab: from the front page to a list that survives a reload, with the keyboard and the mouse. */
 import { afterAll, describe, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

@@ -1,7 +1,7 @@
 /** Tabs that cannot reach each other, any other tab, or the signaling server. The page says so in words and loses nothing. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { serveSiteApart, type SiteApart } from '../support/site.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 import type { Flotilla } from '../../client/tab/console.ts'
 

@@ -3,7 +3,7 @@ import type { Browser } from 'puppeteer-core'
 import { afterAll, describe, expect, test } from 'vitest'
 import { findFirefox, startFirefox } from '../support/browser.ts'
 import { FirefoxTab } from '../support/firefox-tab.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 let firefox: Browser | null = null

@@ -1,8 +1,8 @@
 /** Tabs close, with or without a farewell, while edits are under way. No agreed edit is lost, and the other tabs go on. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { killMachine } from '../support/kill.ts'
-import { expectNothingLost, goOn, pouring } from '../support/pouring.ts'
-import { Stage } from '../support/stage.ts'
+import { expectNothingLost, goOn, pouring } from '../support/edit-load.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

@@ -2,11 +2,11 @@
 import { rm } from 'node:fs/promises'
 import { afterAll, expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'
-import { goOn } from '../support/go-on.ts'
+import { goOn } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { serveSite } from '../support/site.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 // Browsers trust localhost by name. Under any other name, the same server is a stranger on plain http.
 const ELSEWHERE = 'flotilla.test'

@@ -2,7 +2,7 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import { startPlainChromium, throttling } from '../support/plain-chromium.ts'
 import { serveSite } from '../support/site.ts'
-import { Stage, type Scene } from '../support/stage.ts'
+import { Stage, type Scene } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const stage = new Stage(serveSite, startPlainChromium)

@@ -1,7 +1,7 @@
 /** Tabs close or crash until one is left, or none. The others are told, and whoever is there goes on. */
 import { afterAll, describe, expect, test } from 'vitest'
-import { expectNothingLost, goOn, pouring } from '../support/pouring.ts'
-import { Stage } from '../support/stage.ts'
+import { expectNothingLost, goOn, pouring } from '../support/edit-load.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

@@ -1,9 +1,9 @@
 /** The picture of a cluster with large letters, from right to left, and on paper. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
-import { writeRecording } from '../../shared/recording/file.ts'
-import { drawn, pictureOf } from '../lab/scene.ts'
-import { Stage } from '../support/stage.ts'
+import { writeRecording } from '../../client/visualizer/playback/recording-file.ts'
+import { drawn, pictureOf } from '../visualizer/fixture.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

@@ -1,7 +1,7 @@
 /** A list gets more tabs: duplicated ones, one that the share sheet opens, and more than may vote. */
 import { afterAll, expect, test } from 'vitest'
 import type { Flotilla } from '../../client/tab/console.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 declare const flotilla: Flotilla

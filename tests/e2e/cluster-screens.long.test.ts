@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const SCREENS = join(import.meta.dirname, '../../artefacts/screens')

@@ -8,7 +8,7 @@ import { merge } from '../spec/merge.ts'
 import type { Seen } from '../spec/merge.ts'
 import { observe } from '../spec/observe.ts'
 import { print } from '../spec/print.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 declare global {

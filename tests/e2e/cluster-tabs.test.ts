@@ -1,6 +1,6 @@
 /** Several tabs, on one machine and on two, find each other, vote, and keep one list. */
 import { afterAll, describe, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const stage = new Stage()

@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises'
 import { afterAll, expect, test } from 'vitest'
 import { killMachine } from '../support/kill.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

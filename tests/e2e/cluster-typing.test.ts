@@ -1,6 +1,6 @@
 /** Text that was typed while the page was reloaded is all there, once. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

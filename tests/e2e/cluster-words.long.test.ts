@@ -1,6 +1,6 @@
 /** What the page says of the others: true, and where one sees it. */
 import { afterAll, describe, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const stage = new Stage()

@@ -1,7 +1,7 @@
 /** What the front page does with links and files. */
 import { afterAll, expect, test } from 'vitest'
 import { handOver } from '../support/hand-over.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

@@ -1,6 +1,6 @@
 /** Two people change an item, and both read who did what and when. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const stage = new Stage()

@@ -1,10 +1,10 @@
 /** The keeper reconciles two clusters while the author of the losing edits is away. */
 import { afterAll, test } from 'vitest'
-import { goOn, untilAgreed } from '../support/go-on.ts'
+import { goOn, untilAgreed } from '../support/force-new-cluster.ts'
 import { keepIt, untilServerLeads } from '../support/keep-it.ts'
 import { killMachine } from '../support/kill.ts'
 import { serveKeeper } from '../support/site.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage(serveKeeper)
 afterAll(() => stage.close())

@@ -1,12 +1,12 @@
 /** A list that the server keeps, while phones vanish and the server is killed, and with a page of the released build. */
 import { afterAll, expect, test } from 'vitest'
 import { pockets, serverKilled } from '../support/available.ts'
-import { untilAgreed } from '../support/go-on.ts'
+import { untilAgreed } from '../support/force-new-cluster.ts'
 import { keepIt, untilServerLeads } from '../support/keep-it.ts'
 import { killMachine } from '../support/kill.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { serveKeeper, type SiteApart } from '../support/site.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 let site: SiteApart
 const stage = new Stage(async () => (site = await serveKeeper()))

@@ -2,7 +2,7 @@
 import { afterAll, test } from 'vitest'
 import { nobodyThere } from '../support/available.ts'
 import { serveKeeper, type SiteApart } from '../support/site.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 let site: SiteApart
 const stage = new Stage(async () => (site = await serveKeeper()))

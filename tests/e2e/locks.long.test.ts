@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { locksScenes, type LocksDocument, type LocksWorld } from '../contract/locks.ts'
-import { unused } from '../contract/worlds.ts'
+import { unused } from '../contract/environments.ts'
 import type { BarePage } from '../support/bare-page.ts'
 import { findFirefox, startChromium, startFirefox, type Machine } from '../support/browser.ts'
 import { openContractPage, reloadContractPage, serveContractPage } from '../support/contract-page.ts'

@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { startServer } from '../../server/server.ts'
 import { transportScenes } from '../contract/transport.ts'
-import { joined } from '../server/scene.ts'
+import { joined } from '../server/fixture.ts'
 import { bytesOf, hears, isSignaling, isUp, openMeshSite, PageWorld, until, type MeshSite } from '../support/mesh-pages.ts'
 import type { Probe } from '../support/mesh-page/page.ts'
 

@@ -3,7 +3,7 @@ import { cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/p
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { AWAY, offlineStage, stored } from '../support/offline-stage.ts'
+import { AWAY, offlineStage, stored } from '../support/offline-environment.ts'
 import { builtPage } from '../support/site.ts'
 
 const { stage, serve } = offlineStage()

@@ -1,6 +1,6 @@
 /** The page opens without its server, and takes edits. */
 import { afterAll, expect, test } from 'vitest'
-import { AWAY, offlineStage, stored } from '../support/offline-stage.ts'
+import { AWAY, offlineStage, stored } from '../support/offline-environment.ts'
 import { builtPage } from '../support/site.ts'
 
 const { stage, serve } = offlineStage()

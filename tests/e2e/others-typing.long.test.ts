@@ -1,6 +1,6 @@
 /** People who type in the same item see each other there. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const stage = new Stage()

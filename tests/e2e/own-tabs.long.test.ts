@@ -1,6 +1,6 @@
 /** From the end of practice to an election in one's own tabs, by pressing what is offered. */
 import { afterAll, test } from 'vitest'
-import { Stage, type Scene } from '../support/stage.ts'
+import { Stage, type Scene } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const stage = new Stage()

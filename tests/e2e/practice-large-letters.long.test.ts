@@ -1,6 +1,6 @@
 /** Practice on a phone with letters of twice the size (WCAG 1.4.4): each text is on one screen with Next. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

@@ -1,7 +1,7 @@
 /** What screen readers depend on in practice. Orca with Firefox showed what goes wrong otherwise. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

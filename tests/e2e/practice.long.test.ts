@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, describe, expect, test } from 'vitest'
-import { Stage, type Scene } from '../support/stage.ts'
+import { Stage, type Scene } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

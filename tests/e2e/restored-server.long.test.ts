@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { startServer, type RunningServer } from '../../server/server.ts'
-import { untilAgreed } from '../support/go-on.ts'
+import { untilAgreed } from '../support/force-new-cluster.ts'
 import { keepIt, untilServerLeads } from '../support/keep-it.ts'
 import { builtPage } from '../support/site.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'restored-'))

@@ -1,7 +1,7 @@
 /** The examples that `npm start` serves, used as a person would. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const stage = new Stage()
 afterAll(() => stage.close())

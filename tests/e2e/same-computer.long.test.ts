@@ -1,11 +1,11 @@
 /** On the computer that runs the server, a list is found from each of its addresses, because a browser keeps the lists of each apart. */
 import { afterAll, expect, test } from 'vitest'
-import { localName } from '../../server/addresses.ts'
-import { ownCertificate } from '../../server/certificate.ts'
+import { localName } from '../../server/http/public-urls.ts'
+import { ownCertificate } from '../../server/http/certificate.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
 import { startChromium } from '../support/browser.ts'
 import { builtPage } from '../support/site.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 const name = localName() ?? 'none.local'
 let server: RunningServer

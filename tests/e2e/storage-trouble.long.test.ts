@@ -2,7 +2,7 @@
 import type { Browser, Page } from 'puppeteer-core'
 import { afterAll, expect, test } from 'vitest'
 import { findFirefox, startFirefox } from '../support/browser.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const stage = new Stage()

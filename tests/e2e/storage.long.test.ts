@@ -4,7 +4,7 @@ import { afterAll, expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'
 import { released, type Released } from '../support/released.ts'
 import { serveSite } from '../support/site.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 
 // Only a complete browser has the developer pages.
 const stage = new Stage(serveSite, () => startChromium({ whole: true }))

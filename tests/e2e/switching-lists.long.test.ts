@@ -1,6 +1,6 @@
 /** Text that is being typed when the tab leaves its list goes to that list, once, and never to the next one. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage, type Scene } from '../support/stage.ts'
+import { Stage, type Scene } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const stage = new Stage()

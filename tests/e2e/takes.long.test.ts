@@ -1,7 +1,7 @@
 /** People who take the same item at the same moment, in real browsers. */
 import { afterAll, expect, test } from 'vitest'
 import { RecordedTakes } from '../support/recorded-takes.ts'
-import { Stage } from '../support/stage.ts'
+import { Stage } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const stage = new Stage()

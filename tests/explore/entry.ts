@@ -1,7 +1,7 @@
 /** The entry point that is bundled with planted mistakes: the explorer, its worlds and the core. */
 import { explore } from './search.ts'
 import type { Options, Report } from './search.ts'
-import { WORLDS } from './worlds.ts'
+import { WORLDS } from './configurations.ts'
 
 /** Explores the world of this name. */
 export function exploreWorld(name: string, options: Options = {}): Report {

@@ -3,11 +3,11 @@
  * (wire/replay). `add` refuses a number that exists, as IndexedDB does.
  */
 import type { Durable } from '../../shared/raft/node.ts'
-import type { Save } from '../../shared/raft/saves.ts'
+import type { Save } from '../../shared/raft/persistence.ts'
 import type { Entry, Index, NodeId } from '../../shared/raft/types.ts'
-import { decodeRecord, encodeRecord } from '../../shared/wire/record.ts'
-import type { Birth, SaveRecord, Start } from '../../shared/wire/record.ts'
-import { beginStart } from '../../shared/wire/replay.ts'
+import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
+import type { Birth, SaveRecord, Start } from '../../shared/wire/journal-record.ts'
+import { beginStart } from '../../shared/wire/journal-replay.ts'
 import type { Place } from './state.ts'
 
 type Record = Birth | Start | SaveRecord

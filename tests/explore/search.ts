@@ -3,14 +3,14 @@ import { configurationOf, isChangeInFlight } from '../../shared/raft/node.ts'
 import { isQuorum } from '../../shared/raft/quorum.ts'
 import { BrokenInvariant } from '../../shared/assert.ts'
 import { hash } from './keys.ts'
-import { Broken } from './laws.ts'
+import { Broken } from './invariants.ts'
 import { Moves } from './moves.ts'
 import type { Laws } from './moves.ts'
 import { canCommit, canCommitTogether } from './recovery.ts'
 import { committedConfiguration } from './state.ts'
 import type { State, World } from './state.ts'
-import { begin } from './story.ts'
-import { tell } from './tell.ts'
+import { begin } from './counterexample.ts'
+import { tell } from './describe.ts'
 
 export interface Violation {
   readonly law: string

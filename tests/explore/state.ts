@@ -1,7 +1,7 @@
 /** A whole cluster as one immutable value, which the explorer visits. */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { RaftNode, Settings } from '../../shared/raft/node.ts'
-import type { Save } from '../../shared/raft/saves.ts'
+import type { Save } from '../../shared/raft/persistence.ts'
 import type { Outgoing } from '../../shared/raft/step.ts'
 import type { Configuration, Entry, Millis, NodeId, Term } from '../../shared/raft/types.ts'
 import type { Journal } from './journal.ts'

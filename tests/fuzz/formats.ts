@@ -1,7 +1,7 @@
 /** A format for fuzzing: valid samples, how they are damaged, and the allowed results. */
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
 import type { Result } from '../../shared/wire/result.ts'
-import { distort, mutate, type Dice } from './dice.ts'
+import { distort, mutate, type Dice } from './prng.ts'
 import { same } from './rounds.ts'
 
 export interface Fuzzed<T> {

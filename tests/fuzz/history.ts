@@ -1,7 +1,7 @@
 /** A random journal that a correct node could write, and the state that it describes, computed by the writer and not by the reader. */
 import type { Entry, Index } from '../../shared/raft/types.ts'
-import { encodeRecord, type Base, type Birth, type RecordContent } from '../../shared/wire/record.ts'
-import { dice as diceOf, type Dice } from './dice.ts'
+import { encodeRecord, type Base, type Birth, type RecordContent } from '../../shared/wire/journal-record.ts'
+import { dice as diceOf, type Dice } from './prng.ts'
 import { anyId, entriesAfter, times } from './values.ts'
 
 export interface Written {

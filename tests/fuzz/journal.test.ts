@@ -1,10 +1,10 @@
 /** Records and whole journals: valid, damaged, out of order or mixed. The result must be a consistent state or a reason. */
 import { describe, expect, test } from 'vitest'
 import { recordSum } from '../../shared/wire/hash.ts'
-import { decodeRecord, encodeRecord, type RecordContent } from '../../shared/wire/record.ts'
-import { beginStart, replay, type Replayed } from '../../shared/wire/replay.ts'
+import { decodeRecord, encodeRecord, type RecordContent } from '../../shared/wire/journal-record.ts'
+import { beginStart, replay, type Replayed } from '../../shared/wire/journal-replay.ts'
 import { RECORDS } from '../wire/samples.ts'
-import { mutate, type Dice } from './dice.ts'
+import { mutate, type Dice } from './prng.ts'
 import { damaged, outcomeOf, type Fuzzed } from './formats.ts'
 import { anyHistory, histories, type History, type Written } from './history.ts'
 import { INPUTS, PATIENCE, rounds, same } from './rounds.ts'

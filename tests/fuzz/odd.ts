@@ -1,6 +1,6 @@
 /** Values that a page, a stranger or a faulty server may send: valid ones with small random changes. */
 import { LIMITS } from '../../shared/limits.ts'
-import type { Dice } from './dice.ts'
+import type { Dice } from './prng.ts'
 
 const ID = 'AbCdEfGhIjKlMnOpQrSt_-'
 const TURN = { urls: ['turn:turn.example.net:3478', 'stun:stun.example.net'], username: 'u', credential: 'c' }

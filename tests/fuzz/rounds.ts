@@ -1,5 +1,5 @@
 /** Runs many rounds of one check. A failure prints the seed, the round and the input, with bytes in hexadecimal. */
-import { dice, type Dice } from './dice.ts'
+import { dice, type Dice } from './prng.ts'
 
 /** The number of inputs of each kind. `FUZZ=n` changes it, and `FUZZ_SEED=n` changes the inputs. */
 export const INPUTS = Number(process.env['FUZZ'] ?? 1_000_000)

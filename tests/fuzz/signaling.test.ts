@@ -1,6 +1,6 @@
 /** Everything that sockets and servers may send is read or refused, and no order of events leaves a seat or a room behind. */
 import { describe, expect, test, vi } from 'vitest'
-import { join, leave, route, tabCount, type Rooms, type Seat } from '../../server/rooms.ts'
+import { join, leave, route, tabCount, type Rooms, type Seat } from '../../server/signaling/rooms.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import {
   readIceServer,
@@ -12,8 +12,8 @@ import {
   readTabEvent,
   REFUSALS,
 } from '../../shared/signaling.ts'
-import { connect, joined, mint, start, using } from '../server/scene.ts'
-import { dice as diceOf, type Dice } from './dice.ts'
+import { connect, joined, mint, start, using } from '../server/fixture.ts'
+import { dice as diceOf, type Dice } from './prng.ts'
 import { anyOdd, bent, GOOD, type Kind } from './odd.ts'
 import { INPUTS, PATIENCE, rounds, same } from './rounds.ts'
 

@@ -6,7 +6,7 @@ import { command, configuration, levels } from '../../shared/wire/entries.ts'
 import { Unreadable } from '../../shared/wire/fields.ts'
 import { HELLO, type Hello } from '../../shared/wire/hello.ts'
 import { MESSAGES, MESSAGE_TYPES } from '../../shared/wire/messages.ts'
-import type { Dice } from './dice.ts'
+import type { Dice } from './prng.ts'
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz0123456789_-'
 const TEXTS = ['', 'Zoë 🐚', '\u{feff}mark', 'x'.repeat(64), '\u0000', '漢字', '\u{10ffff}']

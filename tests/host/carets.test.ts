@@ -1,10 +1,10 @@
 /** Carets of people in other tabs: who is told, how often, and when they are forgotten. */
 import { expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
-import { decodeEditing, encodeEditing, type Caret } from '../../shared/wire/editing.ts'
+import { decodeEditing, encodeEditing, type Caret } from '../../shared/wire/caret-frame.ts'
 import { encodeHello } from '../../shared/wire/hello.ts'
 import { HELLO } from '../wire/samples.ts'
-import { CLUSTER, OTHER, Scene, first } from './scene.ts'
+import { CLUSTER, OTHER, Scene, first } from './fixture.ts'
 
 /** A tab with a copy of the list, and the tabs that it has met. */
 function meeting(...tabs: readonly string[]): Scene {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { NodeId } from '../../shared/host/ports.ts'
 import type { Message } from '../../shared/raft/messages.ts'
-import { CLUSTER, first, JOURNAL, OTHER, Scene, voter } from './scene.ts'
+import { CLUSTER, first, JOURNAL, OTHER, Scene, voter } from './fixture.ts'
 
 const asks = (from: NodeId): Message => {
   return { type: 'RequestVote', from, to: 'n1', term: 9, preVote: false, reason: 'transfer', lastLogIndex: 9, lastLogTerm: 8 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { Reads } from '../../shared/host/reads.ts'
 import type { Asker } from '../../shared/host/reads.ts'
 import { TIMES } from '../../shared/limits.ts'
-import { draw } from '../support/cluster-picture.ts'
+import { draw } from '../support/cluster-diagram.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 class Scene implements Asker {

@@ -5,7 +5,7 @@ import type { Status } from '../../shared/host/status.ts'
 import type { AppendEntries, AppendResult, Message } from '../../shared/raft/messages.ts'
 import type { NodeId, Term } from '../../shared/raft/types.ts'
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
-import { CLUSTER, first, Scene } from './scene.ts'
+import { CLUSTER, first, Scene } from './fixture.ts'
 
 class Watched extends Scene {
   constructor(...nodes: readonly NodeId[]) {

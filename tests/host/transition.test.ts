@@ -4,7 +4,7 @@ import { entriesTaken } from '../../shared/host/transition.ts'
 import type { Transition } from '../../shared/host/transition.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
 import { Log } from '../../shared/raft/log.ts'
-import { draw, drawnEntry } from '../support/cluster-picture.ts'
+import { draw, drawnEntry } from '../support/cluster-diagram.ts'
 
 const turn = (before: RaftNode, log: Log): Transition => ({
   type: 'stepped',

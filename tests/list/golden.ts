@@ -1,9 +1,9 @@
 /** A golden log: rows that represent entries, and the results that they must always have at one level. */
 import { createHash } from 'node:crypto'
 import { SESSIONS } from '../../shared/limits.ts'
-import { ListMachine } from '../../shared/list/machine.ts'
+import { ListMachine } from '../../shared/list/state-machine.ts'
 import type { CommandResult } from '../../shared/list/commands.ts'
-import type { ReplicaBody } from '../../shared/replica/machine.ts'
+import type { ReplicaBody } from '../../shared/replica/state-machine.ts'
 import { Replica } from '../../shared/replica/replica.ts'
 import type { Outcome } from '../../shared/replica/replica.ts'
 import { sessionName } from '../../shared/replica/session-name.ts'

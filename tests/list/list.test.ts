@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
-import { Scene } from './scene.ts'
+import { Scene } from './fixture.ts'
 
 const no = (reason: string) => ({ ok: false, reason })
 const yes = expect.objectContaining({ ok: true })

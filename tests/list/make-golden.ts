@@ -11,7 +11,7 @@ import { List } from '../../shared/list/list.ts'
 import { SESSIONS as SESSION_LIMITS } from '../../shared/limits.ts'
 import { sessionName } from '../../shared/replica/session-name.ts'
 import { anyPlainCommand, SESSIONS } from './arbitrary.ts'
-import { BOTH_STAY, LATER_STANDS } from './merge-cases.ts'
+import { BOTH_STAY, LATER_STANDS } from './text-merge-cases.ts'
 import { hash } from './golden.ts'
 import type { Golden, Row } from './golden.ts'
 

@@ -1,5 +1,5 @@
 /** A second implementation of the list's rules, as simple as possible and without regard to speed: an array and a search. */
-import { merge } from '../../shared/list/merge.ts'
+import { merge } from '../../shared/list/text-merge.ts'
 import type { Back, Command, CommandResult, Refusal } from '../../shared/list/commands.ts'
 
 export interface NaiveLimits {

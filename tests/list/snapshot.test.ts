@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { Command } from '../../shared/list/commands.ts'
 import { List } from '../../shared/list/list.ts'
 import { readResult, restore, snapshot } from '../../shared/list/snapshot.ts'
-import { Scene } from './scene.ts'
+import { Scene } from './fixture.ts'
 
 function scene(): Scene {
   const scene = new Scene()

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Command } from '../../shared/list/commands.ts'
 import { List } from '../../shared/list/list.ts'
-import { overlay } from '../../shared/list/overlay.ts'
+import { overlay } from '../../shared/list/optimistic.ts'
 
 /** The median processor time in milliseconds, so that other load does not count. The limits are five times the aim. */
 function median(times: number, act: () => void): number {

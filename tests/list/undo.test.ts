@@ -1,7 +1,7 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import { anyPlainCommand } from './arbitrary.ts'
-import { Scene } from './scene.ts'
+import { Scene } from './fixture.ts'
 
 const no = (reason: string) => ({ ok: false, reason })
 const yes = expect.objectContaining({ ok: true })

@@ -1,6 +1,6 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import { assemble, decodeFrame, encodeFrame, partCount, partOf, type Assembly, type ChannelFrame } from '../../client/mesh/frames.ts'
+import { assemble, decodeFrame, encodeFrame, partCount, partOf, type Assembly, type ChannelFrame } from '../../shared/mesh/frames.ts'
 import { LIMITS } from '../../shared/limits.ts'
 
 const FRAME = LIMITS.frameBytes

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { MemoryAir } from '../support/memory-air.ts'
+import { MemoryAir } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 describe('hello, repeated when hosting changes', () => {

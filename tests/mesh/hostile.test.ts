@@ -1,10 +1,10 @@
 /** A hostile signaling server may swap, repeat, reflect, invent and withhold signals. It learns nothing. */
 import { beforeEach, describe, expect, test } from 'vitest'
-import { decodeFrame } from '../../client/mesh/frames.ts'
-import { mintTab } from '../../client/mesh/proof.ts'
-import { encodeSignal } from '../../client/mesh/signals.ts'
+import { decodeFrame } from '../../shared/mesh/frames.ts'
+import { mintTab } from '../../shared/mesh/tab-id.ts'
+import { encodeSignal } from '../../shared/mesh/signals.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { MemoryAir, type AirTab, type Secrecy } from '../support/memory-air.ts'
+import { MemoryAir, type AirTab, type Secrecy } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 const { signalKey } = keysOf('AAECAwQFBgcICQoLDA0ODw')

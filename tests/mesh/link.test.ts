@@ -1,8 +1,8 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import type { ChannelFrame } from '../../client/mesh/frames.ts'
-import { dueAt, greet, hear, pass, said, type Liveness, type LinkStep } from '../../client/mesh/link.ts'
-import { MemoryAir } from '../support/memory-air.ts'
+import type { ChannelFrame } from '../../shared/mesh/frames.ts'
+import { dueAt, greet, hear, pass, said, type Liveness, type LinkStep } from '../../shared/mesh/link-liveness.ts'
+import { MemoryAir } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 const HELLO = new Uint8Array([1])

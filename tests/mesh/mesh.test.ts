@@ -1,9 +1,9 @@
 /** The mesh in virtual time. */
 import fc from '../support/fast-check.ts'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { decodeSignal, encodeSignal } from '../../client/mesh/signals.ts'
+import { decodeSignal, encodeSignal } from '../../shared/mesh/signals.ts'
 import { LIMITS, TIMES } from '../../shared/limits.ts'
-import { MemoryAir, type AirTab, type MemoryEnd } from '../support/memory-air.ts'
+import { MemoryAir, type AirTab, type MemoryEnd } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 let clock: MemoryClock

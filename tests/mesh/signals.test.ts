@@ -1,6 +1,6 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import { decodeSignal, encodeSignal, readCandidate, type Signal } from '../../client/mesh/signals.ts'
+import { decodeSignal, encodeSignal, readCandidate, type Signal } from '../../shared/mesh/signals.ts'
 import { readIceServer, readJoined, readJoinRequest, readSignal, readSignalRequest, readTabEvent } from '../../shared/signaling.ts'
 import { LIMITS } from '../../shared/limits.ts'
 

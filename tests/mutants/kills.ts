@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { SUBJECTS } from './list.ts'
 import type { Mutant } from './mutant.ts'
-import type { Swarmed } from './swarm.ts'
+import type { Swarmed } from './simulations.ts'
 import type { CaughtByTest } from './units.ts'
 import { SURVIVORS } from './survivors.ts'
 
@@ -18,7 +18,7 @@ export interface Kill {
 
 export const KILLS = join(import.meta.dirname, 'kills.jsonl')
 /** Generated from the results. */
-export const PAGE = join(import.meta.dirname, 'kills.md')
+export const PAGE = join(import.meta.dirname, '../../artefacts/kills.md')
 
 export function readKills(): ReadonlyMap<string, Kill> {
   const lines = readFileSync(KILLS, 'utf8').split('\n').filter(Boolean)
@@ -30,7 +30,7 @@ export function isCaught({ test, swarm, bare }: Kill): boolean {
   return test !== null || isFound(swarm) || isFound(bare)
 }
 
-/** The number of whole and of bare worlds that `npm test` runs (tests/sim/swarm.ts). */
+/** The number of whole and of bare worlds that `npm test` runs (tests/sim/full-stack.ts). */
 const QUICK = { whole: 50, bare: 200 }
 
 /** False if only `npm test -- --all` notices the mistake. */

@@ -4,11 +4,25 @@ import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { createVitest } from 'vitest/node'
 import type { TestCase, TestModule, TestSpecification, Vitest } from 'vitest/node'
 import type { Patch } from './mutant.ts'
-import { planting } from './plant.ts'
+import { planting } from './inject.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 /** In this order, after the folder of the mistake itself. */
-const FOLDERS = ['raft', 'scenes', 'replica', 'list', 'wire', 'host', 'life', 'copies', 'open-list', 'state', 'tab', 'mesh']
+const FOLDERS = [
+  'raft',
+  'autopilot',
+  'scenes',
+  'replica',
+  'list',
+  'wire',
+  'host',
+  'supervisor',
+  'recovery',
+  'list-client',
+  'state',
+  'tab',
+  'mesh',
+]
 /** Left out: tests that read SPEC.md, measure time, or are only about keys. */
 const LEFT_OUT = ['raft/spec.test.ts', 'list/speed.test.ts', 'wire/keys.test.ts']
 /** For mistakes in the server: its own tests have real sockets. */

@@ -1,9 +1,9 @@
 /** The code computes the same as the worked examples in the comments of flow.ts and pace.ts. */
 import { expect, test } from 'vitest'
-import { acked, newFlow, sent } from '../../shared/raft/flow.ts'
-import { setPace } from '../../shared/raft/pace.ts'
+import { acked, newFlow, sent } from '../../shared/raft/flow-control.ts'
+import { setPace } from '../../shared/raft/adaptive-timeout.ts'
 import { newProgress } from '../../shared/raft/election.ts'
-import { begin } from '../../shared/raft/turn.ts'
+import { begin } from '../../shared/raft/step-context.ts'
 import { SETTINGS, draw } from '../support/cluster.ts'
 
 const KIB = 1_024

@@ -6,9 +6,9 @@ import type { Progress, RaftNode } from '../../shared/raft/node.ts'
 import { step } from '../../shared/raft/step.ts'
 import type { Index, Snapshot } from '../../shared/raft/types.ts'
 import { appendEntries } from '../support/cluster-messages.ts'
-import { checkCluster } from '../support/cluster-laws.ts'
+import { checkCluster } from '../support/cluster-invariants.ts'
 import { SETTINGS, configuration, draw } from '../support/cluster.ts'
-import { drawnEntry } from '../support/cluster-picture.ts'
+import { drawnEntry } from '../support/cluster-diagram.ts'
 
 const ABC = ['A', 'B', 'C']
 const follower = draw('A follower t6  1 1 4 | 4 5', ABC)

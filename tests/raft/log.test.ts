@@ -2,7 +2,7 @@ import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import { Log } from '../../shared/raft/log.ts'
 import type { Entry, Index, Term } from '../../shared/raft/types.ts'
-import { drawnEntry } from '../support/cluster-picture.ts'
+import { drawnEntry } from '../support/cluster-diagram.ts'
 
 /** A log, and the plain array that it must equal. */
 interface Pair {

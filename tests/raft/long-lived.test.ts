@@ -1,7 +1,7 @@
 /** What shows only in clusters that have been running for long: large clocks, compacted logs, members that are far behind. */
 import { describe, expect, test } from 'vitest'
-import type { TabSeen } from '../../shared/host/members.ts'
-import { autopilot } from '../../shared/host/autopilot.ts'
+import type { TabSeen } from '../../shared/autopilot/member-health.ts'
+import { autopilot } from '../../shared/autopilot/autopilot.ts'
 import { step } from '../../shared/raft/step.ts'
 import { requestVote } from '../support/cluster-messages.ts'
 import { Cluster, draw, member } from '../support/cluster.ts'

@@ -1,7 +1,7 @@
 /** A leader with many members, of whom few vote. */
 import { expect, test } from 'vitest'
 import { Cluster } from '../support/cluster.ts'
-import { Roads } from '../support/cluster-roads.ts'
+import { Roads } from '../support/cluster-latency.ts'
 
 /** A leads, and B and C vote, too. */
 function clusterOf(members: number): Cluster {

@@ -4,7 +4,7 @@ import type { Progress, RaftNode } from '../../shared/raft/node.ts'
 import { step } from '../../shared/raft/step.ts'
 import { appendEntries, appendReply } from '../support/cluster-messages.ts'
 import { Cluster, draw, lines, SETTINGS } from '../support/cluster.ts'
-import { drawnEntry } from '../support/cluster-picture.ts'
+import { drawnEntry } from '../support/cluster-diagram.ts'
 
 const ABC = ['A', 'B', 'C']
 

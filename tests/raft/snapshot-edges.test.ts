@@ -13,7 +13,7 @@ import type { Step } from '../../shared/raft/step.ts'
 import type { Index, Millis, Snapshot } from '../../shared/raft/types.ts'
 import { appendEntries } from '../support/cluster-messages.ts'
 import { Cluster, SETTINGS, configuration, draw } from '../support/cluster.ts'
-import { drawnEntry } from '../support/cluster-picture.ts'
+import { drawnEntry } from '../support/cluster-diagram.ts'
 
 const ABC = ['A', 'B', 'C']
 const STATE = Uint8Array.from([1, 2, 3, 4, 5, 6])

@@ -1,6 +1,6 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import type { ReplicaBody } from '../../shared/replica/machine.ts'
+import type { ReplicaBody } from '../../shared/replica/state-machine.ts'
 import { Replica } from '../../shared/replica/replica.ts'
 import { birthOf, ownerOf, sessionName } from '../../shared/replica/session-name.ts'
 import type { SessionLimits } from '../../shared/replica/sessions.ts'

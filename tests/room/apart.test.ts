@@ -1,6 +1,6 @@
 /** A room whose browsers lose each other, go on alone, and meet again. */
 import { expect, test } from 'vitest'
-import { Machine } from '../life/machine.ts'
+import { Machine } from '../supervisor/machine.ts'
 import { Rooms } from './rooms.ts'
 import type { RoomTab } from './rooms.ts'
 

@@ -1,7 +1,7 @@
 /** A counter in three browsers whose links are cut and whose tabs end, at random. No two people are ever given the same number. */
 import { expect, test } from 'vitest'
-import { diceOf } from '../support/dice.ts'
-import { Machine } from '../life/machine.ts'
+import { diceOf } from '../support/prng.ts'
+import { Machine } from '../supervisor/machine.ts'
 import { Rooms } from './rooms.ts'
 import type { RoomTab } from './rooms.ts'
 

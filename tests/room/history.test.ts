@@ -1,6 +1,6 @@
 /** The commands that a room's snapshot carries, and which of them another cluster is missing. Replicas only, without nodes. */
 import { expect, test } from 'vitest'
-import type { Copy } from '../../shared/copies/kind.ts'
+import type { Copy } from '../../shared/recovery/strategy.ts'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
 import type { Entry } from '../../shared/raft/types.ts'
 import { plain } from '../../shared/room/draft.ts'

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { openRoom } from '../../library/room/in-node.ts'
+import { openRoom } from '../../library/room/open-in-node.ts'
 import { startServer } from '../../server/server.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'room-'))

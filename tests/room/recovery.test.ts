@@ -1,6 +1,6 @@
 /** Commands that were agreed before a forced new cluster, when that cluster is itself reconciled with another one. */
 import { expect, test } from 'vitest'
-import { Machine } from '../life/machine.ts'
+import { Machine } from '../supervisor/machine.ts'
 import { Rooms, type RoomTab } from './rooms.ts'
 
 interface Talk {

@@ -1,7 +1,7 @@
 /** The leader runs each command once, and all others take over what it changed. In memory, with real nodes. */
 import { expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
-import { Machine } from '../life/machine.ts'
+import { Machine } from '../supervisor/machine.ts'
 import { Rooms } from './rooms.ts'
 import type { RoomTab } from './rooms.ts'
 

@@ -1,15 +1,15 @@
 /** Rooms in memory: browsers, the tabs in them, and the same app in each. */
 import { expect } from 'vitest'
-import { Lives } from '../../shared/copies/lives.ts'
-import { beginWith, storeFounder } from '../../shared/life/new-nodes.ts'
+import { Lives } from '../../shared/recovery/cluster-client.ts'
+import { beginWith, storeFounder } from '../../shared/supervisor/create-node.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import type { Rules } from '../../shared/room/room-replica.ts'
 import { packGiven } from '../../shared/room/payload.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
-import { roomKind } from '../../shared/room/room-kind.ts'
-import { Machine, ROOM } from '../life/machine.ts'
+import { roomKind } from '../../shared/room/recovery-strategy.ts'
+import { Machine, ROOM } from '../supervisor/machine.ts'
 
 export type RoomTab = Lives<RoomAnswer, RoomReplica>
 

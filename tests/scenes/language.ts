@@ -7,7 +7,7 @@ import type { Settings } from '../../shared/raft/node.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 import { Cluster } from '../support/cluster.ts'
 import type { Filter } from '../support/cluster-network.ts'
-import { Stage } from './stage.ts'
+import { Stage } from './environment.ts'
 
 /** The complete file. Throws, with the command, if one cannot be read or carried out. */
 export function play(scene: string): string {

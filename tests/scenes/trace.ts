@@ -2,8 +2,8 @@
 import type { AppendEntries, Message } from '../../shared/raft/messages.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
 import { unreachable } from '../../shared/assert.ts'
-import type { Save } from '../../shared/raft/saves.ts'
-import { SETTINGS, termsOf } from '../support/cluster-picture.ts'
+import type { Save } from '../../shared/raft/persistence.ts'
+import { SETTINGS, termsOf } from '../support/cluster-diagram.ts'
 import type { Command, Configuration, Entry, Index, Term } from '../../shared/raft/types.ts'
 
 /** `n1 leader t2 vote n1: 1 1 | 2`: the terms of the log, with a bar after the committed ones. */

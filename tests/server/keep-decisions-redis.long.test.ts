@@ -5,7 +5,7 @@ import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
 import { cleanups, filesWith, isLedByKeeper, keepersOf, keptList, SOON, TestServer } from './keep-decisions.ts'
-import { joined } from './scene.ts'
+import { joined } from './fixture.ts'
 
 const LONG = { timeout: 90_000 }
 

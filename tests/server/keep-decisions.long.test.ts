@@ -6,7 +6,7 @@ import { KeeperRegistry } from '../../server/keeper/registry.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { filesWith, keptList, SOON, TestServer } from './keep-decisions.ts'
-import { joined } from './scene.ts'
+import { joined } from './fixture.ts'
 
 /** Asks for a list that nobody has. */
 async function askForInvented({ port }: TestServer, letter: string, on = true): Promise<unknown> {

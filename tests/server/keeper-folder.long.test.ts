@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, rmSync, statfsSync, writeFileSync } from 'node:
 import { statfs } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
-import { openRoom } from '../../library/room/in-node.ts'
+import { openRoom } from '../../library/room/open-in-node.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import {

@@ -1,15 +1,15 @@
 /** K21: the limits of a server stop a list that is inflated, and leave space for the largest one that the rules allow. */
 import { expect, test } from 'vitest'
-import { foundList } from '../../client/tab/found-list.ts'
-import { systemClock } from '../../library/clock.ts'
+import { foundList } from '../../client/tab/create-list.ts'
+import { systemClock } from '../../shared/adapters/clock.ts'
 import { portsOn } from '../../server/keeper/ports.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
-import { MEGABYTE } from '../../server/limits.ts'
+import { MEGABYTE } from '../../server/signaling/limits.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { newFolder } from './folders.ts'
-import { start } from './scene.ts'
+import { start } from './fixture.ts'
 
 test('K21: a newcomer gets the largest list from the server and edits it, and no limit is reached', async () => {
   const keep = newFolder()

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
-import { ended, start } from './scene.ts'
+import { ended, start } from './fixture.ts'
 
 const isServed = ({ life: { status } }: NodeTab): boolean => status.leader !== null && status.leader !== status.id
 

@@ -6,11 +6,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { afterAll, describe, expect, test, vi } from 'vitest'
-import { isKeeper } from '../../client/mesh/proof.ts'
+import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
-import { joined } from './scene.ts'
+import { joined } from './fixture.ts'
 
 /** Called after all tests, the newest first. */
 const ends: (() => unknown)[] = []

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { AddressRate } from '../../server/limits.ts'
-import { take, type Bucket } from '../../shared/rate.ts'
+import { AddressRate } from '../../server/signaling/limits.ts'
+import { take, type Bucket } from '../../shared/token-bucket.ts'
 
 const RATE = { perSecond: 10, burst: 3 }
 

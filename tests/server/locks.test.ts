@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { systemClock } from '../../library/clock.ts'
-import { MemoryMachine } from '../../library/locks.ts'
+import { systemClock } from '../../shared/adapters/clock.ts'
+import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 
 test('the locks of a process keep only the names that are held', async () => {
   const clock = systemClock()

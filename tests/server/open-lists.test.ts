@@ -1,14 +1,14 @@
 /** K21: the limits of open lists, with real storage and simulated time. */
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { foundList } from '../../client/tab/found-list.ts'
+import { foundList } from '../../client/tab/create-list.ts'
 import { OPEN_LIST_LIMITS, type OpenListLimits } from '../../server/keeper/open-list-limits.ts'
 import { OpenLists } from '../../server/keeper/open-lists.ts'
 import { portsOn } from '../../server/keeper/ports.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
-import { MEGABYTE } from '../../server/limits.ts'
+import { MEGABYTE } from '../../server/signaling/limits.ts'
 import type { ServerToClient } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { mintSecret, type EditSecret } from '../../shared/wire/link.ts'
+import { mintSecret, type EditSecret } from '../../shared/wire/share-link.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { newFolder } from './folders.ts'
 

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest'
 import { freePort } from '../support/free-port.ts'
 import { findProgram } from '../support/programs.ts'
 import { startCaddy, startNginx } from '../support/proxies.ts'
-import { ended, mint, ROOM, start } from './scene.ts'
+import { ended, mint, ROOM, start } from './fixture.ts'
 
 /** A server that lets each address connect four times, as it runs behind a proxy. */
 async function behindProxy(publicUrl: string): Promise<number> {

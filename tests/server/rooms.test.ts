@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { join, leave, route, tabCount, type Rooms, type Seat } from '../../server/rooms.ts'
+import { join, leave, route, tabCount, type Rooms, type Seat } from '../../server/signaling/rooms.ts'
 
 const LIMITS = { rooms: 2, roomTabs: 3 }
 const seat = (room: string, tab: string, socket = `socket of ${tab}`, token = `token of ${tab}`): Seat => ({ room, tab, token, socket })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { SendBuffers, type SendBuffer } from '../../server/send-buffers.ts'
+import { SendBuffers, type SendBuffer } from '../../server/signaling/send-buffers.ts'
 
 function fixture(): {
   readonly discarded: readonly string[]

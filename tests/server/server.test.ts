@@ -3,10 +3,10 @@ import { createServer, connect as connectTcp, type AddressInfo } from 'node:net'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
-import { SERVER_LIMITS } from '../../server/limits.ts'
+import { SERVER_LIMITS } from '../../server/signaling/limits.ts'
 import { startServer } from '../../server/server.ts'
 import { LIMITS } from '../../shared/limits.ts'
-import { connect, ended, joined, mint, ROOM, said, start, using } from './scene.ts'
+import { connect, ended, joined, mint, ROOM, said, start, using } from './fixture.ts'
 
 // Real sockets on a busy machine need a long limit.
 vi.setConfig({ testTimeout: 60_000 })

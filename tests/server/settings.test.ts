@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { ownCertificate } from '../../server/certificate.ts'
+import { ownCertificate } from '../../server/http/certificate.ts'
 import { readSettings } from '../../server/settings.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'flotilla-settings-'))

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { expect, test, vi } from 'vitest'
-import { ended, start } from './scene.ts'
+import { ended, start } from './fixture.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 

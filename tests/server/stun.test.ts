@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import { answerTo } from '../../server/stun.ts'
-import { joined, start, using } from './scene.ts'
+import { joined, start, using } from './fixture.ts'
 
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(/\s/g, ''), 'hex')
 /** The transaction of the test vectors in RFC 5769. */

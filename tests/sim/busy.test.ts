@@ -1,10 +1,10 @@
 /** Many tabs on one processor: each turn of a node may have to wait for others. */
 import { expect, test } from 'vitest'
 import { SETTINGS } from '../../shared/host/settings.ts'
-import { BareCluster } from '../../shared/sim/bare/cluster.ts'
-import { drawBareProfile } from '../../shared/sim/bare/profile.ts'
-import { Dice } from '../../shared/sim/dice.ts'
-import { World } from '../../shared/sim/world.ts'
+import { BareCluster } from './core/cluster.ts'
+import { drawBareProfile } from './core/parameters.ts'
+import { Dice } from '../../shared/sim/prng.ts'
+import { World } from '../../shared/sim/simulation.ts'
 
 const MINUTES = 5
 

@@ -1,7 +1,7 @@
 /** A tab whose list was changed in memory is detected, and the others go on. */
 import { describe, expect, test } from 'vitest'
-import type { Fault } from '../../shared/sim/faults.ts'
-import { runSeed, scheduleOf } from '../../shared/sim/run.ts'
+import type { Fault } from './harness/fault-schedule.ts'
+import { runSeed, scheduleOf } from './harness/run.ts'
 
 const ARRIVALS: readonly Fault[] = [10, 20].map((at) => ({ at, kind: 'new-machine', who: 0, other: 0, lasts: 0 }))
 const CALM = { loss: 0, duplicate: 0, reorder: 0, spike: 0, farewellLoss: 0, farewellCut: 0, delayMax: 2, handshake: [20, 60] as const }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
-import { Dice } from '../../shared/sim/dice.ts'
-import { runSeed } from '../../shared/sim/run.ts'
+import { Dice } from '../../shared/sim/prng.ts'
+import { runSeed } from './harness/run.ts'
 
 const SEEDS = [3, 41, 72, 97]
 

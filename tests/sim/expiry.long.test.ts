@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { SESSIONS } from '../../shared/limits.ts'
 import type { SessionLimits } from '../../shared/replica/sessions.ts'
-import { runSeed } from '../../shared/sim/run.ts'
+import { runSeed } from './harness/run.ts'
 
 const SEEDS = 4
 const FEW: SessionLimits = { ...SESSIONS, count: 3 }

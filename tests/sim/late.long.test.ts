@@ -1,7 +1,7 @@
 /** Leaders whose timers are late, but not so late that others campaign. */
 import { expect, test } from 'vitest'
-import type { Fault } from '../../shared/sim/faults.ts'
-import { runSeed, scheduleOf } from '../../shared/sim/run.ts'
+import type { Fault } from './harness/fault-schedule.ts'
+import { runSeed, scheduleOf } from './harness/run.ts'
 
 const SEEDS = 6
 /** Four browsers with one tab each. */

@@ -1,6 +1,6 @@
 /** Two builds in one cluster, one of which has a newer level. */
 import { expect, test } from 'vitest'
-import { runSeed } from '../../shared/sim/run.ts'
+import { runSeed } from './harness/run.ts'
 
 const SEEDS = 6
 

@@ -1,8 +1,8 @@
 /** Tests the checker itself, with histories that are linearizable and others that are not. */
 import { describe, expect, test } from 'vitest'
 import type { CommandResult } from '../../shared/list/commands.ts'
-import { Dice } from '../../shared/sim/dice.ts'
-import { FIRST_NAME, History, ITEM_MODEL, NAME } from '../../shared/sim/history.ts'
+import { Dice } from '../../shared/sim/prng.ts'
+import { FIRST_NAME, History, ITEM_MODEL, NAME } from '../../shared/sim/client-history.ts'
 import { linearize } from '../../shared/sim/linearizable.ts'
 import type { Model, Operation } from '../../shared/sim/linearizable.ts'
 

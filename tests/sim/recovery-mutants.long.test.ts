@@ -1,68 +1,48 @@
-/** Each mutant undoes a part of recovery. The search goes on until the first violation, because any change to the product shifts the seeds. */
-import { expect, test } from 'vitest'
-import type { Scenario } from '../../shared/sim/recovery/scenario.ts'
-import type { Patch } from '../mutants/mutant.ts'
+/** Mistakes planted in the code that unites clusters. */
+import { describe, expect, test } from 'vitest'
 import { inFile } from '../mutants/mutant.ts'
-import { firstViolation } from './recovery.ts'
+import type { Patch } from '../mutants/mutant.ts'
+import { search } from './recovery.ts'
 
-const SEEDS_MAX = 200
+/** The search begins at a seed that killed the mutant, and goes on if a change to the product has shifted the seeds. */
+const SEEDS = 150
 
-const VISITS = { servers: 1, usersMeet: false, isKeptAtOnce: true, impatience: 0, hasGuests: false }
-const RESTORES: Scenario = { ...VISITS, faults: ['restore server'] }
+const keptLog = inFile('keptLog')
+const COMMITTED =
+  'return { snapshot: compaction?.snapshot ?? null, entries: entries.filter(({ index }) => index <= arguments[0].commitIndex) }'
 
-const NO_SNAPSHOT_CHECK = inFile('divergence')('if (sessions.length === 0) return false', 'return false')
-
-interface Case {
-  readonly name: string
-  readonly scenario: Partial<Scenario>
-  readonly invariant: RegExp
-  readonly patches: readonly Patch[]
-}
-
-const CASES: readonly Case[] = [
-  {
-    name: 'G10 G11: a restored keeper reuses a term, and nobody compares times or checksums',
-    scenario: RESTORES,
-    invariant: /same state|lost silently|stuck/,
-    patches: [
-      inFile('termSkip')('return 1 + Math.floor(clock.random() * SKIP_MAX)', 'return 0'),
-      inFile('replication')('time: append.prevLogTime', 'time: undefined'),
-      inFile('host')('this.#divergence.tick()', ''),
-      NO_SNAPSHOT_CHECK,
+describe('a list that goes on in several clusters', () => {
+  test.each<[string, number, ...Patch[]]>([
+    [
+      'only what is known to be committed goes on and comes in',
+      41,
+      keptLog('entries: log.slice(log.base.index + 1)', 'entries: log.slice(log.base.index + 1, arguments[0].commitIndex)'),
+      keptLog('return { snapshot: compaction?.snapshot ?? null, entries }', COMMITTED),
     ],
-  },
-  {
-    name: 'G13: a keeper stores the conflicts that it finds in its own registry',
-    scenario: { ...VISITS, faults: ['partition'], isKeptAtOnce: false, impatience: 1 },
-    invariant: /lost silently/,
-    patches: [
-      inFile('conflictPlan')('if (level < CONFLICT_LEVEL)', 'if (true)'),
-      inFile('listKind')('isSecondHand, person.id,', 'isSecondHand, undefined,'),
+    [
+      'an old copy goes without being brought in',
+      7,
+      inFile('oldCopies')('if (missing?.length === 0)', 'if (missing !== null)'),
+      inFile('oldCopies')('of missing ?? []', 'of missing?.slice(0, 0) ?? []'),
     ],
-  },
-  {
-    name: 'G10: a fresh copy discards the old log',
-    scenario: { ...VISITS, servers: 0, faults: ['fresh copy'], impatience: 1 },
-    invariant: /lost silently/,
-    patches: [inFile('retireNodes')('retired: true, isCopied: true', 'retired: true')],
-  },
-  {
-    name: 'K12: the tab that pressed Stop waits for the keeper',
-    scenario: { ...VISITS, faults: ['keep and stop'] },
-    invariant: /without a press/,
-    patches: [inFile('keepRequests')('void life.goOn()', '')],
-  },
-  {
-    name: 'K20: a keeper waits for the vote of its own damaged node',
-    scenario: { ...VISITS, faults: ['damage server'] },
-    invariant: /without a press/,
-    patches: [inFile('listRepair')('member.goOn()', '')],
-  },
-]
-
-for (const { name, scenario, invariant, patches } of CASES) {
-  test(`${name}: the recovery simulation kills this mutant`, async () => {
-    const violation = await firstViolation(patches, scenario, SEEDS_MAX)
-    expect(violation?.law).toMatch(invariant)
+    [
+      'what came in counts as never seen',
+      25,
+      inFile('replica')('this.#sessions.unite(other, this.#time, at === 0 ? gained : 0)', 'void [other, at]'),
+    ],
+    [
+      'nobody has what was taken in another cluster',
+      16,
+      inFile('unseen')("if (isNew && had !== undefined && has === undefined) this.#set('holder', old, now)\n    else ", 'if (!isNew) '),
+    ],
+    [
+      'a page opens with the copy from before, which is kept for a minute',
+      72,
+      inFile('oldCopies')('(!isVoting && clock.now()', '(clock.now()'),
+      inFile('goingBack')('kind.hasAll(here.replica, { log, replica })', 'false'),
+    ],
+  ])('is seen to go wrong where %s', async (_, first, ...patches) => {
+    const { broken } = await search(patches, first, SEEDS, true)
+    expect(broken).toHaveLength(1)
   })
-}
+})

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { runSeeds, violationsIn } from './recovery.ts'
-import { COUNTS } from './swarm.ts'
+import { search } from './recovery.ts'
+import { COUNTS } from './full-stack.ts'
 
-const SEEDS = COUNTS.recovery
+const SEEDS = COUNTS.parted
 
-test('G10 to G13, K12, K20: after faults of storage, Keep and Stop, members have the same state and no agreed edit is lost silently', async () => {
-  const results = await runSeeds(1, SEEDS)
-  const total = (what: 'survivors' | 'restored' | 'clusters'): number => results.reduce((sum, result) => sum + result[what], 0)
-  expect(violationsIn(results)).toEqual([])
-  expect(total('survivors')).toBeGreaterThan(5 * SEEDS)
-  expect(total('restored')).toBeGreaterThan(SEEDS / 2)
-  expect(total('clusters')).toBeGreaterThan(SEEDS)
+test('G4 to G9: a list that goes on in several clusters comes together in one, with everything that anybody saw agreed', async () => {
+  const { broken, clusters, survivors, steps, unions, listed, borrowed } = await search([], 1, SEEDS)
+  expect(broken).toEqual([])
+  expect(clusters).toBeGreaterThan(2 * SEEDS)
+  expect(survivors).toBeGreaterThan(20 * SEEDS)
+  expect(steps).toBeGreaterThan(10_000 * SEEDS)
+  expect([unions, listed, borrowed].every((count) => count > 0)).toBe(true)
 })

@@ -1,32 +1,35 @@
-/** Runs the recovery simulation, optionally with mutants. */
-import type * as Recovery from '../../shared/sim/recovery/run.ts'
-import type { Scenario } from '../../shared/sim/recovery/scenario.ts'
-import type { Violation } from '../../shared/sim/world.ts'
+/** Worlds in which devices are lost, people go on without them, whether needed or not, and all meet again. */
+import type * as Parted from './recovery/run.ts'
 import type { Patch } from '../mutants/mutant.ts'
-import { plantIn } from '../mutants/plant.ts'
+import { plantIn } from '../mutants/inject.ts'
 
-const ENTRY = 'shared/sim/recovery/run.ts'
+const ENTRY = 'tests/sim/recovery/run.ts'
 
-export async function runSeeds(first: number, count: number): Promise<readonly Recovery.RecoveryResult[]> {
-  const { runRecoverySeed } = await plantIn<typeof Recovery>(ENTRY)
-  const results: Recovery.RecoveryResult[] = []
-  for (let seed = first; seed < first + count; seed++) results.push(await runRecoverySeed({ seed }))
-  return results
+interface Found {
+  readonly broken: readonly string[]
+  readonly clusters: number
+  readonly survivors: number
+  readonly steps: number
+  readonly unions: number
+  readonly listed: number
+  readonly borrowed: number
 }
 
-/** Each with the command that reproduces it. */
-export function violationsIn(results: readonly Recovery.RecoveryResult[]): readonly string[] {
-  return results.flatMap(({ seed, violation }) =>
-    violation === null ? [] : `npm run sim -- --recovery --seed ${seed}: ${violation.law}: ${violation.detail}`,
-  )
-}
-
-/** The first violation with these patches, from seed 1 on. Null if there is none in `count` seeds. */
-export async function firstViolation(patches: readonly Patch[], fixed: Partial<Scenario>, count: number): Promise<Violation | null> {
-  const { runRecoverySeed } = await plantIn<typeof Recovery>(ENTRY, patches)
-  for (let seed = 1; seed <= count; seed++) {
-    const { violation } = await runRecoverySeed({ seed, fixed })
-    if (violation !== null) return violation
+/** Looks at `count` seeds, from `first` on. With `isFirstEnough`, stops at the first broken law. */
+export async function search(patches: readonly Patch[], first: number, count: number, isFirstEnough = false): Promise<Found> {
+  const { runPartedSeed } = await plantIn<typeof Parted>(ENTRY, patches)
+  const broken: string[] = []
+  let [clusters, survivors, steps, unions, listed, borrowed] = [0, 0, 0, 0, 0, 0]
+  for (let seed = first; seed < first + count; seed++) {
+    const verdict = await runPartedSeed({ seed })
+    clusters += verdict.clusters
+    survivors += verdict.survivors
+    steps += verdict.steps
+    unions += verdict.unions
+    listed += verdict.listed
+    borrowed += verdict.borrowed
+    if (verdict.violation !== null) broken.push(`seed ${seed}: ${verdict.violation.law}: ${verdict.violation.detail}`)
+    if (isFirstEnough && broken.length > 0) break
   }
-  return null
+  return { broken, clusters, survivors, steps, unions, listed, borrowed }
 }

@@ -1,8 +1,8 @@
 /** Commands that no leader takes, many at once, from the tab that does not lead. */
 import { expect, test } from 'vitest'
 import { Cluster } from '../../shared/sim/cluster.ts'
-import { drawProfile, ORDINARY } from '../../shared/sim/profile.ts'
-import { World } from '../../shared/sim/world.ts'
+import { drawProfile, ORDINARY } from '../../shared/sim/parameters.ts'
+import { World } from '../../shared/sim/simulation.ts'
 import { ROOMY } from '../support/settings.ts'
 
 const COMMANDS = 30

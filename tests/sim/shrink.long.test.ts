@@ -1,9 +1,9 @@
 /** A failing run is reduced and still fails. */
 import { expect, test } from 'vitest'
-import { runSeed, scheduleOf } from '../../shared/sim/run.ts'
-import type { Schedule, WholeVerdict } from '../../shared/sim/run.ts'
-import { asTest, shrink } from '../../shared/sim/shrink.ts'
-import { mutantNamed, plant } from '../mutants/plant.ts'
+import { runSeed, scheduleOf } from './harness/run.ts'
+import type { Schedule, WholeVerdict } from './harness/run.ts'
+import { asTest, shrink } from './harness/shrink.ts'
+import { mutantNamed, plant } from '../mutants/inject.ts'
 
 const EVENTS_MAX = 300_000
 

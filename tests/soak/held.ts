@@ -1,6 +1,6 @@
 /** What a page of Chromium holds: memory, elements, connections, timers, and what its origin has stored. */
 import type { Page } from 'playwright-core'
-import type { Buckets } from '../../client/disk/buckets.ts'
+import type { Buckets } from '../../client/storage/buckets.ts'
 
 declare global {
   interface Window {

@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, expect, test } from 'vitest'
 import { keepIt } from '../support/keep-it.ts'
 import { serveSiteApart } from '../support/site.ts'
-import { Stage, type Scene } from '../support/stage.ts'
+import { Stage, type Scene } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 import { beginCounting, heldBy } from './held.ts'
 

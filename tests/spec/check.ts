@@ -1,7 +1,7 @@
 /** Checks whether the recorded steps of a whole cluster fit the specification. */
 import { Actor, GuardFailed } from './action.ts'
 import { explainStep } from './explain.ts'
-import * as lives from './lives.ts'
+import * as lives from './incarnations.ts'
 import * as membership from './membership.ts'
 import type { Observation, Started } from './observation.ts'
 import * as replication from './replication.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { plainTransition } from '../../shared/host/transition.ts'
-import { runSeed } from '../../shared/sim/run.ts'
+import { runSeed } from '../sim/harness/run.ts'
 import { Check } from './check.ts'
 import { merge } from './merge.ts'
 import type { Seen } from './merge.ts'

@@ -1,8 +1,8 @@
 /** Every transition of every node in a sample of simulated worlds fits the specification. */
 import { expect, test } from 'vitest'
-import type { Fault } from '../../shared/sim/faults.ts'
-import type { RunOptions } from '../../shared/sim/run.ts'
-import { plant, plantIn } from '../mutants/plant.ts'
+import type { Fault } from '../sim/harness/fault-schedule.ts'
+import type { RunOptions } from '../sim/harness/run.ts'
+import { plant, plantIn } from '../mutants/inject.ts'
 import { ACTIONS } from './action.ts'
 import { print } from './print.ts'
 import type * as Sample from './sample.ts'

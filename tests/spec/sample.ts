@@ -1,7 +1,7 @@
 /** Runs simulated worlds and checks every transition of every node. */
 import { plainTransition } from '../../shared/host/transition.ts'
-import type { runSeed } from '../../shared/sim/run.ts'
-import type { RunOptions, WholeVerdict } from '../../shared/sim/run.ts'
+import type { runSeed } from '../sim/harness/run.ts'
+import type { RunOptions, WholeVerdict } from '../sim/harness/run.ts'
 import { Check } from './check.ts'
 import { observe } from './observe.ts'
 

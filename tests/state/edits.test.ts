@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
-import { ListLives } from '../../shared/open-list/list-lives.ts'
-import { Machine } from '../life/machine.ts'
+import { ListLives } from '../../shared/list-client/list-client.ts'
+import { Machine } from '../supervisor/machine.ts'
 
 /** A tab that leads its list alone, and the edits of its user. */
 async function open() {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { bringingBack, deletedAt, historyOf } from '../../client/state/item-history.ts'
-import type { ItemHistory, Person } from '../../client/ui/view.ts'
+import type { ItemHistory, Person } from '../../client/view.ts'
 import { PAST_LEVEL } from '../../shared/limits.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command } from '../../shared/list/commands.ts'

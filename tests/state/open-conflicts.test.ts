@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Edits } from '../../client/state/edits.ts'
-import { GoingOnState } from '../../client/state/going-on.ts'
-import type { ListLives } from '../../shared/open-list/list-lives.ts'
-import { unseen } from '../../shared/open-list/unseen.ts'
-import { add, Copy } from '../life/replicas.ts'
+import { GoingOnState } from '../../client/state/recovery.ts'
+import type { ListLives } from '../../shared/list-client/list-client.ts'
+import { unseen } from '../../shared/list-client/diff.ts'
+import { add, Copy } from '../supervisor/replicas.ts'
 
 const SCENE = { fleet: { tabs: [] }, missing: [], unledSince: null, hasList: true, agreedAt: null, now: 0, wall: 0 }
 

@@ -1,10 +1,10 @@
 /** Which person is behind each tab that this one knows of. */
 import { describe, expect, test } from 'vitest'
 import { People, peopleElsewhere } from '../../client/state/people.ts'
-import { flagOf } from '../../client/ui/flags.ts'
+import { flagOf } from '../../client/flags.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { ownerFor, sessionName } from '../../shared/replica/session-name.ts'
-import { diceOf } from '../support/dice.ts'
+import { diceOf } from '../support/prng.ts'
 
 const BEN = { id: 'be00000000000000000000000000001a', name: 'Ben' }
 const CHI = { id: 'c0000000000000000000000000000002', name: 'Chi' }

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { CONDITION_LEVEL, REPLICA } from '../../shared/limits.ts'
-import { ListLives } from '../../shared/open-list/list-lives.ts'
+import { ListLives } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
-import { Scene } from '../life/scene.ts'
+import { Scene } from '../supervisor/fixture.ts'
 
 /** `level`: the highest one that the laptop's build knows. A text that begins with ✓ is done. */
 async function open(level: number, ...texts: readonly string[]) {

@@ -1,12 +1,11 @@
 /** What a tab tells the page about its state. */
 import { expect, test, vi } from 'vitest'
-import { noticesOf, type NoticeScene } from '../../client/state/notices.ts'
-import { setTold } from '../../client/state/told-once.ts'
-import type { Person, Tab } from '../../client/ui/view.ts'
+import { noticesOf, setTold, type NoticeScene } from '../../client/state/notices.ts'
+import type { Person, Tab } from '../../client/view.ts'
 import { lookOf } from '../../client/ui/list/notices.ts'
 import type { ShownNotice } from '../../client/ui/list/notices.ts'
-import { ListLives } from '../../shared/open-list/list-lives.ts'
-import { Machine } from '../life/machine.ts'
+import { ListLives } from '../../shared/list-client/list-client.ts'
+import { Machine } from '../supervisor/machine.ts'
 
 const sceneOf = (life: ListLives): NoticeScene => ({
   life,

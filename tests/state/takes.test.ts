@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { Takes } from '../../client/state/takes.ts'
-import { ListLives } from '../../shared/open-list/list-lives.ts'
-import type { AppliedCommand } from '../../shared/open-list/list-replica.ts'
+import { ListLives } from '../../shared/list-client/list-client.ts'
+import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
-import { Machine } from '../life/machine.ts'
+import { Machine } from '../supervisor/machine.ts'
 
 const BEN = { id: 'ben', name: 'Ben', flag: { hue: 'plum', pattern: 'disc' } } as const
 

@@ -1,9 +1,9 @@
 /** One toast at a time, for as long as it is true. */
 import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
-import { ListLives } from '../../shared/open-list/list-lives.ts'
+import { ListLives } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
-import { Machine } from '../life/machine.ts'
+import { Machine } from '../supervisor/machine.ts'
 
 async function open(...texts: readonly string[]) {
   const machine = await Machine.withList()

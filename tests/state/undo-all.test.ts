@@ -1,9 +1,9 @@
 /** A list remembers only its newest deleted items. Undo and Redo bring back the others, too. */
 import { expect, test, vi } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
-import { ListLives } from '../../shared/open-list/list-lives.ts'
+import { ListLives } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
-import { Machine } from '../life/machine.ts'
+import { Machine } from '../supervisor/machine.ts'
 
 vi.mock('../../shared/limits.ts', async (original) => {
   const limits = await original<typeof import('../../shared/limits.ts')>()

@@ -3,13 +3,13 @@
  * The name of each browser begins with its machine, `a` to `d`.
  */
 import { expect } from 'vitest'
-import { untilAgreed } from './go-on.ts'
+import { untilAgreed } from './force-new-cluster.ts'
 import { keepIt, untilServerLeads } from './keep-it.ts'
 import { freezeMachine, killMachine, thawMachine } from './kill.ts'
-import { AWAY, stored } from './offline-stage.ts'
+import { AWAY, stored } from './offline-environment.ts'
 import { releasedPage } from './released-page.ts'
 import type { SiteApart } from './site.ts'
-import type { Scene } from './stage.ts'
+import type { Scene } from './environment.ts'
 import type { Tab } from './tab.ts'
 
 interface AvailableScene {

@@ -1,10 +1,10 @@
 /** A random walk: a seed selects each next event among all that are possible. The laws are checked after every step. */
 import { configurationOf } from '../../shared/raft/node.ts'
-import { PACE_MAX } from '../../shared/raft/pace.ts'
+import { PACE_MAX } from '../../shared/raft/adaptive-timeout.ts'
 import { membersOf } from '../../shared/raft/quorum.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 import { Cluster } from './cluster.ts'
-import { diceOf } from './dice.ts'
+import { diceOf } from './prng.ts'
 
 export interface Walk {
   readonly voters: readonly NodeId[]

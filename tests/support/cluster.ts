@@ -4,20 +4,20 @@
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import { configurationIndex, type RaftNode } from '../../shared/raft/node.ts'
-import type { Save } from '../../shared/raft/saves.ts'
+import type { Save } from '../../shared/raft/persistence.ts'
 import type { Input } from '../../shared/raft/step.ts'
-import type { RefusedProposal } from '../../shared/raft/turn.ts'
+import type { RefusedProposal } from '../../shared/raft/step-context.ts'
 import type { Command, Entry, Index, Millis, Moment, NodeId } from '../../shared/raft/types.ts'
-import { Laws } from './cluster-laws.ts'
-import * as lives from './cluster-life.ts'
-import type { Leaving, Life, Options, SceneServer } from './cluster-life.ts'
+import { Laws } from './cluster-invariants.ts'
+import * as lives from './cluster-node.ts'
+import type { Leaving, Life, Options, SceneServer } from './cluster-node.ts'
 import { Network } from './cluster-network.ts'
 import type { Filter } from './cluster-network.ts'
-import { SETTINGS, configuration, parse, pictureOf } from './cluster-picture.ts'
-import { diceOf } from './dice.ts'
+import { SETTINGS, configuration, parse, pictureOf } from './cluster-diagram.ts'
+import { diceOf } from './prng.ts'
 import { NOTHING_DURABLE } from './settings.ts'
 
-export { SETTINGS, configuration, draw, lines, member } from './cluster-picture.ts'
+export { SETTINGS, configuration, draw, lines, member } from './cluster-diagram.ts'
 
 const DELIVERIES_MAX = 20_000
 const WAKES_MAX = 20_000

@@ -1,5 +1,5 @@
 /** Direct links between tabs of this process. They meet over the real signaling server, as in browsers. Frames then pass in memory. */
-import { DIRECT_CAPACITY, type Channel, type ChannelEvents, type ChannelSignal, type OpenChannel } from '../../client/mesh/types.ts'
+import { DIRECT_CAPACITY, type Channel, type ChannelEvents, type ChannelSignal, type OpenChannel } from '../../shared/mesh/types.ts'
 import { describe, endOf } from './descriptions.ts'
 
 const ends = new Map<number, LinkEnd>()

@@ -1,5 +1,5 @@
 /** A list that the server keeps, as people ask for it. */
-import type { Scene } from './stage.ts'
+import type { Scene } from './environment.ts'
 import type { Tab } from './tab.ts'
 
 /** Resolves when the sheet says this. */

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { ownCertificate } from '../../server/certificate.ts'
+import { ownCertificate } from '../../server/http/certificate.ts'
 import { findProgram } from './programs.ts'
 
 const ROOT = join(import.meta.dirname, '../..')

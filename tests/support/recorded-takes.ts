@@ -1,7 +1,7 @@
 /** Tabs that take items, give them back, take them over and read them, all at once, and the history that they see. */
 import type { ConsoleItem, Flotilla } from '../../client/tab/console.ts'
 import type { Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
-import { History, seenOf } from '../../shared/sim/history.ts'
+import { History, seenOf } from '../../shared/sim/client-history.ts'
 import type { Tab } from './tab.ts'
 
 declare const flotilla: Flotilla

@@ -1,5 +1,5 @@
-import { Teller, type Sentence } from '../../shared/recording/tell.ts'
-import type { Recording } from '../../shared/recording/types.ts'
+import { Teller, type Sentence } from '../../client/visualizer/playback/narrator.ts'
+import type { Recording } from '../../shared/trace/types.ts'
 
 /** All sentences of a recording, in the order of time. */
 export function tellAll({ crew, from, events }: Recording): readonly Sentence[] {

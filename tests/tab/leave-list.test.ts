@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import type { Status } from '../../shared/host/status.ts'
 import { canSpare, leaveList } from '../../client/tab/leave-list.ts'
-import { add } from '../life/replicas.ts'
-import { Scene, texts } from '../life/scene.ts'
+import { add } from '../supervisor/replicas.ts'
+import { Scene, texts } from '../supervisor/fixture.ts'
 
 const progress = { state: 'stream', matchIndex: 9, nextIndex: 10, inFlight: 0, bytesInFlight: 0, windowBytes: 1, roundTripMs: 1 }
 const other = { node: 'b', voter: true, progress }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { isOlderMember } from '../../client/tab/older-member.ts'
+import { isOlderMember } from '../../client/tab/open-list.ts'
 import { configurationOf, type RaftNode } from '../../shared/raft/node.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 import { encodeHello } from '../../shared/wire/hello.ts'
-import { Scene } from '../host/scene.ts'
+import { Scene } from '../host/fixture.ts'
 
 const hello = (...nodes: readonly NodeId[]): Uint8Array =>
   encodeHello({

@@ -1,7 +1,7 @@
 /** Others make fifty edits a second. What somebody types, composes or points at stays theirs. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { Item } from '../../client/ui/view.ts'
+import type { Item } from '../../client/view.ts'
 import { FIELDS } from './fields.ts'
 import { galleryPages } from './gallery-pages.ts'
 

@@ -4,7 +4,7 @@
  */
 import type { CDPSession, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { Item } from '../../client/ui/view.ts'
+import type { Item } from '../../client/view.ts'
 import { addBox, FIELDS } from './fields.ts'
 import { galleryPages } from './gallery-pages.ts'
 

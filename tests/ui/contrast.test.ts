@@ -1,7 +1,7 @@
 /** The worst contrast of each colour, computed (WCAG 2) from the stylesheet itself. Text needs 4.5. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { HUES } from '../../client/ui/flags.ts'
+import { HUES } from '../../client/flags.ts'
 
 const css = readFileSync(new URL('../../client/ui/flotilla.css', import.meta.url), 'utf8')
 const colours = new Map(

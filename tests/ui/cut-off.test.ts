@@ -1,8 +1,8 @@
 /** On a practice list, a cut parts tabs whose links stay up. Each side then counts whom it really hears. */
 import { expect, test } from 'vitest'
-import { fleetOf, statusIn } from '../../client/state/fleet.ts'
+import { fleetOf, statusIn } from '../../client/state/cluster-view.ts'
 import { People } from '../../client/state/people.ts'
-import { fleetWords } from '../../client/ui/words/cluster.ts'
+import { fleetWords } from '../../client/ui/messages/cluster.ts'
 
 const NODES = ['a', 'b', 'c', 'd', 'e']
 const hello = (node: string) => ({ person: { id: node, name: node }, votes: true, hosted: [{ node }], machine: node, cluster: 'one' })

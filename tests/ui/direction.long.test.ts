@@ -1,7 +1,7 @@
 /** People's words are shown in their own direction, whatever the page's is, and are not translated. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { Item } from '../../client/ui/view.ts'
+import type { Item } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 import { leftToTranslators } from './translator.ts'
 

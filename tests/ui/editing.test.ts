@@ -1,7 +1,7 @@
 /** What happens to the text in a row's field while the list changes. */
 import { expect, test } from 'vitest'
 import { followed, type Editing } from '../../client/ui/rows/editing.ts'
-import type { Item } from '../../client/ui/view.ts'
+import type { Item } from '../../client/view.ts'
 
 const item = (id: string, text: string, revision = 1): Item => ({ id, text, revision, done: false, standing: { is: 'agreed' } })
 const typed = (text: string): Editing => ({ what: 'item', id: 'a', from: 'Milk', revision: 1, text, caret: text.length })

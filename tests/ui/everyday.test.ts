@@ -1,7 +1,7 @@
 /** Everyday work in a real browser, over a list in memory: all done items at once, web links in a text. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { ListScreen, Screen } from '../../client/ui/view.ts'
+import type { ListScreen, Screen } from '../../client/view.ts'
 import { galleryPages, stopTime } from './gallery-pages.ts'
 
 const openPage = galleryPages()

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { flagOf, flagsOf, HUES, PATTERNS } from '../../client/ui/flags.ts'
-import { calledBy } from '../../client/ui/words/called.ts'
+import { flagOf, flagsOf, HUES, PATTERNS } from '../../client/flags.ts'
+import { calledBy } from '../../client/i18n/default-names.ts'
 
 const people = Array.from({ length: 64 }, (_, i) => `person-${i}`)
 

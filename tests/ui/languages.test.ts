@@ -1,12 +1,12 @@
 /** Every language says everything that English says, with the same names and numbers in it. */
 import { describe, expect, test } from 'vitest'
-import { ar } from '../../client/ui/languages/ar.ts'
-import { de } from '../../client/ui/languages/de.ts'
-import { en, type Texts } from '../../client/ui/languages/en.ts'
-import { es } from '../../client/ui/languages/es.ts'
-import { fr } from '../../client/ui/languages/fr.ts'
-import { ja } from '../../client/ui/languages/ja.ts'
-import { LANGUAGES } from '../../client/ui/languages/language.svelte.ts'
+import { ar } from '../../client/i18n/ar.ts'
+import { de } from '../../client/i18n/de.ts'
+import { en, type Texts } from '../../client/i18n/en.ts'
+import { es } from '../../client/i18n/es.ts'
+import { fr } from '../../client/i18n/fr.ts'
+import { ja } from '../../client/i18n/ja.ts'
+import { LANGUAGES } from '../../client/i18n/language.svelte.ts'
 import { entriesOf, filled } from './entries.ts'
 
 const OTHERS: readonly (readonly [code: string, texts: Texts])[] = Object.entries({ ar, de, es, fr, ja })
@@ -64,7 +64,7 @@ describe.each(OTHERS)('%s', (code, texts) => {
   })
 
   test('to share a list and to partition the network are different words', async () => {
-    const { [code]: lab } = (await import(`../../client/lab/languages/${code}.ts`)) as {
+    const { [code]: lab } = (await import(`../../client/visualizer/i18n/${code}.ts`)) as {
       readonly [code: string]: { readonly tools: { readonly partition: string } }
     }
     expect(lab!.tools.partition).not.toBe(texts.general.share)

@@ -1,7 +1,7 @@
 /** Somebody moves the item in which one is typing. Text and caret stay with the writer, wherever the row goes. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { Item } from '../../client/ui/view.ts'
+import type { Item } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const open = galleryPages()

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { afterStep, arrivedAfter, heldBack, inPlace, linesOf, moved, shiftOf } from '../../client/ui/rows/order.ts'
-import type { Item } from '../../client/ui/view.ts'
+import type { Item } from '../../client/view.ts'
 
 const AGREED = { is: 'agreed' } as const
 /** 'a b c': items in this order, each with its letter as id and text. */

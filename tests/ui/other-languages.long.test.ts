@@ -1,8 +1,8 @@
 /** The page in the browser's language, and in the one that somebody chooses. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { LANGUAGES } from '../../client/ui/languages/language.svelte.ts'
-import type { ListScreen } from '../../client/ui/view.ts'
+import { LANGUAGES } from '../../client/i18n/language.svelte.ts'
+import type { ListScreen } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()

@@ -1,7 +1,7 @@
 /** Others type in the items that the user sees: their flags and carets, and what the user tells them. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { Item, Typist } from '../../client/ui/view.ts'
+import type { Item, Typist } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()

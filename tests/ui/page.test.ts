@@ -1,7 +1,7 @@
 /** The page in a real browser, with a list in memory: how it reacts to mouse, touch, keys and other people. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { Item, Standing } from '../../client/ui/view.ts'
+import type { Item, Standing } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const TEST_MS = 60_000

@@ -1,7 +1,7 @@
 /** Search in a real browser is visible wherever it is opened, and closing it returns to the old place. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { Item } from '../../client/ui/view.ts'
+import type { Item } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()

@@ -1,14 +1,14 @@
 /** The link for another device: its address, its words and its QR code. */
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { ar } from '../../client/ui/languages/ar.ts'
-import { de } from '../../client/ui/languages/de.ts'
-import { en } from '../../client/ui/languages/en.ts'
-import { es } from '../../client/ui/languages/es.ts'
-import { fr } from '../../client/ui/languages/fr.ts'
-import { ja } from '../../client/ui/languages/ja.ts'
+import { ar } from '../../client/i18n/ar.ts'
+import { de } from '../../client/i18n/de.ts'
+import { en } from '../../client/i18n/en.ts'
+import { es } from '../../client/i18n/es.ts'
+import { fr } from '../../client/i18n/fr.ts'
+import { ja } from '../../client/i18n/ja.ts'
 import { linkMessage, linksHere, phoneLinks, reminderOf, willWarn } from '../../client/ui/list/phone-links.ts'
 import { qrCode } from '../../client/ui/list/qr-code.ts'
-import { readAddress, readLink } from '../../shared/wire/wrapped-link.ts'
+import { readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 

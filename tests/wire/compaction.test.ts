@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import { hashOf } from '../../shared/raft/hash.ts'
 import type { Compaction, Entry } from '../../shared/raft/types.ts'
-import { encodeRecord, type RecordContent } from '../../shared/wire/record.ts'
-import { beginStart, replay } from '../../shared/wire/replay.ts'
-import { rewrite, type Whole } from '../../shared/wire/rewrite.ts'
+import { encodeRecord, type RecordContent } from '../../shared/wire/journal-record.ts'
+import { beginStart, replay } from '../../shared/wire/journal-replay.ts'
+import { rewrite, type Whole } from '../../shared/wire/journal-rewrite.ts'
 import { CLUSTER, entry, member } from './samples.ts'
 
 const STATE = Uint8Array.from({ length: 1_200_000 }, (_, k) => (k * k) % 251)

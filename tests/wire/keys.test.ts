@@ -1,7 +1,7 @@
 import { createHmac, hkdfSync } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { formatLink, isPractice, isSecret, mintPracticeSecret, mintSecret, parseFragment } from '../../shared/wire/link.ts'
+import { formatLink, isPractice, isSecret, mintPracticeSecret, mintSecret, parseFragment } from '../../shared/wire/share-link.ts'
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const ZERO = 'AAAAAAAAAAAAAAAAAAAAAA'

@@ -5,8 +5,8 @@ import { LIMITS } from '../../shared/limits.ts'
 import type { Entry } from '../../shared/raft/types.ts'
 import { recordSum } from '../../shared/wire/hash.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
-import { decodeRecord, encodeRecord, type RecordContent, type SaveRecord } from '../../shared/wire/record.ts'
-import { beginStart, replay } from '../../shared/wire/replay.ts'
+import { decodeRecord, encodeRecord, type RecordContent, type SaveRecord } from '../../shared/wire/journal-record.ts'
+import { beginStart, replay } from '../../shared/wire/journal-replay.ts'
 import { command, ENTRIES, entry, RECORDS } from './samples.ts'
 
 const BIRTH = RECORDS['birth'] as Extract<RecordContent, { kind: 'birth' }>

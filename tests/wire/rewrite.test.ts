@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
-import { encodeRecord } from '../../shared/wire/record.ts'
-import type { RecordContent } from '../../shared/wire/record.ts'
-import { beginStart, replay } from '../../shared/wire/replay.ts'
+import { encodeRecord } from '../../shared/wire/journal-record.ts'
+import type { RecordContent } from '../../shared/wire/journal-record.ts'
+import { beginStart, replay } from '../../shared/wire/journal-replay.ts'
 
 test('J5: a rewrite that fits one record keeps all that a node promised, its vote too', () => {
   const identity = { node: 'a', machine: 'm', cluster: '0'.repeat(32), nonce: 'n', createdAt: 0 }

@@ -1,5 +1,5 @@
 /** Browser features that the page uses directly: clipboard, files, and the share sheet of a phone. */
-import { fileNameOf, type FileEnding } from '../text/saved-copy.ts'
+import { fileNameOf, type FileEnding } from '../../text/saved-copy.ts'
 
 export async function copyText(text: string): Promise<boolean> {
   try {

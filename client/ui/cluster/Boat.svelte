@@ -4,7 +4,7 @@
    * with a pennant: leader. Hollow pennant: leader of an older term. Mainsail only: learner. Bare mast with two bars: paused. Dashed
    * without sails: not connected. A lighthouse: the server, which keeps the list; its light is on while it leads.
    */
-  import type { Hue } from '../view.ts'
+  import type { Hue } from '../../view.ts'
 
   interface Props {
     is: 'follower' | 'candidate' | 'leader' | 'old' | 'learner' | 'paused' | 'lost' | 'keeper' | 'keeper-leads'

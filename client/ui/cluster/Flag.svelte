@@ -1,5 +1,5 @@
 <script module lang="ts">
-  import type { Pattern } from '../view.ts'
+  import type { Pattern } from '../../view.ts'
 
   const PATTERN: { readonly [pattern in Pattern]: string } = {
     halves: 'M0 0h8v16H0z',
@@ -15,7 +15,7 @@
 
 <script lang="ts">
   /** A person's flag: colour and pattern. The name is beside it, so screen readers skip the flag. */
-  import type { Flag } from '../view.ts'
+  import type { Flag } from '../../view.ts'
 
   let { flag, size = 18 }: { flag: Flag; size?: number } = $props()
 </script>

@@ -4,14 +4,14 @@
    * states are not shown, so that a normal edit or handover does not flicker. The button keeps its size whatever it says, and boats slide
    * when one arrives or leaves, so that nothing jumps.
    */
-  import { isAlone } from '../list/alone.ts'
+  import { isAlone } from '../list/offline-status.ts'
   import Boat from './Boat.svelte'
-  import { held } from '../parts/later.svelte.ts'
+  import { held } from '../components/delayed.svelte.ts'
   import { calmMotion } from '../browser/clipboard-and-files.ts'
-  import Said from '../parts/Said.svelte'
-  import { byNumber, hueOf } from '../flags.ts'
-  import type { Fleet, Tab } from '../view.ts'
-  import { CLUSTER, fleetAtHelm, fleetWords } from '../words/cluster.ts'
+  import Said from '../components/UserText.svelte'
+  import { byNumber, hueOf } from '../../flags.ts'
+  import type { Fleet, Tab } from '../../view.ts'
+  import { CLUSTER, fleetAtHelm, fleetWords } from '../messages/cluster.ts'
 
   interface Props {
     fleet: Fleet

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** Shown while there is no list yet: first that the page is looking, then the reason and two things to do. */
   import { onMount } from 'svelte'
-  import Icon from '../parts/Icon.svelte'
+  import Icon from '../components/Icon.svelte'
   import { linksHere } from '../list/phone-links.ts'
-  import OnServer from '../list/OnServer.svelte'
-  import type { Alone, View, Wish } from '../view.ts'
-  import { sentences, WORDS } from '../words/general.ts'
-  import { obstacleWords } from '../words/obstacles.ts'
+  import OnServer from '../list/KeeperOffer.svelte'
+  import type { Alone, View, Wish } from '../../view.ts'
+  import { sentences, WORDS } from '../messages/general.ts'
+  import { obstacleWords } from '../messages/ice-problems.ts'
 
   let { view, onremind, onwish }: { view: View; onremind: () => void; onwish: (wish: Wish) => void } = $props()
 

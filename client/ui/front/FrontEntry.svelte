@@ -1,11 +1,11 @@
 <script lang="ts">
   /** A list on the front page, with the boats of its tabs. They are outlines if nobody is connected. */
   import Boat from '../cluster/Boat.svelte'
-  import Icon from '../parts/Icon.svelte'
-  import Said from '../parts/Said.svelte'
-  import type { ListSummary } from '../view.ts'
-  import { summaryWords } from '../words/front.ts'
-  import { ITEM } from '../words/items.ts'
+  import Icon from '../components/Icon.svelte'
+  import Said from '../components/UserText.svelte'
+  import type { ListSummary } from '../../view.ts'
+  import { summaryWords } from '../messages/front.ts'
+  import { ITEM } from '../messages/items.ts'
 
   let { list, onmenu }: { list: ListSummary; onmenu: (opener: HTMLElement) => void } = $props()
 

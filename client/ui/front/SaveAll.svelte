@@ -2,13 +2,13 @@
   /** Saves all lists of this browser in one text file. */
   import { onDestroy } from 'svelte'
   import { saveAsFile } from '../browser/clipboard-and-files.ts'
-  import type { SaveAllProps } from '../parts/later-parts.ts'
-  import Said from '../parts/Said.svelte'
-  import Sheet from '../parts/Sheet.svelte'
-  import { asTexts } from '../text/saved-copy.ts'
-  import type { ListSummary } from '../view.ts'
-  import { WORDS } from '../words/general.ts'
-  import { EVERYTHING, IN_AND_OUT, notInCopy } from '../words/in-and-out.ts'
+  import type { SaveAllProps } from '../components/lazy-parts.ts'
+  import Said from '../components/UserText.svelte'
+  import Sheet from '../components/Sheet.svelte'
+  import { asTexts } from '../../text/saved-copy.ts'
+  import type { ListSummary } from '../../view.ts'
+  import { WORDS } from '../messages/general.ts'
+  import { EVERYTHING, IN_AND_OUT, notInCopy } from '../messages/import-export.ts'
 
   let { lists, copyOf, onclose }: SaveAllProps = $props()
 

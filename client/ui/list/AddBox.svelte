@@ -5,19 +5,19 @@
    */
   import { untrack } from 'svelte'
   import type { Controls } from './controls.svelte.ts'
-  import Icon from '../parts/Icon.svelte'
+  import Icon from '../components/Icon.svelte'
   import { undoing } from './keys.ts'
   import { isSticking, ListEnd } from './list-end.svelte.ts'
   import { listen } from '../rows/line-breaks.ts'
   import { narrow } from '../browser/clipboard-and-files.ts'
   import { isSame, searchKey } from './search-key.ts'
-  import { linesIn } from '../text/clean.ts'
-  import { takePaste } from '../text/paste.ts'
-  import { itemsOf } from '../text/pasted.ts'
-  import type { Item, NewItem } from '../view.ts'
-  import { short, WORDS } from '../words/general.ts'
-  import { ITEM, TEXT_MAX, tooLong } from '../words/items.ts'
-  import { theirs } from '../words/theirs.ts'
+  import { linesIn } from '../../text/clean.ts'
+  import { takePaste } from '../browser/paste.ts'
+  import { itemsOf } from '../../text/pasted.ts'
+  import type { Item, NewItem } from '../../view.ts'
+  import { short, WORDS } from '../messages/general.ts'
+  import { ITEM, TEXT_MAX, tooLong } from '../messages/items.ts'
+  import { theirs } from '../messages/user-text.ts'
 
   let { controls, empty }: { controls: Controls; empty: boolean } = $props()
 

@@ -1,11 +1,10 @@
 <script lang="ts">
   /** Marks an item that somebody else changed in the meantime: a coloured edge, and in the margin who did what. */
   import type { Controls } from './controls.svelte.ts'
-  import { SEEN_MS } from './meanwhile.svelte.ts'
-  import type { News } from './news.ts'
-  import Said from '../parts/Said.svelte'
-  import type { ItemId } from '../view.ts'
-  import { didThis } from '../words/meanwhile.ts'
+  import { SEEN_MS } from './missed-changes.svelte.ts'
+  import type { News, ItemId } from '../../view.ts'
+  import Said from '../components/UserText.svelte'
+  import { didThis } from '../messages/missed-changes.ts'
 
   let { item, news, controls, quiet }: { item: ItemId; news: News; controls: Controls; quiet: boolean } = $props()
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The version that lost a conflict, with a button to use it. Shown in the item's row or by itself. */
-  import Decide from './Decide.svelte'
+  import Decide from './ConflictActions.svelte'
   import type { Controls } from './controls.svelte.ts'
-  import type { ShownConflict } from '../going-on.ts'
-  import { conflictWords } from '../words/going-on.ts'
+  import type { ShownConflict } from '../../view.ts'
+  import { conflictWords } from '../messages/recovery.ts'
 
   let { conflicts, controls }: { conflicts: readonly ShownConflict[]; controls: Controls } = $props()
 </script>

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The items that were deleted, by whomever, to bring them back to where they were. */
   import Flag from '../cluster/Flag.svelte'
-  import Icon from '../parts/Icon.svelte'
-  import Said from '../parts/Said.svelte'
-  import Sheet from '../parts/Sheet.svelte'
-  import type { DeletedItem, ItemId } from '../view.ts'
-  import { bringBack, DELETED, deletedByWords, historyLabel } from '../words/deleted.ts'
+  import Icon from '../components/Icon.svelte'
+  import Said from '../components/UserText.svelte'
+  import Sheet from '../components/Sheet.svelte'
+  import type { DeletedItem, ItemId } from '../../view.ts'
+  import { bringBack, DELETED, deletedByWords, historyLabel } from '../messages/deleted.ts'
   import { isFound, searchKey } from './search-key.ts'
 
   interface Props {

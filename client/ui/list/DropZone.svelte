@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Takes files and text that are dropped on the page or pasted outside any field, and says so while they are dragged over it. */
-  import { IN_AND_OUT } from '../words/in-and-out.ts'
-  import { fromOutside } from './from-outside.ts'
+  import { IN_AND_OUT } from '../messages/import-export.ts'
+  import { fromOutside } from './drop-and-paste.ts'
 
   let { ontake }: { ontake: (what: readonly File[] | string) => void } = $props()
 

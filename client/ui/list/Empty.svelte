@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Shown on an empty list: how to begin. */
-  import Icon from '../parts/Icon.svelte'
-  import { capOf } from '../words/keys.ts'
-  import { WORDS } from '../words/general.ts'
+  import Icon from '../components/Icon.svelte'
+  import { capOf } from '../messages/keys.ts'
+  import { WORDS } from '../messages/general.ts'
 
   let { alone }: { alone: boolean } = $props()
 </script>

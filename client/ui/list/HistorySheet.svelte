@@ -1,11 +1,11 @@
 <script lang="ts">
   /** What happened to one item, the newest first. Each earlier text can be brought back. */
   import Flag from '../cluster/Flag.svelte'
-  import Said from '../parts/Said.svelte'
-  import Sheet from '../parts/Sheet.svelte'
-  import type { HistoryProps } from '../parts/later-parts.ts'
-  import { bringBack, DELETED, historyLabel } from '../words/deleted.ts'
-  import { deedWords, HISTORY } from '../words/history.ts'
+  import Said from '../components/UserText.svelte'
+  import Sheet from '../components/Sheet.svelte'
+  import type { HistoryProps } from '../components/lazy-parts.ts'
+  import { bringBack, DELETED, historyLabel } from '../messages/deleted.ts'
+  import { deedWords, HISTORY } from '../messages/history.ts'
 
   let { history, says, me, onuse, onclose }: HistoryProps = $props()
 

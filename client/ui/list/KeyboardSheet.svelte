@@ -2,9 +2,9 @@
   /** All keyboard shortcuts, and the switch for those without a modifier key. */
   import { isMac } from '../browser/clipboard-and-files.ts'
   import { settings } from '../settings.svelte.ts'
-  import Sheet from '../parts/Sheet.svelte'
-  import { WORDS } from '../words/general.ts'
-  import { capOf, keyWords } from '../words/keys.ts'
+  import Sheet from '../components/Sheet.svelte'
+  import { WORDS } from '../messages/general.ts'
+  import { capOf, keyWords } from '../messages/keys.ts'
 
   let { onclose }: { onclose: () => void } = $props()
 </script>

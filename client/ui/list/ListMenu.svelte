@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The menu that is open on the page of a list: that of the list, one of those behind it, or that of an item. */
   import type { Controls } from './controls.svelte.ts'
-  import Menu, { type MenuEntry } from '../parts/Menu.svelte'
-  import { itemMenu, listMenu, moreMenu, settingsMenu } from '../parts/menus.ts'
-  import type { Item, View } from '../view.ts'
-  import { WORDS } from '../words/general.ts'
-  import { theirs } from '../words/theirs.ts'
+  import Menu, { type MenuEntry } from '../components/Menu.svelte'
+  import { itemMenu, listMenu, moreMenu, settingsMenu } from '../components/menus.ts'
+  import type { Item, View } from '../../view.ts'
+  import { WORDS } from '../messages/general.ts'
+  import { theirs } from '../messages/user-text.ts'
 
   interface Props {
     of: 'list' | 'more' | 'settings' | Item

@@ -1,19 +1,19 @@
 <script lang="ts">
   /** The sheets of a list's page. At most one is open. */
-  import AskSheet from '../parts/AskSheet.svelte'
+  import AskSheet from '../components/AskSheet.svelte'
   import DeletedSheet from './DeletedSheet.svelte'
-  import FieldSheet from '../parts/FieldSheet.svelte'
+  import FieldSheet from '../components/FieldSheet.svelte'
   import KeyboardSheet from './KeyboardSheet.svelte'
-  import Later from '../parts/Later.svelte'
-  import type { SheetsProps } from '../parts/later-parts.ts'
-  import { copyAll } from '../parts/menus.ts'
+  import Later from '../components/Lazy.svelte'
+  import type { SheetsProps } from '../components/lazy-parts.ts'
+  import { copyAll } from '../components/menus.ts'
   import SaveSheet from './SaveSheet.svelte'
   import ShareSheet from './ShareSheet.svelte'
-  import type { NewItem } from '../view.ts'
-  import { ownName } from '../words/called.ts'
-  import { forgetTitle, forgetWords } from '../words/front.ts'
-  import { WORDS } from '../words/general.ts'
-  import { GO_ON, goOnQuestion } from '../words/going-on.ts'
+  import type { NewItem } from '../../view.ts'
+  import { ownName } from '../../i18n/default-names.ts'
+  import { forgetTitle, forgetWords } from '../messages/front.ts'
+  import { WORDS } from '../messages/general.ts'
+  import { GO_ON, goOnQuestion } from '../messages/recovery.ts'
 
   let { controls, view, name, link, parts, onwish }: SheetsProps = $props()
 

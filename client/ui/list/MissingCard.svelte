@@ -1,10 +1,10 @@
 <script lang="ts">
   /** In the cluster panel: which devices are missing, since when, and the button to go on without them. */
-  import Icon from '../parts/Icon.svelte'
+  import Icon from '../components/Icon.svelte'
   import { deviceIcon } from './notices.ts'
-  import Said from '../parts/Said.svelte'
-  import type { Tab } from '../view.ts'
-  import { goOnLabel, missingWords } from '../words/going-on.ts'
+  import Said from '../components/UserText.svelte'
+  import type { Tab } from '../../view.ts'
+  import { goOnLabel, missingWords } from '../messages/recovery.ts'
 
   let { missing, kept, onask }: { missing: readonly Tab[]; kept: number; onask: () => void } = $props()
 

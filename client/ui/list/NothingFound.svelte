@@ -1,9 +1,9 @@
 <script lang="ts">
   /** Shown when a search finds nothing. The searched text can be added to the list. */
   import type { Controls } from './controls.svelte.ts'
-  import Said from '../parts/Said.svelte'
-  import { ITEM } from '../words/items.ts'
-  import { theirs } from '../words/theirs.ts'
+  import Said from '../components/UserText.svelte'
+  import { ITEM } from '../messages/items.ts'
+  import { theirs } from '../messages/user-text.ts'
 
   let { controls, onclose }: { controls: Controls; onclose: () => void } = $props()
 

@@ -2,12 +2,12 @@
   /** Saves the list as a file, in the format that the user needs. */
   import { onDestroy } from 'svelte'
   import { saveAsFile } from '../browser/clipboard-and-files.ts'
-  import Sheet from '../parts/Sheet.svelte'
-  import { asJson, asMarkdown } from '../text/copies.ts'
-  import { asText } from '../text/saved-copy.ts'
-  import type { SaveProps } from '../parts/later-parts.ts'
-  import { WORDS } from '../words/general.ts'
-  import { COPIES, IN_AND_OUT } from '../words/in-and-out.ts'
+  import Sheet from '../components/Sheet.svelte'
+  import { asJson, asMarkdown } from '../../text/export-formats.ts'
+  import { asText } from '../../text/saved-copy.ts'
+  import type { SaveProps } from '../components/lazy-parts.ts'
+  import { WORDS } from '../messages/general.ts'
+  import { COPIES, IN_AND_OUT } from '../messages/import-export.ts'
 
   let { read, onclose }: SaveProps = $props()
 

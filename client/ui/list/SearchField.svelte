@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The search field in the masthead. It stays visible while scrolling and filters the rows. Esc shows all rows again. */
-  import Icon from '../parts/Icon.svelte'
+  import Icon from '../components/Icon.svelte'
   import type { Controls } from './controls.svelte.ts'
-  import { WORDS } from '../words/general.ts'
-  import { ITEM } from '../words/items.ts'
+  import { WORDS } from '../messages/general.ts'
+  import { ITEM } from '../messages/items.ts'
 
   let { controls, onclose }: { controls: Controls; onclose: () => void } = $props()
 

@@ -4,17 +4,17 @@
    * page was opened as localhost, it shows a link that works on other devices.
    */
   import { onMount } from 'svelte'
-  import Icon from '../parts/Icon.svelte'
-  import { keepStored } from './keeping.ts'
+  import Icon from '../components/Icon.svelte'
+  import { keepStored } from './persistent-storage.ts'
   import { copyText } from '../browser/clipboard-and-files.ts'
-  import type { ShareProps } from '../parts/later-parts.ts'
-  import { textsOf } from '../languages/language.svelte.ts'
-  import OnServer from './OnServer.svelte'
+  import type { ShareProps } from '../components/lazy-parts.ts'
+  import { textsOf } from '../../i18n/language.svelte.ts'
+  import OnServer from './KeeperOffer.svelte'
   import { linkMessage, phoneLinks, willWarn } from './phone-links.ts'
   import type { QrCode } from './qr-code.ts'
-  import Sheet from '../parts/Sheet.svelte'
-  import { shareWords, WORDS } from '../words/general.ts'
-  import { IN_AND_OUT } from '../words/in-and-out.ts'
+  import Sheet from '../components/Sheet.svelte'
+  import { shareWords, WORDS } from '../messages/general.ts'
+  import { IN_AND_OUT } from '../messages/import-export.ts'
 
   let { name, link, oncopy, onServer = null, onkeep, onclose }: ShareProps = $props()
 

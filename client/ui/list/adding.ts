@@ -1,7 +1,7 @@
 /** Items that were submitted but are not in the view yet. The focus and an open line follow them once they have a place. */
 import type { SteadyOrder } from '../rows/steady-order.svelte.ts'
 import { arrivedAfter } from '../rows/order.ts'
-import type { Item, ItemId, NewItem, Wish } from '../view.ts'
+import type { Item, ItemId, NewItem, Wish } from '../../view.ts'
 
 /** An item that has not appeared in the view after this time is not waited for any longer. */
 const WAIT_MAX_MS = 1_000

@@ -2,7 +2,7 @@
  * The state of an open list that belongs to the page alone: what is being typed, which row has the focus, folding, search, and the page's
  * own toasts. It turns user input into wishes, and does not know how they are carried out.
  */
-import { Apart } from './apart.svelte.ts'
+import { Apart } from './disconnected.svelte.ts'
 import { DoneItems } from './done-items.svelte.ts'
 import { sawIn } from '../rows/editing.ts'
 import type { Destination } from './keys.ts'
@@ -10,13 +10,13 @@ import type { Places } from '../rows/motion.ts'
 import { afterStep, linesOf, predecessor } from '../rows/order.ts'
 import { RowTyping } from './row-typing.svelte.ts'
 import { isFound, searchKey } from './search-key.ts'
-import { Speech } from './speech.svelte.ts'
+import { Speech } from './announcements.svelte.ts'
 import { Typists } from '../rows/typists.svelte.ts'
-import { keyOf } from '../browser/storage.ts'
-import type { Item, ItemId, NewItem, View, Wish } from '../view.ts'
-import { short, WORDS } from '../words/general.ts'
-import { ALL_DONE, ITEM } from '../words/items.ts'
-import { hasIt, TAKING } from '../words/taking.ts'
+import { keyOf } from '../../storage/web-storage.ts'
+import type { Item, ItemId, NewItem, View, Wish } from '../../view.ts'
+import { short, WORDS } from '../messages/general.ts'
+import { ALL_DONE, ITEM } from '../messages/items.ts'
+import { hasIt, TAKING } from '../messages/taking.ts'
 
 export { DRAFT, type Editing } from '../rows/editing.ts'
 

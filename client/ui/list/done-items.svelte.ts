@@ -2,8 +2,8 @@
  * Whether done items are hidden or moved to the end of the list, stored in this browser for this list. An item that is ticked or unticked
  * leaves its place with a short delay, so that a mistake can be corrected.
  */
-import { read, write } from '../browser/storage.ts'
-import type { Item, ItemId } from '../view.ts'
+import { read, write } from '../../storage/web-storage.ts'
+import type { Item, ItemId } from '../../view.ts'
 
 const LEAVES_MS = 1_000
 

@@ -4,7 +4,7 @@
  * needs its memory, so every change is stored at once for the next tab, too.
  */
 import type { Editing } from '../rows/editing.ts'
-import { forgetKey, keysOf, read, write } from '../browser/storage.ts'
+import { forgetKey, keysOf, read, write } from '../../storage/web-storage.ts'
 
 interface Typed {
   /** Identifies the page that wrote this, and those that continued it after a reload. */

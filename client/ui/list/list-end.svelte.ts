@@ -1,5 +1,5 @@
 /** The end of the list and the field for new items. While the field's own place is not visible, it lies at the bottom of the window. */
-import type { ItemId } from '../view.ts'
+import type { ItemId } from '../../view.ts'
 
 /** How many px of the window it covers then. */
 const DOCK = 56

@@ -1,9 +1,8 @@
 /** Decides which notice is shown, how it looks, and what it offers. Only one is shown at a time. */
-import { isAlone } from './alone.ts'
-import type { GoingOnNotice } from '../going-on.ts'
-import type { Notice, OwnTabsStep, Tab, View } from '../view.ts'
-import { WORDS } from '../words/general.ts'
-import { GO_ON, goOnLabel } from '../words/going-on.ts'
+import { isAlone } from './offline-status.ts'
+import type { GoingOnNotice, Notice, OwnTabsStep, Tab, View } from '../../view.ts'
+import { WORDS } from '../messages/general.ts'
+import { GO_ON, goOnLabel } from '../messages/recovery.ts'
 
 export type ShownNotice = Notice | GoingOnNotice
 

@@ -1,6 +1,6 @@
 /** The same list at other addresses: for other devices, where a localhost link does not work, and for this computer. */
-import { reminder } from '../words/front.ts'
-import { WORDS } from '../words/general.ts'
+import { reminder } from '../messages/front.ts'
+import { WORDS } from '../messages/general.ts'
 
 const LOCAL = /^(?:localhost|127\.[\d.]+|\[::1\])$/
 

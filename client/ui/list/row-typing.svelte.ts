@@ -1,15 +1,15 @@
 /** Editing of rows: the text being typed, and the wishes that it becomes. */
 import { Adding } from './adding.ts'
 import { Drafts } from './drafts.svelte.ts'
-import { keyOf } from '../browser/storage.ts'
+import { keyOf } from '../../storage/web-storage.ts'
 import { followed, hasTyped, joinedTo, resumed, sawIn, type EditedItem, type Editing } from '../rows/editing.ts'
 import { Ghost } from '../rows/ghost.ts'
 import { linesOf, predecessor } from '../rows/order.ts'
 import { RowStates } from '../rows/row-states.svelte.ts'
 import { SteadyOrder, focusOn, rowOf } from '../rows/steady-order.svelte.ts'
-import { clean } from '../text/clean.ts'
-import type { Item, ItemId, NewItem, Wish } from '../view.ts'
-import { TEXT_MAX } from '../words/items.ts'
+import { clean } from '../../text/clean.ts'
+import type { Item, ItemId, NewItem, Wish } from '../../view.ts'
+import { TEXT_MAX } from '../messages/items.ts'
 
 export abstract class RowTyping {
   readonly calm = new SteadyOrder()

@@ -2,7 +2,7 @@
  * The keys that search compares. Texts that look the same have the same key, however their characters are stored. Case, accents,
  * invisible characters, and the kinds and widths of spaces, dashes and quotes are ignored.
  */
-import type { Item } from '../view.ts'
+import type { Item } from '../../view.ts'
 
 /** Nearly every English text. Only its case has to be changed. */
 const SIMPLE = /^(?:[!-_a-~]| (?! ))*$/

@@ -2,8 +2,8 @@
   /** A new line that is not an item yet. Enter opens it below the current one, and it becomes an item when it is submitted. */
   import type { Controls, Editing } from '../list/controls.svelte.ts'
   import Editor from './Editor.svelte'
-  import { WORDS } from '../words/general.ts'
-  import { TEXT_MAX, tooLong } from '../words/items.ts'
+  import { WORDS } from '../messages/general.ts'
+  import { TEXT_MAX, tooLong } from '../messages/items.ts'
 
   let { controls, editing }: { controls: Controls; editing: Editing } = $props()
 </script>

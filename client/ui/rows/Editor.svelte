@@ -6,9 +6,9 @@
   import { listen } from './line-breaks.ts'
   import { isMac } from '../browser/clipboard-and-files.ts'
   import { showCaret } from './caret.ts'
-  import { samePlace } from './same-place.ts'
-  import { takePaste } from '../text/paste.ts'
-  import { itemsOf } from '../text/pasted.ts'
+  import { samePlace } from './map-caret.ts'
+  import { takePaste } from '../browser/paste.ts'
+  import { itemsOf } from '../../text/pasted.ts'
 
   interface Props {
     controls: Controls

@@ -2,10 +2,10 @@
   /** Others type in this item: their carets in the text, the flag of whoever came first in the slot, and a sentence in the margin. */
   import Flag from '../cluster/Flag.svelte'
   import { placeOfCaret, type CaretPlace } from './caret-place.ts'
-  import Said from '../parts/Said.svelte'
-  import { samePlace } from './same-place.ts'
-  import type { Item, Typist } from '../view.ts'
-  import { isTyping } from '../words/items.ts'
+  import Said from '../components/UserText.svelte'
+  import { samePlace } from './map-caret.ts'
+  import type { Item, Typist } from '../../view.ts'
+  import { isTyping } from '../messages/items.ts'
 
   interface Props {
     item: Item

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** The second line of a refused item: the reason, and what can be done. */
   import type { Controls } from '../list/controls.svelte.ts'
-  import Said from '../parts/Said.svelte'
-  import type { Item, Standing } from '../view.ts'
-  import { WORDS } from '../words/general.ts'
-  import { refusalWords } from '../words/items.ts'
+  import Said from '../components/UserText.svelte'
+  import type { Item, Standing } from '../../view.ts'
+  import { WORDS } from '../messages/general.ts'
+  import { refusalWords } from '../messages/items.ts'
 
   let { item, standing, controls }: { item: Item; standing: Extract<Standing, { is: 'refused' }>; controls: Controls } = $props()
 

@@ -6,8 +6,8 @@
   import { Drag } from './drag.svelte.ts'
   import DraftRow from './DraftRow.svelte'
   import { GradualRows, isGap, MANY } from './gradual-rows.svelte.ts'
-  import { language } from '../languages/language.svelte.ts'
-  import { markFound } from './found.ts'
+  import { language } from '../../i18n/language.svelte.ts'
+  import { markFound } from './search-highlight.ts'
   import { onItem } from '../list/keys.ts'
   import { isMovedInSight, placesOf, settle, type Places } from './motion.ts'
   import { SectionsInView } from './sections-in-view.ts'
@@ -15,9 +15,9 @@
   import Row from './Row.svelte'
   import { searchKey } from '../list/search-key.ts'
   import { Sections } from './sections.ts'
-  import { copying } from '../text/selected.ts'
-  import type { Item } from '../view.ts'
-  import { WORDS } from '../words/general.ts'
+  import { copying } from '../browser/copy-selection.ts'
+  import type { Item } from '../../view.ts'
+  import { WORDS } from '../messages/general.ts'
 
   interface Props {
     controls: Controls

@@ -3,10 +3,10 @@
  * where it will land, and the page scrolls near its edges. Esc cancels. A finger that leaves the row where it was opens its menu.
  */
 import { rowElement, rowOf } from './steady-order.svelte.ts'
-import { MakingRoom } from './making-room.ts'
+import { MakingRoom } from './drop-gap.ts'
 import type { Controls } from '../list/controls.svelte.ts'
 import { predecessor } from './order.ts'
-import type { ItemId } from '../view.ts'
+import type { ItemId } from '../../view.ts'
 
 const LONG_PRESS_MS = 300
 /** How many px a finger may move before the drag begins, and how many a mouse must move. */

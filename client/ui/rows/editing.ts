@@ -1,7 +1,7 @@
 /** The text that is being typed into a row, and how it follows changes of the list and reloads of the page. Pure. */
 import { predecessor } from './order.ts'
-import { clean } from '../text/clean.ts'
-import type { Item, ItemId, Saw } from '../view.ts'
+import { clean } from '../../text/clean.ts'
+import type { Item, ItemId, Saw } from '../../view.ts'
 
 /** The key of the row that is not an item yet. Item ids never begin with a space. */
 export const DRAFT = ' draft'

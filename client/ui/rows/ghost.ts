@@ -1,7 +1,7 @@
 /** An item that somebody deleted while it is being edited here. It stays visible with the typed text. */
 import type { SteadyOrder } from './steady-order.svelte.ts'
 import { predecessor } from './order.ts'
-import type { Item, ItemId, Person, Standing } from '../view.ts'
+import type { Item, ItemId, Person, Standing } from '../../view.ts'
 
 const deleted = (by: Person | null): Standing => ({ is: 'refused', why: 'deleted', by })
 

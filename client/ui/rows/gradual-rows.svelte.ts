@@ -2,7 +2,7 @@
  * Decides which rows are drawn. If hundreds arrive at once, the first ones are drawn immediately. The others follow where the user looks,
  * and in pieces while the browser is idle. Until then, gaps take their places.
  */
-import type { ItemId } from '../view.ts'
+import type { ItemId } from '../../view.ts'
 
 /**
  * With more rows than this, they are drawn in pieces. The browser then lays out only those near the screen; each of the others counts as

@@ -4,7 +4,7 @@
  */
 import { rowElement, rowOf, rowsBelow } from './steady-order.svelte.ts'
 import { calmMotion } from '../browser/clipboard-and-files.ts'
-import type { ItemId } from '../view.ts'
+import type { ItemId } from '../../view.ts'
 
 const MOVE_MS = 180
 const FADE_MS = 160

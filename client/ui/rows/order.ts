@@ -1,7 +1,7 @@
 /** Pure functions about the order of items, and about which changes of order may be shown. */
 import type { Destination } from '../list/keys.ts'
-import { clean, linesIn } from '../text/clean.ts'
-import type { Item, ItemId, NewItem } from '../view.ts'
+import { clean, linesIn } from '../../text/clean.ts'
+import type { Item, ItemId, NewItem } from '../../view.ts'
 
 /**
  * The item after which a step places an item (null: at the start). Undefined if it would not move. Steps count visible items, but the

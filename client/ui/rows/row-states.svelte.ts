@@ -3,7 +3,7 @@
  * read a common one, every key press would check thousands of rows.
  */
 import type { Editing } from './editing.ts'
-import type { ItemId } from '../view.ts'
+import type { ItemId } from '../../view.ts'
 
 export class RowState {
   /** The text that is being edited here. Null if there is none. */

@@ -4,7 +4,7 @@
  * created again there.
  */
 import { isGap, type Gap } from './gradual-rows.svelte.ts'
-import type { ItemId } from '../view.ts'
+import type { ItemId } from '../../view.ts'
 
 /** The number of rows in a new section. Others may be added between them. A section with more than twice as many is divided. */
 export const SECTION = 50

@@ -5,7 +5,7 @@
  */
 import { tick } from 'svelte'
 import { heldBack, inPlace, moved, sameOrder, shiftOf } from './order.ts'
-import type { Item, ItemId } from '../view.ts'
+import type { Item, ItemId } from '../../view.ts'
 
 const POINTER_RESTS_MS = 600
 const WAIT_MAX_MS = 3_000

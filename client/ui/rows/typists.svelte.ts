@@ -1,6 +1,6 @@
 /** Who types in which item in other tabs. A row is drawn anew only if somebody comes, goes or moves in it. */
 import { SvelteMap } from 'svelte/reactivity'
-import type { ItemId, Typist } from '../view.ts'
+import type { ItemId, Typist } from '../../view.ts'
 
 type Some = readonly [Typist, ...Typist[]]
 

@@ -1,17 +1,17 @@
 /** A page with the adapters and contract tests of this folder but without the application. tests/e2e controls it. */
-import { type Buckets } from '../../../client/disk/buckets.ts'
-import { journalDisk } from '../../../client/disk/journal.ts'
-import { pageSources, TabClock } from '../../../client/tab/clock.ts'
+import { type Buckets } from '../../../client/storage/buckets.ts'
+import { journalDisk } from '../../../client/storage/journal.ts'
+import { pageSources, TabClock } from '../../../shared/adapters/clock.ts'
 import { WebLocks } from '../../../client/tab/locks.ts'
 import type { Disk, Journal, Result, SaveError } from '../../../shared/host/ports.ts'
 import { clockScenes } from '../clock.ts'
 import { diskScenes } from '../disk.ts'
-import { stored } from '../disk-world.ts'
+import { stored } from '../disk-environment.ts'
 import { LocalDocument } from '../locks.ts'
 import { outboxScenes } from '../outbox.ts'
 import { registryScenes } from '../registry.ts'
-import { playable, type Scene } from '../scene.ts'
-import { databaseDiskWorld, databaseOriginWorld } from '../worlds.ts'
+import { playable, type Scene } from '../scenario.ts'
+import { databaseDiskWorld, databaseOriginWorld } from '../environments.ts'
 
 declare global {
   interface Window {

@@ -1,6 +1,6 @@
 /** A page with only a mesh, which tests control through `probe`. Bytes are passed as base64. */
-import { openMeshLater, type LaterMesh } from '../../../client/mesh/later.ts'
-import { openLoaded } from '../../../client/mesh/loaded.ts'
+import { openMeshLater, type LaterMesh } from '../../../client/network/lazy-mesh.ts'
+import { openLoaded } from '../../../client/network/load-mesh.ts'
 import type { Clock } from '../../../shared/host/ports.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
 import { Recorder, type TransportEvent } from '../recorder.ts'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import App from '../../../client/ui/App.svelte'
   import ListPage from '../../../client/ui/list/ListPage.svelte'
-  import type { Screen, Wish } from '../../../client/ui/view.ts'
+  import type { Screen, Wish } from '../../../client/view.ts'
   import { FakeList } from './fake-list.ts'
 
   let { first, agreeAfter, onfake }: { first: Screen; agreeAfter: number; onfake: (fake: FakeList) => void } = $props()
@@ -16,12 +16,12 @@
   // Only the table, as it is before the picture has loaded.
   const sheets = async () => (await import('../../../client/ui/list/ListSheets.svelte')).default
   const share = async () => (await import('../../../client/ui/list/ShareSheet.svelte')).default
-  const bringIn = async () => (await import('../../../client/ui/bring-in/BringIn.svelte')).default
+  const bringIn = async () => (await import('../../../client/ui/import/ImportSheet.svelte')).default
   const history = async () => (await import('../../../client/ui/list/HistorySheet.svelte')).default
-  const language = async () => (await import('../../../client/ui/languages/LanguageSheet.svelte')).default
+  const language = async () => (await import('../../../client/ui/components/LanguageSheet.svelte')).default
   const save = async () => (await import('../../../client/ui/list/SaveSheet.svelte')).default
   const saveAll = async () => (await import('../../../client/ui/front/SaveAll.svelte')).default
-  const newLists = async () => (await import('../../../client/ui/bring-in/NewLists.svelte')).default
+  const newLists = async () => (await import('../../../client/ui/import/NewLists.svelte')).default
   const parts = {
     sheets,
     share,

@@ -2,8 +2,7 @@
  * A list in memory that answers wishes as a cluster would: the own edit at once and pending, agreed a moment later. It is
  * no Raft: just enough for hands to try the page.
  */
-import type { GoingOn } from '../../../client/ui/going-on.ts'
-import type { Caret, Item, ItemId, ListScreen, NewItem, News, Screen, View, Wish } from '../../../client/ui/view.ts'
+import type { GoingOn, Caret, Item, ItemId, ListScreen, NewItem, News, Screen, View, Wish } from '../../../client/view.ts'
 import { fleetOfOne } from './people.ts'
 import { AGREED, heldBy, LINK, list } from './screens.ts'
 

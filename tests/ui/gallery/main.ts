@@ -6,9 +6,9 @@
 import { mount } from 'svelte'
 import type { FakeList } from './fake-list.ts'
 import Gallery from './Gallery.svelte'
-import { GOING_ON } from './going-on.ts'
-import { keyOf } from '../../../client/ui/browser/storage.ts'
-import { language } from '../../../client/ui/languages/language.svelte.ts'
+import { GOING_ON } from './recovery.ts'
+import { keyOf } from '../../../client/storage/web-storage.ts'
+import { language } from '../../../client/i18n/language.svelte.ts'
 import { LINK, many, SCREENS as OTHERS } from './screens.ts'
 
 const SCREENS: typeof OTHERS = { ...OTHERS, ...GOING_ON }

@@ -1,5 +1,5 @@
 /** The people and tabs of the sample lists. */
-import type { Fleet, Flag, Person, Tab } from '../../../client/ui/view.ts'
+import type { Fleet, Flag, Person, Tab } from '../../../client/view.ts'
 
 function person(id: string, name: string, hue: Flag['hue'], pattern: Flag['pattern']): Person {
   return { id, name, flag: { hue, pattern } }

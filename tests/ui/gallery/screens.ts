@@ -13,7 +13,7 @@ import type {
   SummaryBoat,
   Typist,
   View,
-} from '../../../client/ui/view.ts'
+} from '../../../client/view.ts'
 import { ANA, BEN, CHI, DOV, ROSE, fleetOfFive, fleetOfOne, tab } from './people.ts'
 
 export const LINK = `${location.origin}/#Vq3kW8sN2pLr5TzYc7Zt1e`

@@ -1,0 +1,78 @@
+/** Reads the tasks of a calendar file (RFC 5545): Apple Reminders, Nextcloud, Thunderbird and others save lists so. */
+import { clean, cleanLine } from '../text/clean.ts'
+import { asLines, inOrder, type FoundList, type Task } from './types.ts'
+
+interface CalendarLine {
+  /** In capitals. */
+  readonly name: string
+  /** "RELTYPE=CHILD" and the like, in capitals. */
+  readonly parameters: string
+  readonly value: string
+}
+
+/** The name, the parameters, whose quoted values may have colons, and the value. */
+const LINE = /^([\w-]+)((?:;[^=:]+=(?:"[^"]*"|[^":;])*)*):(.*)$/
+
+/** 3.8.4.4: `isOneTime`: it is only one time of a task that repeats. */
+type CalendarTask = Task & { readonly isOneTime: boolean }
+
+/** One list for each calendar that has tasks. None if the file is cut off. */
+export function listsInCalendar(text: string): readonly FoundList[] {
+  const lists: { name: string; tasks: CalendarTask[] }[] = []
+  const open: string[] = []
+  let task: CalendarLine[] = []
+  for (const line of linesOf(text)) {
+    const { name, value } = line
+    const within = open.join('/')
+    if (name === 'BEGIN') {
+      open.push(value.trim().toUpperCase())
+      if (open.length === 1) lists.push({ name: '', tasks: [] })
+      if (open.length === 2) task = []
+    } else if (name === 'END') {
+      open.pop()
+      if (within === 'VCALENDAR/VTODO') lists.at(-1)!.tasks.push(...tasksOf(task))
+    } else if (within === 'VCALENDAR/VTODO') task.push(line)
+    else if (within === 'VCALENDAR' && /^(?:X-WR-CALNAME|NAME)$/.test(name)) lists.at(-1)!.name = cleanLine(unescaped(value))
+  }
+  if (open.length > 0) return []
+  return lists.flatMap(({ name, tasks }) => {
+    const whole = new Set(tasks.flatMap(({ id, isOneTime }) => (isOneTime ? [] : [id])))
+    const once = tasks.filter(({ id, isOneTime }) => !isOneTime || !whole.has(id))
+    return once.length === 0 ? [] : [{ name, lines: asLines(inOrder(once)) }]
+  })
+}
+
+/** 3.1: a line that begins with a space or a tab goes on the one before it. */
+function linesOf(text: string): readonly CalendarLine[] {
+  const whole = text.replaceAll(/(?:\r\n?|\n)[ \t]/g, '').split(/\r\n?|\n/)
+  return whole.flatMap((line) => {
+    const [, name = '', parameters = '', value = ''] = LINE.exec(line) ?? []
+    return name === '' ? [] : [{ name: name.toUpperCase(), parameters: parameters.toUpperCase(), value }]
+  })
+}
+
+function tasksOf(lines: readonly CalendarLine[]): readonly CalendarTask[] {
+  const valueOf = (name: string): string => lines.find((line) => line.name === name)?.value ?? ''
+  const text = clean(unescaped(valueOf('SUMMARY')))
+  const status = valueOf('STATUS').trim().toUpperCase()
+  if (text === '' || status === 'CANCELLED') return []
+  const parent = lines.find(({ name, parameters }) => name === 'RELATED-TO' && !/RELTYPE="?(?!PARENT)/.test(parameters))
+  const place = valueOf('X-APPLE-SORT-ORDER')
+  return [
+    {
+      id: valueOf('UID'),
+      parent: parent?.value ?? '',
+      list: '',
+      place: place === '' ? null : Number(place),
+      text,
+      done: status === 'COMPLETED' || valueOf('COMPLETED') !== '' || valueOf('PERCENT-COMPLETE').trim() === '100',
+      repeats: valueOf('RRULE') !== '',
+      isOneTime: valueOf('RECURRENCE-ID') !== '',
+    },
+  ]
+}
+
+/** 3.3.11 */
+function unescaped(value: string): string {
+  return value.replaceAll(/\\([\\;,nN])/g, (_, character: string) => (/n/i.test(character) ? '\n' : character))
+}

@@ -1,0 +1,126 @@
+/** Finds the items in a text from elsewhere: a saved copy, what other programs export, a table, Markdown, or plain lines. */
+import { cleanLine, linesIn } from '../text/clean.ts'
+import { fitting } from '../text/graphemes.ts'
+import { readMark } from '../text/marks.ts'
+import { copiesIn, isChat, itemsOf } from '../text/pasted.ts'
+import type { ListCopy } from '../view.ts'
+import { textsOf } from '../i18n/language.svelte.ts'
+import { listsInCalendar } from './calendar.ts'
+import { listsInRows } from './exported-rows.ts'
+import { nameIn } from './file-names.ts'
+import { asLines, type Found, type FoundList } from './types.ts'
+import { formatOf, type TextFormat } from './known-format.ts'
+import { hasBoxes, listsInMarkdown } from './markdown.ts'
+import { listsInPage, listsInXml, rowsInPage } from './markup.ts'
+import { listsInRecords } from './records.ts'
+import { rowsOf, tableOf, withText, type Table } from './table.ts'
+import { outlineIn, withBoxes } from './task-texts.ts'
+
+const IN_AND_OUT = textsOf('inAndOut')
+
+/** `unknown`: a program wrote it for programs, and no list was found in it. */
+export type FileContent =
+  | { readonly is: 'lines'; readonly lines: readonly Found[] }
+  | { readonly is: 'table'; readonly table: Table }
+  | { readonly is: 'unknown'; readonly format: TextFormat }
+
+type Lists = { readonly is: 'lists'; readonly lists: readonly FoundList[] }
+
+const NAME_MAX = 200
+/** The sheets of a workbook arrive as tables. */
+const TABLE_NAME = /\.(?:csv|tsv|tab|xlsx)$/i
+/** Chats and notes put a file between two lines of this kind. */
+const FENCE = /^\s*```[\w-]*\r?\n([^]*?)\r?\n?```\s*$/
+const MARKDOWN_NAME = /\.(?:md|markdown|mkd)$/i
+
+/** For a list that is there. `file`: the name of the file, or empty for pasted text. Of several lists, the names are headings. */
+export function contentOf(file: string, text: string): FileContent {
+  const read = readText(file, text)
+  if (read.is !== 'lists') return read
+  const { lists } = read
+  const headingOf = (name: string): readonly Found[] =>
+    lists.length === 1 || name === '' ? [] : [{ text: name, done: false, heading: true }]
+  return { is: 'lines', lines: lists.flatMap(({ name, lines }) => [...headingOf(name), ...lines]) }
+}
+
+/** Several texts for one list: each list of theirs below its name. */
+export function linesOfAll(sources: readonly { readonly file: string; readonly text: string }[]): readonly Found[] {
+  return sources
+    .flatMap(({ file, text }) => listsIn(file, text))
+    .flatMap(({ name, items }) => [{ text: name, done: false, heading: true }, ...asLines(items)])
+}
+
+/** The same as new lists. One without a name is called as the file. */
+export function listsIn(file: string, text: string): readonly ListCopy[] {
+  const read = readText(file, text)
+  if (read.is === 'unknown') return []
+  const lists = read.is === 'lists' ? read.lists : [{ name: '', lines: read.table.linesOf(read.table.likely) }]
+  return lists.flatMap(({ name, lines }) => {
+    const items = lines.flatMap(({ heading, ...item }) => (heading ? [] : [item]))
+    return items.length === 0 && name === '' ? [] : [{ name: fitting(cleanLine(name || nameIn(file)), NAME_MAX) || IN_AND_OUT.file, items }]
+  })
+}
+
+function readText(file: string, written: string): Lists | Exclude<FileContent, { is: 'lines' }> {
+  // Saved copies come first, because their items may look like anything.
+  const copies = MARKDOWN_NAME.test(file) ? null : copiesIn(written.replace(FENCE, '$1'))
+  if (copies !== null) return { is: 'lists', lists: copies.map(({ name, items }) => ({ name, lines: asLines(items) })) }
+  const text = withBoxes(file, written.replace(FENCE, '$1'))
+  const format = formatOf(file, text)
+  const page = format === 'HTML' ? rowsInPage(text) : null
+  if (format !== null && page === null) {
+    const lists = listsInFormat(format, text.replace(/^\ufeff/, '')).filter(({ lines }) => lines.some(({ heading }) => !heading))
+    return lists.length === 0 ? { is: 'unknown', format } : { is: 'lists', lists }
+  }
+  const outline = outlineIn(file, text)
+  if (outline !== null) return { is: 'lists', lists: listsInMarkdown(outline) }
+  const isTable = TABLE_NAME.test(file) || page !== null
+  const isLines = !isTable && (isChat(text) || (MARKDOWN_NAME.test(file) && hasBoxes(text)))
+  const rows = page !== null ? withText(page) : isLines ? null : rowsOf(text, isTable)
+  const exported = rows === null ? null : listsInRows(rows)
+  if (exported !== null) return { is: 'lists', lists: exported }
+  const table = rows === null ? null : tableOf(rows)
+  if (isTable && table === null) return { is: 'lists', lists: [] }
+  if (table !== null && (isTable || table.columns.length > 1 || table.likelyBoxes !== null)) return { is: 'table', table }
+  return { is: 'lists', lists: MARKDOWN_NAME.test(file) ? listsInMarkdown(text) : listsInLines(text) }
+}
+
+function listsInFormat(format: TextFormat, text: string): readonly FoundList[] {
+  if (format === 'JSON') return listsInRecords(text)
+  if (format === 'iCalendar') return listsInCalendar(text)
+  if (format === 'HTML') return listsInPage(text)
+  return format === 'XML' ? listsInXml(text) : []
+}
+
+function listsInLines(written: string): readonly FoundList[] {
+  const text = withoutDeleted(written)
+  // A line above others is their name if only these have boxes, or if it ends in a colon and only these have marks.
+  const [first = '', ...others] = linesIn(text)
+    .map(cleanLine)
+    .filter((line) => line !== '')
+  const isBelow = (line: string): boolean => {
+    const mark = readMark(line)
+    return mark?.isSure === true && (mark.done !== null || /[:：]$/.test(first))
+  }
+  const isNamed = others.length > 0 && readMark(first) === null && others.every(isBelow)
+  const items = asLines(itemsOf(text))
+  if (!isNamed) return [{ name: '', lines: items }]
+  return [{ name: first.replace(/[:：]$/, ''), lines: items.map((line, at) => ({ ...line, heading: at === 0 })) }]
+}
+
+// Exported chats have a line for each message that was deleted.
+
+/** WhatsApp on Android says so in the language of the phone, behind the time and the sender. */
+const DELETED = new RegExp(
+  `^.{0,40}\\p{Nd}[:.]\\p{Nd}{2}.*:\\s(?:${[
+    'This message was deleted|You deleted this message|Diese Nachricht wurde gelöscht|Du hast diese Nachricht gelöscht',
+    'Ce message a été supprimé|Vous avez supprimé ce message|Se eliminó este mensaje|Eliminaste este mensaje|Mensagem apagada',
+    'Questo messaggio è stato eliminato|Hai eliminato questo messaggio|Dit bericht is verwijderd|Данное сообщение удалено',
+    'このメッセージは削除されました|تم حذف هذه الرسالة',
+  ].join('|')})[.。]?$`,
+  'gmu',
+)
+
+function withoutDeleted(text: string): string {
+  return text.replaceAll(DELETED, '')
+}

@@ -1,0 +1,160 @@
+/**
+ * A mesh whose code is loaded later. A stored list is shown without any connection, so this code is loaded while the disk is read. Until
+ * it is there, no other tab is known.
+ */
+import type { Clock, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
+import type { IceServer, KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
+import type { ListKeys } from '../../shared/wire/keys.ts'
+import type { Mesh } from '../../shared/mesh/mesh.ts'
+import type { OpenMeshOptions } from './open-mesh.ts'
+import type { Reach } from '../../shared/mesh/options.ts'
+import { mintTab } from '../../shared/mesh/tab-id.ts'
+import { retryDelay } from '../../shared/mesh/backoff.ts'
+import type { Way } from '../../shared/mesh/types.ts'
+
+export type OpenMesh = (options: OpenMeshOptions) => Promise<Mesh>
+
+/** The mesh of this page. It tries again at once when the browser reports that the network is back. */
+export function openMeshLater(options: OpenMeshOptions, open: OpenMesh): LaterMesh {
+  const unheard = new AbortController()
+  const mesh = new LaterMesh(
+    () => open(options),
+    options.clock,
+    () => unheard.abort(),
+  )
+  const hurry = () => mesh.hurry()
+  const { signal } = unheard
+  addEventListener('online', hurry, { signal })
+  addEventListener('pageshow', hurry, { signal })
+  document.addEventListener('visibilitychange', () => document.visibilityState === 'visible' && hurry(), { signal })
+  return mesh
+}
+
+export class LaterMesh implements Transport {
+  onKeepStatus = (): void => {}
+  readonly #load: () => Promise<Mesh>
+  readonly #clock: Clock
+  readonly #closed: () => void
+  #mesh: Mesh | null = null
+  #hello: Uint8Array | null = null
+  #listener: TransportListener | null = null
+  /** What was cut and healed before the mesh is there. */
+  readonly #faults: ((mesh: Mesh) => void)[] = []
+  #votes = false
+  #failures = 0
+  #cancelRetry: (() => void) | null = null
+  #isClosed = false
+
+  /** `load` is repeated if it fails, because the server may be unavailable. `closed` is called once the page has left. */
+  constructor(load: () => Promise<Mesh>, clock: Clock, closed = (): void => {}) {
+    this.#load = load
+    this.#clock = clock
+    this.#closed = closed
+    this.#attempt()
+  }
+
+  get counts(): Mesh['counts'] {
+    return this.#mesh?.counts ?? {}
+  }
+  links(): ReturnType<Mesh['links']> {
+    return this.#mesh?.links() ?? []
+  }
+  get ice(): readonly IceServer[] {
+    return this.#mesh?.joined.ice ?? []
+  }
+  get keepStatus(): KeepStatus {
+    return this.#mesh?.keepStatus ?? {}
+  }
+  keep(request: KeepRequest): Promise<SignalingRefusal | null> {
+    return this.#mesh?.keep(request) ?? Promise.resolve('no-keeper')
+  }
+  wayTo(tab: TabId): Way {
+    return this.#mesh?.wayTo(tab) ?? 'straight'
+  }
+  get reach(): Reach {
+    return this.#mesh?.reach ?? 'linked'
+  }
+
+  setHello(hello: Uint8Array, canWait = false): void {
+    this.#hello = hello
+    this.#mesh?.setHello(hello, canWait)
+  }
+  listen(listener: TransportListener): void {
+    this.#listener = listener
+    this.#mesh?.listen(listener)
+  }
+  cut(tabs: readonly TabId[]): void {
+    this.#fault((mesh) => mesh.cut(tabs))
+  }
+  part(tabs: readonly TabId[]): void {
+    this.#fault((mesh) => mesh.part(tabs))
+  }
+  heal(): void {
+    this.#fault((mesh) => mesh.heal())
+  }
+
+  send(tab: TabId, message: Uint8Array, mayBeLost = false): void {
+    this.#mesh?.send(tab, message, mayBeLost)
+  }
+  refuse(tab: TabId, reason: string): void {
+    this.#mesh?.refuse(tab, reason)
+  }
+  rest(tabs: readonly TabId[]): void {
+    this.#mesh?.rest(tabs)
+  }
+  vote(votes: boolean): void {
+    this.#votes = votes
+    this.#mesh?.vote(votes)
+  }
+
+  farewell(frames: Parameters<Mesh['farewell']>[0]): void {
+    this.#isClosed = true
+    this.#cancelRetry?.()
+    this.#mesh?.farewell(frames)
+    this.#closed()
+  }
+  close(): void {
+    this.farewell([])
+  }
+
+  hurry(): void {
+    if (this.#mesh !== null) this.#mesh.hurry()
+    else if (this.#cancelRetry !== null) this.#attempt()
+  }
+
+  #fault(make: (mesh: Mesh) => void): void {
+    if (this.#mesh === null) this.#faults.push(make)
+    else make(this.#mesh)
+  }
+
+  #attempt(): void {
+    this.#cancelRetry?.()
+    this.#cancelRetry = null
+    this.#load().then(
+      (mesh) => {
+        if (this.#isClosed) return
+        this.#mesh = mesh
+        mesh.onKeepStatus = () => this.onKeepStatus()
+        for (const make of this.#faults) make(mesh)
+        if (this.#votes) mesh.vote(true)
+        if (this.#hello !== null) mesh.setHello(this.#hello)
+        if (this.#listener !== null) mesh.listen(this.#listener)
+      },
+      () => {
+        if (this.#isClosed) return
+        this.#cancelRetry = this.#clock.wake(this.#clock.now() + retryDelay(this.#failures++, this.#clock.random()), () => this.#attempt())
+      },
+    )
+  }
+}
+
+/** The id of this page among the tabs in a room. */
+export function newTab({ signalKey }: ListKeys): TabId {
+  return mintTab(signalKey, crypto.getRandomValues(new Uint8Array(12)))
+}
+
+/** Some browsers are built without WebRTC, and in others a privacy setting disables it. */
+export function canLink(): boolean {
+  // simple-peer accepts both names.
+  return ['RTCPeerConnection', 'webkitRTCPeerConnection'].some((name) => typeof Reflect.get(globalThis, name) === 'function')
+}

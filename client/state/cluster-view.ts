@@ -1,0 +1,128 @@
+/** The state of the cluster as the page shows it. */
+import { companyOf, isResting, membershipsAfter } from '../../shared/list-client/queries.ts'
+import type { Status } from '../../shared/host/status.ts'
+import type { OpenList } from '../tab/open-list.ts'
+import type { Person as Known } from '../../shared/supervisor/ports.ts'
+import type { NodeReport } from '../../shared/wire/report.ts'
+import type { Fleet, Tab } from '../view.ts'
+import type { People } from './people.ts'
+import type { Missing } from './legacy-preview.ts'
+
+const CODE_LENGTH = 4
+
+type Open = Pick<OpenList, 'life' | 'wayTo' | 'obstacle' | 'faults'>
+
+/** On a practice list, tabs may be cut off though their links are up. They count as out of touch. */
+export function statusIn({ life: { status }, faults }: Pick<Open, 'life' | 'faults'>): Status {
+  const cut = faults?.cut ?? []
+  if (cut.length === 0) return status
+  const peers = status.peers.filter(({ tab }) => !cut.includes(tab))
+  const there = new Set([...status.hosted, ...peers.flatMap(({ nodes }) => nodes)])
+  return { ...status, peers, majority: 2 * status.voters.filter((node) => there.has(node)).length > status.voters.length }
+}
+
+export function fleetOf(open: Open, status: Status, people: People, me: Known): Fleet {
+  const { tab, voters, learners, leader, hosted } = status
+  const company = companyOf(open.life)
+  const { boats } = people
+  const inCluster = company.tabs.filter(({ isInCluster, nodes }) => isInCluster && nodes.length > 0)
+  const linked = [...hosted, ...company.tabs.flatMap(({ nodes }) => nodes)]
+  const away = voters.filter((node) => !linked.includes(node))
+  boats.follow((mark) => membershipsAfter(open.life, mark))
+  for (const { id, nodes, person } of inCluster) boats.note(nodes[0] ?? id, person.id)
+  for (const node of away) boats.note(node, people.ofNode(node).id)
+  const isVoter = (nodes: readonly string[]): boolean => nodes.some((node) => voters.includes(node))
+  const own: Tab = {
+    id: tab,
+    code: codeOf(status.id ?? tab),
+    person: people.person(me),
+    ...(status.id === null ? {} : { boat: boats.of(status.id, people.person(me)) }),
+    device: company.own.device,
+    me: true,
+    mine: true,
+    lastHere: null,
+    role: company.own.leads ? 'leader' : status.role,
+    voter: isVoter(hosted),
+    reach: 'up',
+    way: 'straight',
+    term: status.term,
+    log: status.id === null ? null : { lastIndex: status.lastIndex, commitIndex: status.commitIndex },
+  }
+  const peers = inCluster.map(({ id, person, device, nodes, reports }): Tab => {
+    const report = reports.find(({ role }) => role === 'leader') ?? reports.find(({ node }) => node === nodes[0])
+    return {
+      id,
+      code: codeOf(nodes[0] ?? id),
+      person: people.person(person),
+      boat: boats.of(nodes[0] ?? id, people.person(person)),
+      device,
+      me: false,
+      mine: person.id === me.id,
+      lastHere: null,
+      role: leader !== null && nodes.includes(leader) ? 'leader' : roleOf(report),
+      voter: isVoter(nodes),
+      reach: open.faults?.cut.includes(id) === true ? 'lost' : 'up',
+      way: open.wayTo(id),
+      term: report?.term ?? null,
+      log: report === undefined ? null : { lastIndex: report.logLength, commitIndex: report.commitIndex },
+    }
+  })
+  const tabs = [own, ...peers.toSorted((a, b) => (a.id < b.id ? -1 : 1)), ...lostTabs(away, people, me)]
+  return {
+    tabs,
+    boatOf: (node, person) => boats.of(node, person),
+    inTouch: tabs.filter(({ reach }) => reach === 'up').length,
+    // Without a majority, an old leader may still believe that it leads. The page then shows no leader.
+    leader: (status.majority ? tabs.find(({ role }) => role === 'leader')?.id : null) ?? null,
+    obstacle: open.obstacle(),
+    sending: status.pending,
+    rests: isResting(open.life),
+    mood: moodOf(status, voters.length + learners.length === 1 && peers.length === 0),
+  }
+}
+
+function codeOf(id: string): string {
+  return id.slice(0, CODE_LENGTH)
+}
+
+function moodOf({ majority, leader }: Status, isOnly: boolean): Fleet['mood'] {
+  if (!majority) return 'too-few'
+  if (leader === null) return 'choosing'
+  return isOnly ? 'alone' : 'agree'
+}
+
+/** A leader that this tab does not follow has an older term, so it is shown as a follower. */
+function roleOf(report: NodeReport | undefined): Tab['role'] {
+  return report?.role === 'candidate' ? 'candidate' : 'follower'
+}
+
+/** The missing voters, as told by somebody who has the list. Those whose person nobody here knows are left out, because any name would be wrong. */
+export function missingTabs(nodes: Missing['nodes'], people: People, me: Known): readonly Tab[] {
+  return nodes.flatMap(({ node, person }) => {
+    const [tab] = person === null && people.memberOf(node) === null ? [] : lostTabs([node], people, me)
+    return tab === undefined ? [] : { ...tab, person: person === null ? tab.person : people.person(person) }
+  })
+}
+
+/** One entry for each missing voter, even if one tab hosted several of them: they may come back in different tabs. */
+function lostTabs(nodes: readonly string[], people: People, me: Known): readonly Tab[] {
+  return nodes.map((node) => {
+    const known = people.memberOf(node)
+    return {
+      id: node,
+      code: codeOf(node),
+      person: people.ofNode(node),
+      boat: people.boats.of(node, people.ofNode(node)),
+      device: known?.device ?? null,
+      me: false,
+      mine: known?.person.id === me.id,
+      lastHere: known?.at ?? null,
+      role: 'follower',
+      voter: true,
+      reach: 'lost',
+      way: 'straight',
+      term: null,
+      log: null,
+    }
+  })
+}

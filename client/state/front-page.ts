@@ -1,0 +1,59 @@
+/** The lists of this browser, for the front page. */
+import { nodeLock } from '../../shared/supervisor/held-locks.ts'
+import { nodesThatAre } from '../../shared/supervisor/node-state.ts'
+import type { Person as Known } from '../../shared/supervisor/ports.ts'
+import type { Browser } from '../tab/browser.ts'
+import type { Lists } from './list-api.ts'
+import { peopleElsewhere } from './people.ts'
+import { flagOf } from '../flags.ts'
+import type { FrontProblem, FrontScreen, ListSummary, Person } from '../view.ts'
+import { calledBy } from '../i18n/default-names.ts'
+
+export function personOf({ id, name }: Known): Person {
+  const flag = flagOf(id)
+  return { id, flag, name: calledBy(name, flag) }
+}
+
+/** The last visited list comes first. Its boat is shown as connected while any tab of this browser has the list open. */
+export async function summaries(browser: Browser, me: Person): Promise<readonly ListSummary[]> {
+  const { registry, locks } = browser
+  const [lists, held] = await Promise.all([registry.lists(), locks?.held() ?? new Set<string>()])
+  return Promise.all(
+    lists.map(async ({ room, secret, name, items, pending, agreedAt, onlyHere, members }): Promise<ListSummary> => {
+      const nodes = nodesThatAre(['usable'], await registry.nodes(room)).filter(({ node }) => held.has(nodeLock(node)))
+      const boats = nodes.map(({ node }) => ({ tab: node, person: me, leads: false, inTouch: true }))
+      return {
+        id: room,
+        link: linkTo(secret),
+        name,
+        items,
+        pending,
+        agreedAt,
+        boats: boats.length > 0 ? boats : [{ tab: room, person: me, leads: false, inTouch: false }],
+        others: peopleElsewhere(members ?? [], me),
+        onlyHere: onlyHere ?? false,
+        latest: null,
+      }
+    }),
+  )
+}
+
+export function linkTo(secret: string): string {
+  return `${location.origin}${location.pathname}#${secret}`
+}
+
+/** Before anything was read. */
+export const EMPTY_FRONT: FrontScreen = {
+  at: 'front',
+  me: personOf({ id: 'nobody', name: '' }),
+  lists: null,
+  problem: null,
+  copyOf: () => Promise.resolve(null),
+}
+
+export function whyNotFounded(founded: Awaited<ReturnType<Lists['foundList']>>): FrontProblem | null {
+  if (founded.ok) return null
+  if (founded.error.type !== 'guest') return 'no-room'
+  // On a secure page, only a setting of the browser makes a guest.
+  return globalThis.isSecureContext ? 'no-storage' : 'guest'
+}

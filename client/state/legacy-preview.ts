@@ -1,0 +1,66 @@
+/**
+ * The list as a tab up to protocol 6 lends it while there is no leader: it can be shown, but not stored. It has a state machine of its own,
+ * so that nothing here is treated as agreed. This ends with protocol 6.
+ */
+import type { Lent } from '../../shared/host/state-transfer.ts'
+import { companyOf, lentTo, missingOf } from '../../shared/list-client/queries.ts'
+import type { Hosting } from '../../shared/list-client/queries.ts'
+import { ListReplica } from '../../shared/list-client/list-replica.ts'
+import type { Person } from '../../shared/supervisor/ports.ts'
+import { REPLICA } from '../../shared/limits.ts'
+import { majorityOf } from '../../shared/raft/quorum.ts'
+import type { Item, ItemId } from '../view.ts'
+
+export interface ReadingPage {
+  readonly name: string
+  readonly items: readonly Item[]
+  readonly from: Person
+  /** The log time of its newest entry. */
+  readonly asOf: number
+}
+
+/** Voters that are not connected. `needed` of them would complete a majority. */
+export interface Missing {
+  readonly nodes: readonly { readonly node: string; readonly person: Person | null }[]
+  readonly needed: number
+}
+
+export class Reading {
+  readonly #life: Hosting
+  #page: ReadingPage | null = null
+  #lent: Lent | null = null
+  #items: ReadonlyMap<ItemId, Item> = new Map()
+
+  constructor(life: Hosting) {
+    this.#life = life
+  }
+
+  /** Null until something was lent. */
+  get page(): ReadingPage | null {
+    const { lent } = lentTo(this.#life)
+    if (lent !== null && lent !== this.#lent) this.#take(lent)
+    return this.#page
+  }
+
+  get missing(): Missing {
+    const { voters } = lentTo(this.#life)
+    const nodes = missingOf(this.#life, voters)
+    return { nodes, needed: Math.max(majorityOf(voters.length) - (voters.length - nodes.length), 1) }
+  }
+
+  /** A state of a newer level cannot be read. */
+  #take(lent: Lent): void {
+    this.#lent = lent
+    const replica = new ListReplica(REPLICA)
+    if (!replica.restore(lent.bytes) || replica.stop !== null || replica.lastApplied !== lent.index) return
+    const { name, items } = replica.agreed.view()
+    const drawn = items.map(({ id, text, revision, done }): Item => {
+      const before = this.#items.get(id)
+      const isSame = before !== undefined && before.text === text && before.revision === revision && before.done === done
+      return isSame ? before : { id, text, revision, done, standing: { is: 'agreed' } }
+    })
+    this.#items = new Map(drawn.map((item) => [item.id, item]))
+    const from = companyOf(this.#life).tabs.find(({ id }) => id === lent.from)?.person ?? { id: lent.from, name: '' }
+    this.#page = { name, items: drawn, from, asOf: replica.time }
+  }
+}

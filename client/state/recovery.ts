@@ -1,0 +1,136 @@
+/** What the page shows about going on without a device that is gone. */
+import type { Status } from '../../shared/host/status.ts'
+import type { ListLives } from '../../shared/list-client/list-client.ts'
+import { companyOf } from '../../shared/list-client/queries.ts'
+import type { United } from '../../shared/list-client/list-replica.ts'
+import type { Conflict } from '../../shared/list/conflicts.ts'
+import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
+import type { List } from '../../shared/list/list.ts'
+import { isOf } from '../../shared/replica/session-name.ts'
+import type { DeviceBack, GoingOn, GoingOnWish, Offer, ShownConflict, Fleet, Tab } from '../view.ts'
+import type { Edits } from './edits.ts'
+import type { People } from './people.ts'
+
+const UNLED_MS = 1_500
+const DAY_MS = 24 * 60 * 60 * 1_000
+/** If this long after a press nothing has happened, the button can be pressed again. */
+const UNDER_WAY_MS = 10_000
+
+/** Whoever else reconciled this browser's edits, its user needs a notice: the row of a conflict may be folded away or off the screen. */
+const RECONCILED_BY_OTHERS: DeviceBack = { who: null, me: true, changes: 0 }
+
+export interface GoingOnScene {
+  readonly status: Status
+  readonly fleet: Fleet
+  /** For a tab without a copy: the voters that are not connected. */
+  readonly missing: readonly Tab[]
+  /** Since when no majority has been connected. Null while one is. */
+  readonly unledSince: number | null
+  readonly hasList: boolean
+  readonly agreedAt: number | null
+  readonly now: number
+  readonly wall: number
+}
+
+export class GoingOnState {
+  readonly #life: ListLives
+  readonly #edits: Edits
+  readonly #now: () => number
+  #pressedAt = -Infinity
+  #back: DeviceBack | null = null
+  /** The conflicts that were shown when the user last dismissed the notice. */
+  #noticed: ReadonlySet<string> = new Set()
+
+  /** `now`: by the same clock as `GoingOnScene.now`. */
+  constructor(life: ListLives, edits: Edits, now: () => number) {
+    this.#life = life
+    this.#edits = edits
+    this.#now = now
+  }
+
+  /** A lost device is back, and the changes that only it had were added. */
+  united({ session, changes }: United, me: string, people: People): void {
+    this.#back = { who: people.ofSession(session), me: isOf(me, session), changes: changes.length }
+  }
+
+  view({ status, fleet, missing, unledSince, hasList, agreedAt, now, wall }: GoingOnScene): GoingOn | null {
+    if (REPLICA.levels.max < UNION_LEVEL) return null
+    const lost = hasList ? fleet.tabs.filter(({ reach, voter }) => voter && reach === 'lost') : missing
+    // Shorter times without a majority are caused by elections and slow links.
+    const isUnled = status.leader === null && (status.majority || now - (unledSince ?? now) >= UNLED_MS)
+    const canGoOn = isUnled && this.#life.canGoOn
+    const isStuck = isUnled && (canGoOn || !status.majority)
+    const isUnderWay = now - this.#pressedAt < UNDER_WAY_MS && (isStuck || this.#life.isMoving)
+    const hasNewConflict = this.#life.conflicts.some(({ id, isOwn }) => isOwn && !this.#noticed.has(id))
+    return {
+      copy: isStuck && hasList ? { asOf: agreedAt, waitsFor: lost } : null,
+      offer: canGoOn && !isUnderWay ? this.#offer(lost, !hasList, wall) : null,
+      isUnderWay,
+      conflicts: this.#conflicts(),
+      back: this.#back ?? (hasNewConflict ? RECONCILED_BY_OTHERS : null),
+    }
+  }
+
+  wish(wish: Exclude<GoingOnWish, { do: 'keep-on-server' }>): void {
+    switch (wish.do) {
+      case 'go-on':
+        this.#pressedAt = this.#now()
+        return void this.#life.goOn()
+      case 'use-that': {
+        const conflict = this.#life.conflicts.find(({ id }) => id === wish.conflict)
+        if (conflict !== undefined) this.#edits.use(conflict.use)
+        return void this.#life.decide(wish.conflict, conflict !== undefined)
+      }
+      case 'fine':
+        return void this.#life.decide(wish.conflict)
+      case 'seen-back':
+        this.#back = null
+        this.#noticed = new Set(this.#life.conflicts.map(({ id }) => id))
+    }
+  }
+
+  #offer(missing: readonly Tab[], isWithoutList: boolean, wall: number): Offer {
+    const isAwaited = companyOf(this.#life).tabs.some(({ reports }) => reports.every(({ logLength }) => logLength === 0))
+    const isLong = missing.length > 0 && missing.every(({ lastHere }) => lastHere !== null && wall - lastHere >= DAY_MS)
+    return { missing, isDue: isWithoutList || isAwaited || isLong }
+  }
+
+  #conflicts(): readonly ShownConflict[] {
+    const { agreed } = this.#life.replica
+    return this.#life.conflicts.flatMap((conflict) => {
+      const shown = drawn(conflict, agreed)
+      return shown === null ? [] : { ...shown, isOfOthers: !conflict.isOwn }
+    })
+  }
+}
+
+/** The first of the commands that would still change something. */
+function drawn({ id, what, use: [command, ...more] }: Conflict, list: List): ShownConflict | null {
+  const next = (): ShownConflict | null => drawn({ id, what, use: more }, list)
+  switch (command?.type) {
+    case 'rename':
+      return command.name === list.name ? null : { id, is: 'name', had: command.name }
+    case 'add':
+      return { id, is: 'gone', had: command.text }
+    case 'edit':
+    case 'check':
+    case 'move':
+    case 'delete':
+    case 'take':
+    case 'restore': {
+      const slot = list.order.find(command.id)
+      const { text, done } = slot?.item ?? { text: '', done: false }
+      const isThere = slot !== null && !slot.deleted
+      if (command.type === 'restore')
+        return isThere ? next() : { id, is: 'gone', had: more.find((one) => one.type === 'edit')?.text ?? text }
+      if (!isThere) return null
+      if (command.type === 'take') return { id, is: 'taken', item: command.id, text, isFree: slot.item.holder === undefined }
+      if (command.type === 'edit') return command.text === text ? next() : { id, is: 'text', item: command.id, had: command.text }
+      if (command.type === 'check') return command.done === done ? next() : { id, is: 'done', item: command.id, text, had: command.done }
+      return { id, is: what === 'place' ? 'place' : 'deleted', item: command.id, text }
+    }
+    case 'skip':
+    case undefined:
+      return null
+  }
+}

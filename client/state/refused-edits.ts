@@ -1,0 +1,65 @@
+/**
+ * Text of this user that was refused, for example because somebody had deleted the item. It is stored in this browser until the user decides,
+ * so it survives a reload and a closed tab. All tabs of the browser share it.
+ */
+import type { CommandResult, ItemId } from '../../shared/list/commands.ts'
+import { SharedValue } from '../storage/web-storage.ts'
+import type { EditRefusal } from '../view.ts'
+import type { RefusedItem } from './items.ts'
+
+/** Older ones are dropped. */
+const KEPT_MAX = 50
+const KEY = 'flotilla:refused:'
+
+type Entry = readonly [ItemId, RefusedItem]
+
+export class Refusals {
+  readonly #stored: SharedValue<readonly Entry[]>
+
+  /** `room`: of the list. Null: nothing is stored. */
+  constructor(room: string | null = null) {
+    this.#stored = new SharedValue(room === null ? null : KEY + room, (stored) => (Array.isArray(stored) ? stored.filter(isEntry) : []))
+  }
+
+  get all(): readonly RefusedItem[] {
+    return this.#stored.value.map(([, refused]) => refused)
+  }
+
+  get(item: ItemId): RefusedItem | undefined {
+    return this.#stored.value.find(([id]) => id === item)?.[1]
+  }
+
+  set(item: ItemId, refused: RefusedItem): void {
+    this.#stored.value = [...this.#without(item), [item, refused] as const].slice(-KEPT_MAX)
+  }
+
+  delete(item: ItemId): void {
+    if (this.get(item) !== undefined) this.#stored.value = this.#without(item)
+  }
+
+  #without(item: ItemId): readonly Entry[] {
+    return this.#stored.value.filter(([id]) => id !== item)
+  }
+}
+
+function isEntry(entry: unknown): entry is Entry {
+  if (!Array.isArray(entry) || typeof entry[0] !== 'string') return false
+  const refused = entry[1] as Partial<RefusedItem> | null
+  return typeof refused?.item?.text === 'string' && refused.item.standing?.is === 'refused'
+}
+
+/** What the page says about a refusal. Null if it says nothing. */
+export function shown(reason: Extract<CommandResult, { ok: false }>['reason']): EditRefusal | null {
+  switch (reason) {
+    case 'deleted':
+    case 'gone':
+    case 'too-long':
+    case 'full':
+    case 'unknown':
+      return reason
+    case 'changed':
+    case 'skipped':
+    case 'malformed':
+      return null
+  }
+}

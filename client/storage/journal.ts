@@ -1,0 +1,191 @@
+/**
+ * The Disk adapter. Each journal is a database of its own (J1), in a Storage Bucket of its own where the browser supports them. Otherwise
+ * all tabs of a browser share one write-ahead log and wait for each other.
+ */
+import type { Disk, Journal, JournalRecord, JournalStart, NodeId, OpenError, Result, SaveError } from '../../shared/host/ports.ts'
+import { deleteDatabase, ended, exact, isClosed, openExisting, openOrMake, result, saveError, STRICT } from './indexeddb.ts'
+import { bucketsOf, factoryOf, nameOf, type Buckets } from './buckets.ts'
+import { DatabaseJournal, isSame, STORE } from './journal-connection.ts'
+
+/** The journals of this browser, or of a substitute in tests. */
+export function journalDisk(factory: IDBFactory = indexedDB, buckets: Buckets | null = bucketsOf(globalThis.navigator)): Disk {
+  return new JournalDisk(factory, buckets)
+}
+
+const NONE = Promise.resolve([])
+const VERSION = 1
+const IN_BUCKET = 'journal'
+
+class JournalDisk implements Disk {
+  readonly #factory: IDBFactory
+  readonly #buckets: Buckets | null
+  /** The buckets that existed when the page started. Requested early, so that opening the first journal need not wait. */
+  #early: Promise<readonly string[]>
+
+  constructor(factory: IDBFactory, buckets: Buckets | null) {
+    this.#factory = factory
+    this.#buckets = buckets
+    this.#early = buckets?.keys().catch(() => []) ?? NONE
+  }
+
+  async create(node: NodeId, ...records: readonly Uint8Array[]): Promise<Result<Journal, SaveError>> {
+    const created = await this.#create(node, records, false)
+    return created.ok || created.error.type !== 'lost' ? created : this.#create(node, records, true)
+  }
+
+  /** `isUnsure`: these records may have been stored already by a write whose end is unknown. */
+  async #create(node: NodeId, records: readonly Uint8Array[], isUnsure: boolean): Promise<Result<Journal, SaveError>> {
+    let database: IDBDatabase | null = null
+    try {
+      database = (await this.#find(node)) ?? (await this.#make(node))
+      const saved = await addFirst(database, records, isUnsure)
+      if (saved.ok) return { ok: true, value: new DatabaseJournal(database, 1, () => this.#find(node)) }
+      return { ok: false, error: lostOr(saved.error, database) }
+    } catch (error) {
+      return { ok: false, error: lostOr(saveError(error), database) }
+    }
+  }
+
+  /** If it is unknown whether a start was stored, another start follows. The first one never ran. */
+  async open<E>(
+    node: NodeId,
+    begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
+  ): Promise<Result<{ readonly journal: Journal; readonly last: number }, OpenError<E>>> {
+    const opened = await this.#open(node, begin)
+    return opened.ok || opened.error.type !== 'lost' ? opened : this.#open(node, begin)
+  }
+
+  async #open<E>(
+    node: NodeId,
+    begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
+  ): Promise<Result<{ readonly journal: Journal; readonly last: number }, OpenError<E>>> {
+    let reading: Reading
+    try {
+      const database = await this.#find(node)
+      if (database === null) return { ok: false, error: { type: 'missing' } }
+      reading = await readAll(database)
+    } catch (error) {
+      return { ok: false, error: saveError(error) }
+    }
+    const started = await start(reading, begin)
+    if (!started.ok) return started
+    const { begun, last } = started.value
+    return { ok: true, value: { journal: new DatabaseJournal(reading.database, begun, () => this.#find(node)), last } }
+  }
+
+  async remove(node: NodeId): Promise<void> {
+    await this.#buckets?.delete(nameOf(node))
+    await deleteDatabase(this.#factory, nameOf(node))
+  }
+
+  /**
+   * Looks in both places, because the browser may support buckets only since the journal was created. Calls `keys` first, because opening
+   * a bucket creates it.
+   */
+  async #find(node: NodeId): Promise<IDBDatabase | null> {
+    const name = nameOf(node)
+    const early = this.#early
+    this.#early = NONE
+    if (this.#buckets !== null && ((await early).includes(name) || (await this.#buckets.keys()).includes(name))) {
+      const database = await openExisting(factoryOf(await this.#buckets.open(name)), IN_BUCKET, VERSION)
+      if (database !== null) return database
+    }
+    return openExisting(this.#factory, name, VERSION)
+  }
+
+  async #make(node: NodeId): Promise<IDBDatabase> {
+    const upgrade = (database: IDBDatabase): void => {
+      database.createObjectStore(STORE)
+    }
+    if (this.#buckets === null) return openOrMake(this.#factory, nameOf(node), VERSION, upgrade)
+    const bucket = await this.#buckets.open(nameOf(node), { durability: 'strict', persisted: true })
+    return openOrMake(factoryOf(bucket), IN_BUCKET, VERSION, upgrade)
+  }
+}
+
+/**
+ * The upgrade that creates the store cannot be strict, so the first records follow in a separate, strict transaction. An empty journal
+ * therefore belongs to no node and may be used; any other collides.
+ */
+async function addFirst(database: IDBDatabase, records: readonly Uint8Array[], isUnsure: boolean): Promise<Result<null, SaveError>> {
+  const transaction = database.transaction(STORE, 'readwrite', STRICT)
+  const end = ended(transaction)
+  const store = transaction.objectStore(STORE)
+  const there = (await result(store.getAll())) as readonly Uint8Array[]
+  const isBorn = isUnsure && there.length === records.length && there.every((one, k) => isSame(one, records[k]!))
+  if (there.length > 0 && !isBorn) {
+    transaction.abort()
+    await end
+    return { ok: false, error: { type: 'collision' } }
+  }
+  for (const [k, record] of records.entries()) store.put(exact(record), 1 + k)
+  transaction.commit()
+  return end
+}
+
+/** A transaction that has read all records and can still add those that `begin` returns. */
+interface Reading {
+  readonly database: IDBDatabase
+  readonly transaction: IDBTransaction
+  readonly end: Promise<Result<null, SaveError>>
+  readonly records: readonly JournalRecord[]
+}
+
+async function readAll(database: IDBDatabase): Promise<Reading> {
+  const transaction = database.transaction(STORE, 'readwrite', STRICT)
+  const end = ended(transaction)
+  const store = transaction.objectStore(STORE)
+  try {
+    // Only this file writes to the store: numbers as keys, bytes as values.
+    const keys = result(store.getAllKeys()) as Promise<number[]>
+    const values = result(store.getAll()) as Promise<Uint8Array[]>
+    const [numbers, bytes] = await Promise.all([keys, values])
+    return { database, transaction, end, records: numbers.map((number, i) => ({ number, bytes: bytes[i]! })) }
+  } catch (error) {
+    database.close()
+    throw error
+  }
+}
+
+/** There must be no await before the commit, because IndexedDB ends a transaction without open requests. */
+async function start<E>(
+  { database, transaction, end, records }: Reading,
+  begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
+): Promise<Result<{ readonly begun: number; readonly last: number }, OpenError<E>>> {
+  const giveUp = (): void => {
+    transaction.abort()
+    database.close()
+  }
+  const newest = records.at(-1)
+  if (newest === undefined) {
+    giveUp()
+    return { ok: false, error: { type: 'missing' } }
+  }
+  let began: Result<JournalStart, E>
+  try {
+    began = begin(records)
+  } catch (error) {
+    giveUp()
+    throw error // A bug, not a failure of the disk.
+  }
+  if (!began.ok) {
+    giveUp()
+    return { ok: false, error: { type: 'refused', error: began.error } }
+  }
+  const store = transaction.objectStore(STORE)
+  if (began.value.replace) store.clear()
+  const begun = newest.number + 1
+  for (const [k, record] of began.value.records.entries()) store.add(exact(record), begun + k)
+  transaction.commit()
+  const saved = await end
+  if (saved.ok) return { ok: true, value: { begun, last: newest.number + began.value.records.length } }
+  return { ok: false, error: lostOr(saved.error, database) }
+}
+
+/** What a failed write or start means if its connection was closed. */
+function lostOr(error: SaveError, database: IDBDatabase | null): SaveError {
+  if (database === null) return error
+  const isLost = error.type === 'aborted' && isClosed(database, STORE)
+  database.close()
+  return isLost ? { type: 'lost' } : error
+}

@@ -1,0 +1,159 @@
+/** The one database of this origin. It has what this browser remembers (Registry) and what is not agreed yet (Outbox). */
+import type { SaveError } from '../../shared/host/ports.ts'
+import { NotStored, type ListRecord, type NodeRecord } from '../../shared/supervisor/ports.ts'
+import { BucketNotes } from './bucket-metadata.ts'
+import { LastWords } from './unload-outbox.ts'
+import {
+  ended,
+  endedTyped,
+  isClosed,
+  openOrMake,
+  saveError,
+  STRICT,
+  typed,
+  unwrap,
+  type DBSchema,
+  type IDBPDatabase,
+  type IDBPTransaction,
+  type StoreNames,
+} from './indexeddb.ts'
+
+export interface OriginSchema extends DBSchema {
+  /** `machine` and `person` of this profile. */
+  readonly settings: { readonly key: string; readonly value: { readonly id: string; readonly name: string } }
+  readonly lists: { readonly key: string; readonly value: ListRecord }
+  readonly nodes: { readonly key: string; readonly value: NodeRecord; readonly indexes: { readonly room: string } }
+  /** By room, session, seq. */
+  readonly commands: { readonly key: [string, string, number]; readonly value: Uint8Array }
+  /** How far each session is settled, by room and session. */
+  readonly settled: { readonly key: [string, string]; readonly value: number }
+}
+
+export type StoreName = StoreNames<OriginSchema>
+export type OriginTransaction<Mode extends IDBTransactionMode> = IDBPTransaction<OriginSchema, StoreName[], Mode>
+
+const NAME = 'flotilla'
+const VERSION = 1
+
+export class OriginDatabase {
+  readonly #factory: IDBFactory
+  readonly notes: BucketNotes
+  readonly lastWords: LastWords
+  #connection: Promise<IDBPDatabase<OriginSchema>> | null = null
+
+  constructor(factory: IDBFactory = indexedDB, notes = new BucketNotes(), lastWords = new LastWords()) {
+    this.#factory = factory
+    this.lastWords = lastWords
+    this.notes = notes
+  }
+
+  async read<T>(stores: StoreName[], look: (transaction: OriginTransaction<'readonly'>) => Promise<T>): Promise<T> {
+    return this.#ask((database) => {
+      const transaction = database.transaction(stores, 'readonly')
+      transaction.done.catch(() => {}) // The failed requests report the reason.
+      return look(transaction)
+    })
+  }
+
+  /**
+   * Runs `change` in a transaction, and resolves with its result once the transaction is complete. A change that reads nothing calls
+   * commit() at once, because more writes of a closing page then survive. If the browser closes the database, the change is made a second
+   * time, so it must be harmless to repeat.
+   */
+  async write<T>(stores: StoreName[], change: (transaction: OriginTransaction<'readwrite'>) => Promise<T>): Promise<T> {
+    return this.#ask(async (database) => {
+      const transaction = database.transaction(stores, 'readwrite', STRICT)
+      transaction.done.catch(() => {}) // This rejects too early, and without the reason.
+      const end = endedTyped(transaction)
+      const changed = change(transaction)
+      changed.catch(() => {}) // The end of the transaction reports the reason.
+      const saved = await end
+      if (!saved.ok) throw new NotStored(saved.error)
+      return changed
+    })
+  }
+
+  close(): void {
+    const connection = this.#connection
+    this.#connection = null
+    connection?.then((database) => database.close()).catch(() => {})
+  }
+
+  /** Reopens the database if its connection is gone. */
+  async #ask<T>(ask: (database: IDBPDatabase<OriginSchema>) => Promise<T>): Promise<T> {
+    const connection = this.#open()
+    let database: IDBPDatabase<OriginSchema> | null = null
+    try {
+      database = await connection
+      return await ask(database)
+    } catch (error) {
+      const reason = reasonOf(error)
+      if (reason.type !== 'lost' && (database === null || !isClosed(unwrap(database), 'settings'))) throw new NotStored(reason)
+      if (this.#connection === connection) this.#connection = null
+      database?.close()
+    }
+    try {
+      return await ask(await this.#open())
+    } catch (error) {
+      throw new NotStored(reasonOf(error))
+    }
+  }
+
+  /** If another page closed the connection (a new version, or deleted site data), the next request opens it again. */
+  #open(): Promise<IDBPDatabase<OriginSchema>> {
+    if (this.#connection !== null) return this.#connection
+    let isNew = false
+    const make = (database: IDBDatabase): void => {
+      isNew = true
+      upgrade(database)
+    }
+    const connection = openOrMake(this.#factory, NAME, VERSION, make).then(async (database) => {
+      if (isNew) await restore(database, await this.notes.all().catch(() => []))
+      const forget = (): void => {
+        if (this.#connection === connection) this.#connection = null
+      }
+      database.addEventListener('versionchange', forget)
+      database.addEventListener('close', forget)
+      return typed<OriginSchema>(database)
+    })
+    this.#connection = connection
+    connection.catch(() => {
+      if (this.#connection === connection) this.#connection = null
+    })
+    return connection
+  }
+}
+
+function reasonOf(error: unknown): SaveError {
+  return error instanceof NotStored ? error.reason : saveError(error)
+}
+
+/** The registry is missing. Restores what the notes in the remaining buckets know of it. */
+async function restore(database: IDBDatabase, notes: Awaited<ReturnType<BucketNotes['all']>>): Promise<void> {
+  const [first] = notes
+  if (first === undefined) return
+  const transaction = database.transaction(['settings', 'lists', 'nodes'], 'readwrite', STRICT)
+  const end = ended(transaction)
+  transaction.objectStore('settings').put({ id: first.machine, name: '' }, 'machine')
+  for (const { node, room, secret, name } of notes) {
+    const list: ListRecord = { room, secret, name, visitedAt: 0, items: 0, pending: 0, agreedAt: null }
+    const record: NodeRecord = { node, room, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false }
+    transaction.objectStore('lists').put(list)
+    transaction.objectStore('nodes').put(record)
+  }
+  transaction.commit()
+  await end
+}
+
+function upgrade(database: IDBDatabase): void {
+  database.createObjectStore('settings')
+  database.createObjectStore('lists', { keyPath: 'room' })
+  database.createObjectStore('nodes', { keyPath: 'node' }).createIndex('room', 'room')
+  database.createObjectStore('commands')
+  database.createObjectStore('settled')
+}
+
+/** All keys that begin with these parts. Arrays sort after strings and numbers. */
+export function startingWith(...parts: readonly string[]): IDBKeyRange {
+  return IDBKeyRange.bound([...parts], [...parts, []])
+}

@@ -1,0 +1,97 @@
+/**
+ * The Outbox adapter: stores commands that are not agreed yet in the origin's database. Each has a record of its own, because tabs of
+ * released builds take sessions over from these stores, and because one more edit should not write thousands again.
+ */
+import type { Outbox, OutboxSession } from '../../shared/supervisor/ports.ts'
+import { startingWith, type OriginDatabase } from './origin-database.ts'
+
+export class DatabaseOutbox implements Outbox {
+  readonly #database: OriginDatabase
+  #batch: Batch | null = null
+
+  constructor(database: OriginDatabase) {
+    this.#database = database
+  }
+
+  async sessions(room: string): Promise<readonly OutboxSession[]> {
+    const [keys, commands, sessions, settled] = await this.#database.read(['commands', 'settled'], (transaction) => {
+      const range = startingWith(room)
+      const commands = transaction.objectStore('commands')
+      const settled = transaction.objectStore('settled')
+      return Promise.all([commands.getAllKeys(range), commands.getAll(range), settled.getAllKeys(range), settled.getAll(range)])
+    })
+    const found = new Map(sessions.map(([, session], i) => [session, { settled: settled[i]!, commands: new Map<number, Uint8Array>() }]))
+    const add = (session: string, seq: number, command: Uint8Array): void => {
+      const of = found.get(session) ?? { settled: 0, commands: new Map<number, Uint8Array>() }
+      found.set(session, of)
+      if (seq > of.settled) of.commands.set(seq, command)
+    }
+    keys.forEach(([, session, seq], i) => add(session, seq, commands[i]!))
+    for (const { session, seq, command } of this.#database.lastWords.of(room)) add(session, seq, command)
+    // A settled command was put here once, and one that is not settled is still here. So the highest of these numbers is the highest ever
+    // put.
+    return [...found].map(([session, { settled, commands }]) => {
+      const inOrder = [...commands].map(([seq, command]) => ({ seq, command })).toSorted((a, b) => a.seq - b.seq)
+      return { session, settled, last: inOrder.at(-1)?.seq ?? settled, commands: inOrder }
+    })
+  }
+
+  /**
+   * Commands that are put at the same time share a transaction. It reads nothing, so that it can still be completed while the page
+   * closes.
+   */
+  put(room: string, session: string, seq: number, command: Uint8Array): Promise<void> {
+    const batch = (this.#batch ??= this.#nextBatch())
+    const bytes = command.slice() // Copied, because the caller may change its buffer afterwards.
+    batch.puts.push({ key: [room, session, seq], bytes })
+    this.#database.lastWords.asked(room, session, seq, bytes)
+    return batch.done.then(() => this.#database.lastWords.stored(room, session, seq))
+  }
+
+  #nextBatch(): Batch {
+    const puts: Put[] = []
+    const done = Promise.resolve().then(() => {
+      this.#batch = null
+      return this.#database.write(['commands'], async (transaction) => {
+        const store = transaction.objectStore('commands')
+        const all = puts.map(({ key, bytes }) => store.put(bytes, key))
+        transaction.commit()
+        await Promise.all(all)
+      })
+    })
+    return { puts, done }
+  }
+
+  settle(room: string, session: string, settled: number): Promise<void> {
+    this.#database.lastWords.forget(room, session, settled)
+    return this.#database.write(['commands', 'settled'], async (transaction) => {
+      const store = transaction.objectStore('settled')
+      const before = (await store.get([room, session])) ?? 0
+      const upTo = Math.max(before, settled)
+      const known = IDBKeyRange.bound([room, session], [room, session, upTo])
+      await Promise.all([store.put(upTo, [room, session]), transaction.objectStore('commands').delete(known)])
+    })
+  }
+
+  drop(room: string, session: string): Promise<void> {
+    this.#database.lastWords.forget(room, session)
+    return this.#database.write(['commands', 'settled'], async (transaction) => {
+      const gone = [
+        transaction.objectStore('commands').delete(startingWith(room, session)),
+        transaction.objectStore('settled').delete([room, session]),
+      ]
+      transaction.commit()
+      await Promise.all(gone)
+    })
+  }
+}
+
+interface Put {
+  readonly key: [string, string, number]
+  readonly bytes: Uint8Array
+}
+
+interface Batch {
+  readonly puts: Put[]
+  readonly done: Promise<void>
+}

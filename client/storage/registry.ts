@@ -1,0 +1,98 @@
+/** The Registry adapter: what this browser remembers, in the origin's database. */
+import type { MachineId, NodeId } from '../../shared/host/ports.ts'
+import { nodesThatAre } from '../../shared/supervisor/node-state.ts'
+import type { ListRecord, NodeRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
+import { mintId } from '../../shared/adapters/random-id.ts'
+import { startingWith, type OriginDatabase, type OriginTransaction } from './origin-database.ts'
+
+export class DatabaseRegistry implements Registry {
+  readonly #database: OriginDatabase
+
+  constructor(database: OriginDatabase) {
+    this.#database = database
+  }
+
+  async machine(): Promise<MachineId> {
+    return (await this.#minted('machine')).id
+  }
+
+  person(): Promise<Person> {
+    return this.#minted('person')
+  }
+
+  setPersonName(name: string): Promise<void> {
+    return this.#database.write(['settings'], async (transaction) => {
+      const { id } = await mintedIn(transaction, 'person')
+      await transaction.objectStore('settings').put({ id, name }, 'person')
+    })
+  }
+
+  async lists(): Promise<readonly ListRecord[]> {
+    const lists = await this.#database.read(['lists'], (transaction) => transaction.objectStore('lists').getAll())
+    return lists.toSorted((a, b) => b.visitedAt - a.visitedAt)
+  }
+
+  async putList(record: ListRecord): Promise<void> {
+    await this.#database.write(['lists'], async (transaction) => {
+      const put = transaction.objectStore('lists').put(record)
+      transaction.commit()
+      await put
+    })
+    void this.#note(record).catch(() => {}) // A copy for the case that this database is lost. If the write fails, the next one tries again.
+  }
+
+  forgetList(room: string): Promise<void> {
+    this.#database.lastWords.forget(room)
+    return this.#database.write(['lists', 'nodes', 'commands', 'settled'], async (transaction) => {
+      const nodes = transaction.objectStore('nodes')
+      const keys = await nodes.index('room').getAllKeys(room)
+      await Promise.all([
+        ...keys.map((key) => nodes.delete(key)),
+        transaction.objectStore('lists').delete(room),
+        transaction.objectStore('commands').delete(startingWith(room)),
+        transaction.objectStore('settled').delete(startingWith(room)),
+      ])
+    })
+  }
+
+  nodes(room: string): Promise<readonly NodeRecord[]> {
+    return this.#database.read(['nodes'], (transaction) => transaction.objectStore('nodes').index('room').getAll(room))
+  }
+
+  putNode(record: NodeRecord): Promise<void> {
+    return this.#database.write(['nodes'], async (transaction) => {
+      const put = transaction.objectStore('nodes').put(record)
+      transaction.commit()
+      await put
+    })
+  }
+
+  removeNode(node: NodeId): Promise<void> {
+    return this.#database.write(['nodes'], async (transaction) => {
+      const removed = transaction.objectStore('nodes').delete(node)
+      transaction.commit()
+      await removed
+    })
+  }
+
+  async #note({ room, secret, name }: ListRecord): Promise<void> {
+    const [machine, nodes] = await Promise.all([this.machine(), this.nodes(room)])
+    for (const { node } of nodesThatAre(['usable'], nodes)) await this.#database.notes.write(node, { room, secret, name, machine })
+  }
+
+  /** Read first, because a read does not wait for the disk. */
+  async #minted(key: 'machine' | 'person'): Promise<Person> {
+    const known = await this.#database.read(['settings'], (transaction) => transaction.objectStore('settings').get(key))
+    return known ?? this.#database.write(['settings'], (transaction) => mintedIn(transaction, key))
+  }
+}
+
+/** Readwrite transactions run one after the other. If two tabs ask at the same time, the second finds the id of the first. */
+async function mintedIn(transaction: OriginTransaction<'readwrite'>, key: 'machine' | 'person'): Promise<Person> {
+  const settings = transaction.objectStore('settings')
+  const known = await settings.get(key)
+  if (known !== undefined) return known
+  const minted = { id: mintId(), name: '' }
+  await settings.add(minted, key)
+  return minted
+}

@@ -1,0 +1,50 @@
+/** "New list" and "Import" on the front page: the only ways to create one (K4). */
+import type { Result, SaveError } from '../../shared/host/ports.ts'
+import { storeFounder } from '../../shared/supervisor/create-node.ts'
+import type { LifePorts } from '../../shared/supervisor/options.ts'
+import { LEVELS } from '../../shared/limits.ts'
+import { commandId } from '../../shared/list/commands.ts'
+import type { Command, ItemId } from '../../shared/list/commands.ts'
+import { found } from '../../shared/list-client/create-list.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import { mintPracticeSecret, mintSecret } from '../../shared/wire/share-link.ts'
+import { bytesOf } from './encode-command.ts'
+
+interface FirstItem {
+  readonly text: string
+  readonly done: boolean
+}
+
+/** The list is durable before anybody learns its secret. A guest stores nothing, so it cannot create a list. */
+export async function foundList(
+  browser: LifePorts,
+  name: string,
+  isPractice: boolean,
+  items: readonly FirstItem[] = [],
+): Promise<Result<string, SaveError | { readonly type: 'guest' }>> {
+  const { disk, registry, locks, mintId, clock, remembered } = browser
+  if (locks === null) return { ok: false, error: { type: 'guest' } }
+  const secret = (isPractice ? mintPracticeSecret : mintSecret)(crypto.getRandomValues(new Uint8Array(16)))
+  const { room } = keysOf(secret)
+  const session = mintId()
+  const founded = await storeFounder({ ...browser, room }, { cluster: mintId() }, (minting) =>
+    found(disk, minting, name, session, commandsFor(items, session)),
+  )
+  if (founded?.ok !== true) return founded ?? { ok: false, error: { type: 'guest' } }
+  const now = clock.wall()
+  await registry.putList({ room, secret, name, visitedAt: now, items: items.length, pending: 0, agreedAt: now, onlyHere: true })
+  remembered.set(room, founded.value)
+  return { ok: true, value: secret }
+}
+
+/** The commands that give a new list its items. They follow the one that names it. */
+function commandsFor(items: readonly FirstItem[], session: string): readonly Uint8Array[] {
+  const commands: Command[] = []
+  let after: ItemId | null = null
+  for (const { text, done } of items) {
+    commands.push({ type: 'add', after, text })
+    after = commandId(session, commands.length + 1)
+    if (done) commands.push({ type: 'check', id: after, done })
+  }
+  return commands.map((command) => bytesOf(command, LEVELS.min))
+}

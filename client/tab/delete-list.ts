@@ -1,0 +1,15 @@
+/** Deletes this browser's copy of a list. Journals that another tab hosts stay until that tab is closed. */
+import { nodeLock } from '../../shared/supervisor/held-locks.ts'
+import type { LifePorts } from '../../shared/supervisor/options.ts'
+
+export async function forgetList({ registry, locks, disk, remembered }: LifePorts, room: string): Promise<void> {
+  const nodes = await registry.nodes(room)
+  await registry.forgetList(room)
+  remembered.set(room, null)
+  for (const { node } of nodes) {
+    const lock = await locks?.take(nodeLock(node), 0)
+    if (!lock) continue
+    await disk.remove(node)
+    lock.release()
+  }
+}

@@ -1,0 +1,117 @@
+/** What the page shows about the list's copy on the signaling server (K10), and its Keep and Stop buttons. */
+import type { KeepRequests, RememberedStop } from '../../shared/keeper/keep-requests.ts'
+import type { Status } from '../../shared/host/status.ts'
+import { isDecisionNumber, type KeepStatus } from '../../shared/signaling.ts'
+import { isRemoteKeeper } from '../../shared/mesh/tab-id.ts'
+
+/** See `ServerCopy` in client/ui. */
+interface ServerCopy {
+  readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going'
+  readonly problem: 'full' | 'failed' | 'notDeleted' | null
+  readonly isReadOnly?: true
+}
+
+/** A tab or keeper in the list's cluster. */
+interface InCluster {
+  /** That of the tab, or of the node if it is not connected. */
+  readonly id: string
+  readonly device: string | null
+  readonly reach: string
+  readonly role: string
+  readonly voter: boolean
+}
+
+interface OnServerOptions {
+  readonly server: { readonly keepStatus: KeepStatus }
+  readonly life: { readonly status: Pick<Status, 'peers' | 'majority' | 'signaling'> }
+  readonly requests: Pick<KeepRequests, 'keep' | 'stop' | 'isRecovering'>
+  readonly changed: () => void
+}
+
+export class OnServer {
+  readonly #options: OnServerOptions
+  /** A keeper was connected since the last Keep. */
+  #hasMet = false
+  /** As last shown, so that a press is about the keepers that its user saw. */
+  #keepers: readonly InCluster[] = []
+  #wanted: boolean | null = null
+  #problem: ServerCopy['problem'] = null
+
+  constructor(options: OnServerOptions) {
+    this.#options = options
+  }
+
+  /** `hasList`: this tab has the list. Null if this server keeps no lists, or if the link would cross the network in the clear. */
+  look(tabs: readonly InCluster[], hasList: boolean): ServerCopy | null {
+    // Keep and Stop do not concern a keeper on another computer.
+    this.#keepers = tabs.filter(({ id, device }) => device === 'server' && !isRemoteKeeper(id))
+    const isHere = this.#keepers.some(({ reach }) => reach === 'up')
+    this.#hasMet ||= isHere
+    if (this.#options.server.keepStatus.keeps === undefined || !isSecureContext)
+      return isHere ? { is: this.#withKeeper(tabs, hasList), problem: null, isReadOnly: true } : null
+    if (this.#wanted !== null) return { is: this.#wanted ? 'coming' : 'going', problem: null, isReadOnly: true }
+    return { is: isHere ? this.#withKeeper(tabs, hasList) : this.#withoutKeeper(hasList), problem: this.#problem }
+  }
+
+  async ask(on: boolean): Promise<void> {
+    if (this.#wanted !== null) return
+    const { life, requests, changed } = this.#options
+    this.#wanted = on
+    changed()
+    const missing = this.#keepers.filter(({ reach }) => reach !== 'up').map(({ id }) => id)
+    const connected = life.status.peers.flatMap(({ tab, nodes }) => (this.#keepers.some(({ id }) => id === tab) ? nodes : []))
+    const refusal = await (on ? requests.keep(missing) : requests.stop([...missing, ...connected]))
+    this.#wanted = null
+    if (on) this.#hasMet = false
+    const isFull = refusal === 'too-many-lists' || refusal === 'too-many-new-lists'
+    this.#problem = refusal === null ? null : !on ? 'notDeleted' : isFull ? 'full' : 'failed'
+    changed()
+  }
+
+  #withKeeper(tabs: readonly InCluster[], hasList: boolean): ServerCopy['is'] {
+    const { server, life, requests } = this.#options
+    const { keeps, decidedAt } = server.keepStatus
+    // A keeper hands over after Stop. Without a decision here, the list is kept by another server behind the same address.
+    if (keeps === false && decidedAt !== undefined) return 'going'
+    if (!hasList) return 'on'
+    if (!life.status.majority) return requests.isRecovering ? 'coming' : 'stuck'
+    // A17: it leads once it has everything. Beside one other voter, it could agree on nothing after that one has left.
+    const leads = tabs.some(({ device, role }) => device === 'server' && role === 'leader')
+    return leads && tabs.filter(({ voter }) => voter).length !== 2 ? 'on' : 'coming'
+  }
+
+  #withoutKeeper(hasList: boolean): ServerCopy['is'] {
+    const { server, life, requests } = this.#options
+    const { keeps, decidedAt } = server.keepStatus
+    if (keeps === true && !this.#hasMet) return hasList ? 'coming' : 'on'
+    // An older server does not tell when somebody else presses Stop.
+    if (keeps === true) return decidedAt === undefined ? 'off' : 'away'
+    const { majority, signaling } = life.status
+    return this.#keepers.length > 0 && !majority && signaling === 'up' && !requests.isRecovering ? 'lost' : 'off'
+  }
+}
+
+/** The last Stop that was pressed in this browser. Without localStorage it lasts as long as the page. */
+export function rememberedStop(room: string): { value: RememberedStop | null } {
+  const key = `flotilla:stop:${room}`
+  let unstored: RememberedStop | null = null
+  return {
+    get value() {
+      try {
+        const { at, nodes } = JSON.parse(localStorage.getItem(key) ?? '{}') as Record<string, unknown>
+        return isDecisionNumber(at) && Array.isArray(nodes) ? { at, nodes: nodes.map(String) } : unstored
+      } catch {
+        return unstored
+      }
+    },
+    set value(stop) {
+      unstored = null
+      try {
+        if (stop === null) localStorage.removeItem(key)
+        else localStorage.setItem(key, JSON.stringify(stop))
+      } catch {
+        unstored = stop
+      }
+    },
+  }
+}

@@ -1,0 +1,304 @@
+<script lang="ts">
+  /** The cluster as a table: who is here, in which role, and how far each log has come. */
+  import { tick, untrack } from 'svelte'
+  import Boat from './Boat.svelte'
+  import Flag from './Flag.svelte'
+  import { byNumber, hueOf } from '../../flags.ts'
+  import type { Offer, Fleet, Tab, Wish } from '../../view.ts'
+  import Icon from '../components/Icon.svelte'
+  import type { Details, LaterParts } from '../components/lazy-parts.ts'
+  import Later from '../components/Lazy.svelte'
+  import Said from '../components/UserText.svelte'
+  import MissingCard from '../list/MissingCard.svelte'
+  import { CLUSTER, fleetAtHelm, nameOfTab, roleOf, standingOf } from '../messages/cluster.ts'
+  import { sentences, WORDS } from '../messages/general.ts'
+  import { obstacleWords } from '../messages/ice-problems.ts'
+
+  interface Props {
+    fleet: Fleet
+    parts: LaterParts
+    whole: boolean
+    /** Set if there is no leader and the list can go on without the missing devices. */
+    offer: Offer | null
+    onwish: (wish: Wish) => void
+    ongoon: () => void
+    /** Opened by a key, so the focus goes to the panel. */
+    byKey: boolean
+  }
+  let { fleet, parts, whole, offer, onwish, ongoon, byKey }: Props = $props()
+
+  /** When the panel closes, the focus returns to where it was. */
+  function open(panel: HTMLElement): () => void {
+    const opener = document.activeElement
+    if (untrack(() => byKey)) panel.focus({ preventScroll: true })
+    return () => {
+      const isLost = document.activeElement === document.body || panel.contains(document.activeElement)
+      // On a phone the list is hidden until then.
+      if (isLost && opener instanceof HTMLElement) void tick().then(() => opener.focus({ preventScroll: true }))
+    }
+  }
+
+  /** What the picture shows: slightly earlier than `fleet`, or a moment that somebody went back to. Null without a picture. */
+  let drawn = $state.raw<(() => Fleet) | null>(null)
+  let shown = $derived(drawn?.() ?? fleet)
+  let term = $derived(shown.tabs.find((tab) => tab.me)?.term ?? null)
+  let tabs = $derived(shown.tabs.toSorted((a, b) => rank(a) - rank(b) || byNumber(a, b)))
+
+  /** The leader comes first, then this tab, then the others. Tabs that are not connected come last. */
+  function rank(tab: Tab): number {
+    return tab.id === shown.leader ? 0 : tab.reach === 'lost' ? 3 : tab.me ? 1 : 2
+  }
+
+  function shape(tab: Tab): 'follower' | 'candidate' | 'leader' | 'old' | 'learner' | 'lost' | 'keeper' | 'keeper-leads' {
+    if (tab.reach === 'lost') return 'lost'
+    if (tab.device === 'server') return tab.id === shown.leader ? 'keeper-leads' : 'keeper'
+    if (!tab.voter) return 'learner'
+    return tab.role === 'leader' && shown.leader !== null && tab.id !== shown.leader ? 'old' : tab.role
+  }
+</script>
+
+{#snippet table(details: Details | null)}
+  {#if offer !== null}<MissingCard missing={offer.missing} kept={fleet.sending} onask={ongoon} />{/if}
+  <div class="scrolls">
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">{CLUSTER.tab}</th>
+          <th scope="col">{CLUSTER.name}</th>
+          <th scope="col">{CLUSTER.role}</th>
+          <th scope="col" class="number">{CLUSTER.term}</th>
+          <th scope="col" class="number">{CLUSTER.log}</th>
+          <th scope="col" class="number">{CLUSTER.commit}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each tabs as tab (tab.id)}
+          <tr data-role={roleOf(tab)} class:lost={tab.reach === 'lost'}>
+            <td class="tab"><Boat is={shape(tab)} hue={hueOf(tab)} size={22} /><code>{tab.code}</code></td>
+            <th scope="row">
+              <span class="who">
+                <Flag flag={tab.person.flag} size={16} /><span><Said words={details?.nameOf(tab) ?? nameOfTab(tab)} /></span>
+              </span>
+            </th>
+            <td class="role"><Said words={standingOf(tab, shown, Date.now())} /></td>
+            <td class="number">{tab.term ?? CLUSTER.unknown}</td>
+            <td class="number">{tab.log?.lastIndex ?? CLUSTER.unknown}</td>
+            <td class="number">{tab.log?.commitIndex ?? CLUSTER.unknown}</td>
+          </tr>
+          {#if details !== null}
+            <tr class="log" aria-hidden="true"><td colspan="6"><div>{@render details.log(tab)}</div></td></tr>
+          {/if}
+        {/each}
+      </tbody>
+    </table>
+  </div>
+{/snippet}
+
+<aside class={whole ? 'whole' : 'panel'} aria-label={WORDS.cluster} tabindex="-1" {@attach open}>
+  {#if !whole}<header>
+      <div>
+        <h2>{WORDS.cluster}</h2>
+        {#if term !== null}<span>{CLUSTER.term} {term}</span>{/if}
+      </div>
+      <button
+        type="button"
+        class="button square"
+        aria-label={WORDS.wholeWindow}
+        onclick={() => onwish({ do: 'panel', open: true, whole: true })}
+      >
+        <Icon name="expand" />
+      </button>
+      <button type="button" class="button square" aria-label={WORDS.closeCluster} onclick={() => onwish({ do: 'panel', open: false })}
+        ><Icon name="close" /></button
+      >
+    </header>
+    <p><Said words={fleetAtHelm(shown)} /></p>{/if}
+  <Later load={parts.cluster} props={{ fleet, ondrawn: (then: () => Fleet) => (drawn = then), table, whole, onwish }}>
+    <div class="room"></div>
+    {@render table(null)}
+  </Later>
+  {#if fleet.obstacle}<p class="obstacle">{sentences(WORDS.notDirect, obstacleWords(fleet.obstacle))}</p>{/if}
+</aside>
+
+<style>
+  .panel {
+    position: relative;
+    /* Above the box for new items, which covers the remarks beside the rows below it. */
+    z-index: 3;
+    min-height: calc(100dvh - var(--masthead));
+    padding: var(--s4) var(--s5) var(--s5);
+    background: var(--water);
+  }
+  .panel:focus-visible {
+    outline-offset: -2px;
+  }
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+  }
+  header > div {
+    flex: 1;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0 var(--s2);
+  }
+  h2 {
+    font-size: var(--text-row);
+    font-weight: 640;
+    letter-spacing: -0.01em;
+  }
+  header span {
+    color: var(--ink-2);
+    font-size: var(--text-s);
+  }
+  header .button {
+    margin-inline-end: -0.5rem;
+  }
+  header .button:hover {
+    background: var(--water-deep);
+  }
+  p {
+    margin: var(--s1) 0 var(--s4);
+    color: var(--ink-2);
+    font-size: var(--text-s);
+  }
+  /* It always has two lines of room, so that the picture below stays where it is. */
+  header + p {
+    min-height: 2lh;
+  }
+  .obstacle {
+    margin-block: var(--s4);
+  }
+  /* With large letters on a phone. */
+  .scrolls {
+    overflow-x: auto;
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: var(--text-s);
+  }
+  th,
+  td {
+    padding: 0.5rem 0.375rem;
+    border-bottom: 1px solid var(--contour);
+    font-weight: 400;
+    text-align: start;
+    vertical-align: middle;
+  }
+  th:first-child,
+  td:first-child {
+    padding-inline-start: 0;
+  }
+  th:last-child,
+  td:last-child {
+    padding-inline-end: 0;
+  }
+  /* Long texts in the role column must leave room for the names. */
+  tbody th {
+    min-width: 6.75rem;
+  }
+  thead th {
+    color: var(--ink-2);
+    font-size: var(--text-xs);
+    font-weight: 500;
+  }
+  .number {
+    text-align: end;
+  }
+  .tab {
+    white-space: nowrap;
+  }
+  .tab > :global(svg) {
+    display: inline-block;
+    vertical-align: -0.25rem;
+  }
+  code {
+    margin-inline-start: 0.375rem;
+    color: var(--ink-2);
+    font: 400 var(--text-xs) / 1 var(--mono);
+  }
+  .who {
+    display: flex;
+    align-items: center;
+    gap: 0.4375rem;
+    font-weight: 560;
+  }
+  .who > :global(:last-child) {
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .role {
+    color: var(--ink-2);
+  }
+  tr[data-role='leader']:not(.lost) .role {
+    color: var(--leader);
+    font-weight: 650;
+  }
+  tr[data-role='candidate']:not(.lost) .role {
+    color: var(--candidate);
+    font-weight: 650;
+  }
+  .lost {
+    color: var(--ink-2);
+  }
+  /* Reserves the room for the picture, so that the table does not move when it is loaded. */
+  .room {
+    height: 27rem;
+  }
+  tr:has(+ .log) > * {
+    padding-bottom: 0.125rem;
+    border-bottom: 0;
+  }
+  .log td {
+    padding-top: 0;
+  }
+  /* A log uses the available width and does not widen the column. */
+  .log div {
+    contain: inline-size;
+  }
+  /* Stays visible beside a scrolled list. */
+  @media (min-width: 64rem) {
+    .panel {
+      position: sticky;
+      top: var(--masthead);
+      align-self: start;
+      max-height: calc(100dvh - var(--masthead));
+      overflow-y: auto;
+    }
+  }
+  @media (max-width: 63.99rem) {
+    .panel {
+      padding-inline: max(min(1.125rem, 5vw), calc((100% - 36rem) / 2));
+    }
+  }
+  @media (max-width: 40rem) {
+    th,
+    td {
+      padding-inline: 0.25rem;
+    }
+  }
+  /* At 400 % zoom. The boats tell the tabs apart. */
+  @media (max-width: 24rem) {
+    code {
+      display: none;
+    }
+    tbody th {
+      min-width: 4rem;
+    }
+  }
+  /* With large letters on a phone the table is scrolled anyway, so names stay whole. */
+  @media (max-width: 15rem) {
+    tbody th {
+      min-width: 6.75rem;
+    }
+  }
+  @media print {
+    .panel {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,78 @@
+<script lang="ts">
+  /** A sheet with one field, for a name or a link. */
+  import Sheet from './Sheet.svelte'
+  import { cleanLine } from '../../text/clean.ts'
+  import { limited } from '../browser/limited-input.ts'
+
+  interface Props {
+    title: string
+    label: string
+    value?: string
+    act: string
+    max?: number
+    /** Why the last input was refused. */
+    problem?: string | null
+    onkeep: (value: string) => void
+    onclose: () => void
+  }
+  let { title, label, value = '', act, max, problem = null, onkeep, onclose }: Props = $props()
+
+  const id = $props.id()
+
+  function onsubmit(event: SubmitEvent & { currentTarget: HTMLFormElement }): void {
+    event.preventDefault()
+    onkeep(cleanLine(String(new FormData(event.currentTarget).get('field') ?? '')))
+  }
+</script>
+
+<Sheet {title} {onclose}>
+  <form {onsubmit}>
+    <!-- svelte-ignore a11y_autofocus: it is what the sheet was opened for. -->
+    <input
+      name="field"
+      dir="auto"
+      translate="no"
+      aria-label={label}
+      aria-describedby={problem === null ? null : id}
+      aria-invalid={problem !== null}
+      {value}
+      autocomplete="off"
+      autofocus
+      {@attach (field) => field.select()}
+      {@attach max !== undefined && limited(max)}
+    />
+    <button type="submit" class="button solid">{act}</button>
+  </form>
+  <p {id} role="alert">{problem ?? ''}</p>
+</Sheet>
+
+<style>
+  form {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
+    margin-top: var(--s1);
+  }
+  input {
+    flex: 1 1 min(10rem, 100%);
+    min-width: 0;
+    min-height: 2.5rem;
+    padding: 0 var(--s3);
+    border: 1px solid var(--edge);
+    border-radius: var(--r2);
+    background: var(--paper);
+    font-size: var(--text-row);
+  }
+  input:focus-visible {
+    outline-offset: -1px;
+  }
+  .button {
+    min-height: 2.5rem;
+  }
+  p {
+    min-height: 1.25rem;
+    margin-top: var(--s2);
+    color: var(--trouble);
+    font-size: var(--text-s);
+  }
+</style>

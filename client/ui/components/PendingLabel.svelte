@@ -1,0 +1,26 @@
+<script lang="ts">
+  /** Shows "not yet agreed", or for whom the edit waits, in the margin when an edit takes longer than usual. */
+  import { past } from './delayed.svelte.ts'
+  import Said from './UserText.svelte'
+  import type { Millis, Person } from '../../view.ts'
+  import { WORDS } from '../messages/general.ts'
+  import { waitsFor } from '../messages/recovery.ts'
+
+  let { since, away }: { since: Millis; away: readonly Person[] | null } = $props()
+
+  const LATE_MS = 2_000
+  const late = past(() => since + LATE_MS)
+</script>
+
+{#if late.on}<span class="say" class:calm={away !== null}
+    ><span><Said words={away === null ? WORDS.notYetAgreed : waitsFor(away)} /></span></span
+  >{/if}
+
+<style>
+  .say {
+    color: var(--pending);
+  }
+  .calm {
+    color: var(--ink-3);
+  }
+</style>

@@ -1,0 +1,121 @@
+<script lang="ts">
+  /** A toast at the bottom of the page. It stays for 6 s, or 10 s if it has a button, and while it is hovered or has the focus. */
+  import { showCaret } from '../rows/caret.ts'
+  import Icon from './Icon.svelte'
+  import Said from './UserText.svelte'
+  import { WORDS } from '../messages/general.ts'
+
+  interface Props {
+    words: string
+    label: string | null
+    onact: () => void
+    onend: () => void
+  }
+  let { words, label, onact, onend }: Props = $props()
+
+  /** Scrolls so that the toast does not cover the row in which somebody types. */
+  function clearField(): void {
+    const field = document.activeElement
+    if (field instanceof HTMLTextAreaElement && field.closest('.editor') !== null) showCaret(field)
+  }
+
+  let touched = $state(false)
+  let lasts = $derived(label === null ? 6_000 : 10_000)
+  $effect(() => {
+    if (touched) return
+    const timer = setTimeout(onend, lasts)
+    return () => clearTimeout(timer)
+  })
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions: hovering only keeps it on the page. -->
+<div
+  class="toast"
+  data-foot
+  onpointerenter={() => (touched = true)}
+  onpointerleave={() => (touched = false)}
+  onfocusin={() => (touched = true)}
+  onfocusout={() => (touched = false)}
+  onanimationend={clearField}
+  {@attach clearField}
+>
+  <span><Said {words} /></span>
+  {#if label === null}
+    <button type="button" class="button small square" aria-label={WORDS.dismiss} onclick={onend}><Icon name="close" /></button>
+  {:else}
+    <button type="button" class="button small act" onclick={onact}>{label}</button>
+  {/if}
+</div>
+
+<style>
+  .toast {
+    position: fixed;
+    left: 50%;
+    bottom: var(--s5);
+    z-index: 20;
+    translate: -50% 0;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: flex-end;
+    column-gap: var(--s3);
+    min-height: 2.75rem;
+    width: max-content;
+    max-width: calc(100vw - 2rem);
+    padding-inline: var(--s4) 0.375rem;
+    border-radius: var(--r2);
+    background: var(--ink);
+    color: var(--paper);
+    box-shadow: var(--lift-2);
+    animation: rise var(--calm) var(--ease);
+  }
+  @keyframes rise {
+    from {
+      opacity: 0;
+      translate: -50% 8px;
+    }
+  }
+  span {
+    flex: 1 1 min(8rem, 100%);
+    /* The toast is as wide as its words, and short ones need less. Then the button would have no room beside them. */
+    min-width: min(8rem, 100vw - 8rem);
+    overflow-wrap: anywhere;
+    padding-block: 0.375rem;
+  }
+  .button {
+    color: inherit;
+  }
+  .button:hover {
+    background: rgb(127 150 160 / 0.25);
+  }
+  .button:focus-visible {
+    outline-color: currentColor;
+  }
+  .act {
+    font-weight: 650;
+    text-decoration: underline;
+    text-decoration-thickness: 1px;
+    text-underline-offset: 0.2em;
+  }
+  /* Above the box for new items. */
+  @media (min-width: 40.01rem) and (min-height: 480px) {
+    .toast {
+      bottom: 4.25rem;
+    }
+  }
+  @media (max-width: 40rem) {
+    .toast {
+      bottom: calc(4.25rem + env(safe-area-inset-bottom) + var(--keyboard));
+    }
+  }
+  @media (forced-colors: active) {
+    .toast {
+      border: 1px solid CanvasText;
+    }
+  }
+  @media print {
+    .toast {
+      display: none;
+    }
+  }
+</style>

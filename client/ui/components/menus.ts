@@ -1,0 +1,155 @@
+/** The entries of the menus of a list and its items. */
+import type { Controls } from '../list/controls.svelte.ts'
+import type { ShownConflict, Item, ItemId, Person, View } from '../../view.ts'
+import type { MenuEntry } from './Menu.svelte'
+import { copyText, narrow } from '../browser/clipboard-and-files.ts'
+import { languageEntry, themeEntry } from './setting-entries.ts'
+import { asMessage } from '../../text/message.ts'
+import { linksIn, type WebLink } from '../../text/web-links.ts'
+import { DELETED } from '../messages/deleted.ts'
+import { short, WORDS, youAre } from '../messages/general.ts'
+import { conflictWords } from '../messages/recovery.ts'
+import { copiedWords, IN_AND_OUT } from '../messages/import-export.ts'
+import { ALL_DONE, isTyping, ITEM, standingWords } from '../messages/items.ts'
+import { madeBy } from '../messages/missed-changes.ts'
+import { hasThis, TAKING } from '../messages/taking.ts'
+import { theirs } from '../messages/user-text.ts'
+
+export function itemMenu(item: Item, controls: Controls, view: Pick<View, 'stored' | 'did' | 'history' | 'me'>): readonly MenuEntry[] {
+  const step = (label: string, to: 'up' | 'down' | 'top' | 'end', keys: string): MenuEntry => ({
+    is: 'act',
+    label,
+    keys,
+    act: () => {
+      controls.step(item.id, to)
+      controls.focus(item.id)
+    },
+  })
+  const made = madeBy(view.did(item.id), view.me)
+  const typist = controls.typists.at(item.id)?.[0]
+  return [
+    ...(typist === undefined ? [] : [{ is: 'words', label: isTyping(typist, false) } as const]),
+    { is: 'words', label: standingWords(item, view.stored(item.id)) },
+    ...(item.holder === undefined ? [] : [{ is: 'words', label: hasThis(item.holder) } as const]),
+    ...(made === null ? [] : [{ is: 'words', label: made } as const]),
+    ...(item.other === undefined ? [] : otherEntries(item.id, item.other.text, controls)),
+    ...(controls.apart.conflicts.get(item.id) ?? []).flatMap((conflict) => conflictEntries(conflict, controls)),
+    ...linksIn(item.text).map((link) => openEntry(link, linksIn(item.text).length > 1)),
+    { is: 'act', label: WORDS.edit, keys: 'Enter', act: () => controls.edit(item.id) },
+    { is: 'act', label: item.done ? WORDS.notDone : WORDS.done, keys: 'Space', act: () => controls.check(item.id, !item.done) },
+    ...takeEntries(item, controls),
+    { is: 'line' },
+    step(WORDS.moveUp, 'up', 'Alt ↑'),
+    step(WORDS.moveDown, 'down', 'Alt ↓'),
+    step(WORDS.moveToTop, 'top', 'Alt Home'),
+    step(WORDS.moveToEnd, 'end', 'Alt End'),
+    { is: 'line' },
+    { is: 'act', label: DELETED.history, off: view.history(item.id) === null, act: () => controls.showHistory(item.id) },
+    { is: 'act', label: WORDS.copy, act: () => void copy(item.text, controls) },
+    { is: 'act', label: WORDS.delete, keys: 'Del', tone: 'trouble', act: () => controls.delete(item.id) },
+  ]
+}
+
+/** Whoever opens the menu has read who has the item. */
+function takeEntries({ id, done, holder }: Item, controls: Controls): readonly MenuEntry[] {
+  if (!controls.canTake || (done && holder?.me !== true)) return []
+  const label = holder === undefined ? TAKING.take : holder.me ? TAKING.giveBack : TAKING.takeOver
+  const from = holder?.take ?? null
+  return [{ is: 'act', label, keys: 'T', act: () => controls.wish({ do: holder?.me === true ? 'give-back' : 'take', id, from }) }]
+}
+
+function openEntry({ text, href }: WebLink, isOneOfMany: boolean): MenuEntry {
+  const label = isOneOfMany ? `${WORDS.openLink}: ${theirs(short(text))}` : WORDS.openLink
+  return { is: 'act', label, act: () => void window.open(href, '_blank', 'noopener,noreferrer') }
+}
+
+/** The entries for the second line of an item. */
+function otherEntries(id: ItemId, text: string, controls: Controls): readonly MenuEntry[] {
+  return [
+    { is: 'act', label: ITEM.useMineOf(theirs(short(text))), act: () => controls.wish({ do: 'use-other', id }) },
+    { is: 'act', label: WORDS.fine, act: () => controls.wish({ do: 'keep-this', id }) },
+    { is: 'line' },
+  ]
+}
+
+/** The entries for what this browser had instead. */
+function conflictEntries(conflict: ShownConflict, controls: Controls): readonly MenuEntry[] {
+  const [words, use] = conflictWords(conflict, controls.apart.device)
+  const entry = (label: string, act: 'use-that' | 'fine'): MenuEntry => ({
+    is: 'act',
+    label,
+    act: () => controls.wish({ do: act, conflict: conflict.id }),
+  })
+  if (use === null) return [entry(`${WORDS.fine}: ${words}`, 'fine'), { is: 'line' }]
+  return [entry(`${use}: ${words}`, 'use-that'), entry(WORDS.fine, 'fine'), { is: 'line' }]
+}
+
+interface ListActs {
+  readonly search: () => void
+  readonly more: () => void
+  readonly settings: () => void
+}
+
+/** What one needs daily. The rest is one step further. */
+export function listMenu(view: View, controls: Controls, acts: ListActs): readonly MenuEntry[] {
+  const done = controls.finished
+  const can = view.can.edit
+  return [
+    // Elsewhere it has a button of its own.
+    ...(narrow.matches ? [{ is: 'act', label: WORDS.search, keys: '/', act: acts.search } as const] : []),
+    { is: 'act', label: WORDS.undo, keys: 'Ctrl Z', off: view.can.undo === null, act: () => controls.wish({ do: 'undo', of: null }) },
+    ...(view.can.redo === null ? [] : [{ is: 'act', label: WORDS.redo, act: () => controls.wish({ do: 'redo' }) } as const]),
+    { is: 'line' },
+    controls.folded > 0
+      ? { is: 'act', label: ALL_DONE.showSo(controls.folded), act: () => controls.unfold() }
+      : { is: 'act', label: ALL_DONE.hideSo(done), off: done === 0, act: () => controls.fold() },
+    ...(done > 0 && can ? allDoneEntries(done, controls) : []),
+    { is: 'line' },
+    { is: 'act', label: IN_AND_OUT.copyAsText, act: () => void copyAll(view, controls) },
+    { is: 'act', label: `${IN_AND_OUT.bringIn}…`, off: !can, act: () => controls.bringIn(null) },
+    { is: 'line' },
+    { is: 'act', label: `${WORDS.more}…`, act: acts.more },
+    { is: 'act', label: `${WORDS.settings}…`, act: acts.settings },
+  ]
+}
+
+export function moreMenu({ can }: View, controls: Controls, rename: () => void): readonly MenuEntry[] {
+  return [
+    { is: 'act', label: WORDS.rename, off: !can.edit, act: rename },
+    { is: 'act', label: DELETED.menu, off: !can.edit, act: () => (controls.sheet = 'deleted') },
+    { is: 'act', label: WORDS.saveACopy, act: () => (controls.sheet = 'save') },
+    { is: 'line' },
+    { is: 'act', label: `${WORDS.forgetThisList}…`, tone: 'trouble', act: () => (controls.sheet = 'forget') },
+  ]
+}
+
+/** What this browser remembers. The list's menu leads to it. */
+export function settingsMenu(me: Person, controls: Controls): readonly MenuEntry[] {
+  return [
+    { is: 'switch', label: WORDS.doneAtEnd, chosen: controls.done.atEnd, act: () => controls.putDoneAtEnd(!controls.done.atEnd) },
+    themeEntry(),
+    languageEntry(() => (controls.sheet = 'language')),
+    callMeEntry(me, controls),
+    { is: 'act', label: WORDS.keyboard, keys: '?', act: () => (controls.sheet = 'keys') },
+  ]
+}
+
+function allDoneEntries(done: number, controls: Controls): readonly MenuEntry[] {
+  return [
+    { is: 'act', label: ALL_DONE.untickSo(done), act: () => controls.wish({ do: 'untick-done' }) },
+    { is: 'act', label: ALL_DONE.deleteSo(done), act: () => controls.wish({ do: 'delete-done' }) },
+  ]
+}
+
+function callMeEntry(me: Person, controls: Controls): MenuEntry {
+  return { is: 'act', label: youAre(me), act: () => (controls.sheet = 'name') }
+}
+
+async function copy(text: string, controls: Controls, copied: string = WORDS.textCopied): Promise<void> {
+  controls.tell((await copyText(text)) ? copied : WORDS.notCopied)
+}
+
+/** The list as a message. */
+export async function copyAll({ list }: View, controls: Controls): Promise<void> {
+  if ('items' in list) await copy(asMessage(list.name, list.items), controls, copiedWords(list.items.length))
+}

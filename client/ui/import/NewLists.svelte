@@ -1,0 +1,139 @@
+<script lang="ts">
+  /** Brings in the lists of a file as new ones. Shows first which these would be. */
+  import Icon from '../components/Icon.svelte'
+  import type { NewListsProps } from '../components/lazy-parts.ts'
+  import Said from '../components/UserText.svelte'
+  import Sheet from '../components/Sheet.svelte'
+  import type { ListCopy } from '../../view.ts'
+  import { count } from '../messages/general.ts'
+  import { EVERYTHING, IN_AND_OUT, noRoomWords } from '../messages/import-export.ts'
+  import { ITEMS_MAX, TEXT_MAX, tooLong } from '../messages/items.ts'
+  import { listsIn } from '../../import/parse.ts'
+  import SourcePicker from './SourcePicker.svelte'
+  import { Sources } from './sources.svelte.ts'
+
+  let { what, onadd, onclose }: NewListsProps = $props()
+
+  const sources = new Sources()
+  let found = $derived(sources.good.flatMap(({ file, text }) => listsIn(file, text)))
+  /** The lists that the user left out. */
+  let left = $derived(noneOf(found))
+  let lists = $derived(found.map((list) => ({ list, why: whyNot(list), isLeft: left.has(list) })))
+  let taken = $derived(lists.flatMap(({ list, why, isLeft }) => (why === null && !isLeft ? [list] : [])))
+
+  function noneOf(_: readonly ListCopy[]): ReadonlySet<ListCopy> {
+    return new Set()
+  }
+
+  function reverse(list: ListCopy): void {
+    const next = new Set(left)
+    if (!next.delete(list)) next.add(list)
+    left = next
+  }
+
+  function whyNot({ items }: ListCopy): string | null {
+    if (items.length > ITEMS_MAX) return noRoomWords(items.length - ITEMS_MAX)
+    const long = items.find(({ text }) => text.length > TEXT_MAX)
+    return long === undefined ? null : tooLong(long.text)
+  }
+
+  // svelte-ignore state_referenced_locally: the sheet opens with what was dropped.
+  if (what !== null) void sources.take(what)
+</script>
+
+<Sheet title={IN_AND_OUT.bringIn} {onclose}>
+  <p>{EVERYTHING.comesBackAs}</p>
+  <SourcePicker {sources} />
+  {#if lists.length > 0}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex: the keyboard scrolls it. -->
+    <ul aria-label={IN_AND_OUT.preview} tabindex="0">
+      {#each lists as { list, why, isLeft }, at (at)}
+        <li class:out={isLeft}>
+          <b dir="auto" translate="no">{list.name}</b>
+          <span class:trouble={why !== null}><Said words={why ?? count(list.items.length, 'item')} /></span>
+          {#if isLeft}
+            <button type="button" class="button small text" aria-label={IN_AND_OUT.take(list.name)} onclick={() => reverse(list)}
+              >{IN_AND_OUT.takeItToo}</button
+            >
+          {:else if why === null}
+            <button type="button" class="button small square" aria-label={IN_AND_OUT.leaveOut(list.name)} onclick={() => reverse(list)}
+              ><Icon name="close" /></button
+            >
+          {/if}
+        </li>
+      {/each}
+    </ul>
+  {/if}
+  <div class="acts">
+    <button type="button" class="button" onclick={onclose}>{IN_AND_OUT.cancel}</button>
+    <button type="button" class="button solid" disabled={taken.length === 0} onclick={() => onadd(taken)}
+      ><Said words={EVERYTHING.create(taken.length)} /></button
+    >
+  </div>
+</Sheet>
+
+<style>
+  p {
+    margin-bottom: var(--s3);
+    color: var(--ink-2);
+  }
+  b {
+    min-width: 0;
+    color: var(--ink);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  ul {
+    max-height: min(21rem, 45dvh);
+    margin: 0 calc(-1 * var(--s5)) var(--s3);
+    /* The room beside a button's sign reaches into the margin. */
+    padding-block: var(--s1);
+    padding-inline: var(--s5) calc(var(--s5) - var(--s2));
+    overflow: auto;
+    overscroll-behavior: contain;
+    border-block: 1px solid var(--hairline);
+    background: var(--paper);
+    list-style: none;
+  }
+  ul:focus-visible {
+    outline-offset: -2px;
+  }
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--s3);
+    min-height: 2.25rem;
+    padding-block: var(--s1);
+    content-visibility: auto;
+    contain-intrinsic-height: auto 2.25rem;
+  }
+  li b {
+    flex: 1 1 min(9rem, 100%);
+  }
+  .out b {
+    color: var(--ink-3);
+    font-weight: 400;
+  }
+  li .button {
+    flex: none;
+  }
+  li span {
+    color: var(--ink-2);
+    font-size: var(--text-s);
+  }
+  li .trouble {
+    color: var(--trouble);
+  }
+  .acts {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: flex-end;
+    gap: var(--s2);
+    margin-top: var(--s5);
+  }
+  .solid:disabled {
+    opacity: 0.5;
+    cursor: default;
+  }
+</style>

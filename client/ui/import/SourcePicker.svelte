@@ -1,0 +1,111 @@
+<script lang="ts">
+  /** The field for a pasted list, and the button for files. Says which files were chosen, and why some cannot be read. */
+  import Icon from '../components/Icon.svelte'
+  import { IN_AND_OUT, unreadWords } from '../messages/import-export.ts'
+  import type { Sources } from './sources.svelte.ts'
+  import { pasteWithTicks } from './paste-with-ticks.ts'
+
+  /** `about`: follows the name of a file that was read. */
+  let { sources, about = '' }: { sources: Sources; about?: string } = $props()
+
+  let picker = $state<HTMLInputElement | null>(null)
+  let isTyped = $derived(sources.files.length === 0)
+</script>
+
+<input
+  bind:this={picker}
+  type="file"
+  class="hide"
+  tabindex="-1"
+  aria-hidden="true"
+  multiple
+  onchange={(event) => {
+    const picked = [...(event.currentTarget.files ?? [])]
+    if (picked.length > 0) void sources.take(picked)
+    event.currentTarget.value = ''
+  }}
+/>
+{#if isTyped}
+  <!-- svelte-ignore a11y_autofocus: it is what the sheet was opened for. -->
+  <textarea
+    rows={sources.text === '' ? 4 : 2}
+    dir="auto"
+    translate="no"
+    aria-label={IN_AND_OUT.pasteOrChoose}
+    placeholder={IN_AND_OUT.pasteOrChoose}
+    autofocus
+    value={sources.text}
+    onpaste={pasteWithTicks}
+    oninput={(event) => void sources.take(event.currentTarget.value)}></textarea>
+{/if}
+<p class="from">
+  {#if isTyped}
+    <span class="fits">{IN_AND_OUT.whatFits}</span>
+  {:else}
+    <Icon name="file" />
+    <span><b dir="auto" translate="no">{sources.files.join(', ')}</b>{sources.good.length === 0 || about === '' ? '' : `, ${about}`}</span>
+  {/if}
+  <button type="button" class="button small text" onclick={() => picker?.click()}
+    >{isTyped ? IN_AND_OUT.chooseAFile : IN_AND_OUT.anotherFile}</button
+  >
+</p>
+{#if sources.refused.length > 0}
+  <div class="trouble" role="alert">
+    {#each sources.refused as { file, why }, at (at)}
+      <p>
+        {#if sources.files.length > 1}<b dir="auto" translate="no">{file}</b>:{/if}
+        {unreadWords(why)}
+      </p>
+    {/each}
+  </div>
+{/if}
+
+<style>
+  textarea {
+    display: block;
+    width: 100%;
+    margin-top: var(--s1);
+    padding: var(--s2) var(--s3);
+    border: 1px solid var(--edge);
+    border-radius: var(--r2);
+    background: var(--paper);
+    color: inherit;
+    font: inherit;
+    resize: vertical;
+  }
+  .from {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    margin: var(--s2) 0 var(--s3);
+    color: var(--ink-2);
+  }
+  b {
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  .from b {
+    color: var(--ink);
+  }
+  /* Somebody may choose hundreds of files. */
+  .from span {
+    flex: 1 1 min(9rem, 100% - 2rem);
+    max-height: 4lh;
+    overflow: auto;
+  }
+  .from .fits {
+    flex-basis: min(14rem, 100%);
+    max-height: none;
+  }
+  .from .button {
+    flex: none;
+    margin-inline-start: auto;
+  }
+  .trouble {
+    max-height: 9rem;
+    margin-bottom: var(--s3);
+    overflow: auto;
+    color: var(--trouble);
+  }
+</style>

@@ -1,0 +1,21 @@
+/** Copied documents and web pages give plain lines. Ticks that only their markup has become boxes. */
+import { insert } from '../browser/paste.ts'
+import { itemsOf } from '../../text/pasted.ts'
+import { asLines } from '../../text/saved-copy.ts'
+import { tickedIn } from '../../text/ticked.ts'
+
+export function withTicks(text: string, markup: string): string {
+  const ticked = tickedIn(markup)
+  const items = ticked.size === 0 || text.includes('\t') ? [] : itemsOf(text)
+  if (!items.some((item) => ticked.has(item.text))) return text
+  return items.map((item) => asLines(ticked.has(item.text) ? { ...item, done: true } : item)).join('\n')
+}
+
+/** For `onpaste` of a field for whole lists. */
+export function pasteWithTicks(event: ClipboardEvent & { readonly currentTarget: HTMLTextAreaElement }): void {
+  const copied = event.clipboardData?.getData('text/plain') ?? ''
+  const text = withTicks(copied, event.clipboardData?.getData('text/html') ?? '')
+  if (text === copied) return
+  event.preventDefault()
+  insert(event.currentTarget, text)
+}

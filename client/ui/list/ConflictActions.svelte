@@ -1,0 +1,65 @@
+<script lang="ts">
+  /** The second line of an item: what happened to the user's version, perhaps a button to use it, and "Fine". */
+  import Said from '../components/UserText.svelte'
+  import { WORDS } from '../messages/general.ts'
+
+  interface Props {
+    words: string
+    /** Null if there is nothing to use. */
+    use?: string | null
+    onuse?: () => void
+    onkeep: () => void
+  }
+  let { words, use = null, onuse, onkeep }: Props = $props()
+</script>
+
+<div class="decide">
+  <span><Said {words} /></span>
+  <span class="acts">
+    {#if use !== null}<button type="button" class="button line small" onclick={onuse}>{use}</button>{/if}
+    <button type="button" class="button small" onclick={onkeep}>{WORDS.fine}</button>
+  </span>
+</div>
+
+<style>
+  .decide {
+    grid-column: 3 / -1;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s2);
+    min-height: 2rem;
+    margin-top: -0.25rem;
+    padding: 0 var(--s2) var(--s2);
+    color: var(--ink-2);
+    font-size: var(--text-s);
+    overflow-wrap: anywhere;
+  }
+  span {
+    min-width: 0;
+  }
+  /* The other text comes last. */
+  .decide :global(bdi:last-of-type) {
+    color: var(--ink);
+  }
+  .acts {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1);
+  }
+  @media (max-width: 40rem) {
+    .decide {
+      grid-column: 2 / -1;
+      padding-inline: 0.25rem var(--s4);
+    }
+    .button {
+      min-height: 2.25rem;
+      padding-inline: var(--s3);
+    }
+  }
+  @media print {
+    .decide {
+      display: none;
+    }
+  }
+</style>

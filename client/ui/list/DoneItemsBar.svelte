@@ -1,0 +1,46 @@
+<script lang="ts">
+  /** Buttons for all done items, below the list. */
+  import type { Controls } from './controls.svelte.ts'
+  import { ALL_DONE } from '../messages/items.ts'
+
+  let { controls }: { controls: Controls } = $props()
+
+  let done = $derived(controls.finished)
+  let acts = $derived([
+    controls.folded > 0
+      ? { label: ALL_DONE.show, name: ALL_DONE.showSo(controls.folded), act: () => controls.unfold() }
+      : { label: ALL_DONE.hide, name: ALL_DONE.hideSo(done), act: () => controls.fold() },
+    { label: ALL_DONE.untick, name: ALL_DONE.untickSo(done), act: () => controls.wish({ do: 'untick-done' }) },
+    { label: ALL_DONE.delete, name: ALL_DONE.deleteSo(done), act: () => controls.wish({ do: 'delete-done' }) },
+  ])
+</script>
+
+<div class="below" data-below>
+  <span>{ALL_DONE.count(done)}</span>
+  {#each acts as { label, name, act } (label)}
+    <button type="button" class="button small text" aria-label={name} onclick={act}>{label}</button>
+  {/each}
+</div>
+
+<style>
+  .below {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1);
+    margin-top: var(--s4);
+    padding-inline-start: var(--lead);
+    color: var(--ink-2);
+    font-size: var(--text-s);
+  }
+  @media (max-width: 40rem) {
+    .below {
+      padding-inline-start: var(--lead);
+    }
+  }
+  @media print {
+    .below {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,60 @@
+<script lang="ts">
+  /** The offer that the server keeps the list, too, with what that gives and costs. One press takes it back. */
+  import Icon from '../components/Icon.svelte'
+  import type { ServerCopy } from '../../view.ts'
+  import { textsOf } from '../../i18n/language.svelte.ts'
+
+  interface Props {
+    copy: ServerCopy
+    /** Nobody who has the list is here yet. */
+    isWaiting?: boolean
+    onkeep: (on: boolean) => void
+  }
+  let { copy, isWaiting = false, onkeep }: Props = $props()
+
+  const SERVER = textsOf('server')
+  let isOff = $derived(copy.is === 'off' || copy.is === 'lost')
+  let canStop = $derived(copy.isReadOnly !== true && (copy.problem === 'notDeleted' || (!isOff && copy.is !== 'going')))
+  let isBusy = $derived(copy.is === 'coming' || copy.is === 'going')
+  let title = $derived(copy.is === 'off' || copy.is === 'lost' ? SERVER.keep : copy.is === 'on' ? SERVER.keeps : SERVER[copy.is])
+</script>
+
+<div class="server">
+  {#if copy.is === 'lost'}<p class="lost" role="status">{SERVER.lost}</p>{/if}
+  {#if isOff}
+    <button type="button" class="button line" onclick={() => onkeep(true)}><Icon name="lighthouse" />{title}</button>
+  {:else}
+    <p class="is" role="status"><Icon name="lighthouse" />{title}{isBusy ? '…' : ''}</p>
+  {/if}
+  <p class="fine">
+    {isWaiting ? SERVER.waiting : ''}
+    {isOff || copy.is === 'coming' ? SERVER.gives : SERVER.gave}
+    {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false)}>{SERVER.stop}</button>{/if}
+  </p>
+  {#if copy.problem !== null}<p class="fine trouble" role="alert">{SERVER[copy.problem]}</p>{/if}
+</div>
+
+<style>
+  .server {
+    margin-top: var(--s4);
+  }
+  .is {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    font-weight: 600;
+  }
+  .lost {
+    margin-bottom: var(--s3);
+    text-wrap: pretty;
+  }
+  .fine {
+    margin-top: var(--s2);
+    font-size: var(--text-s);
+    color: var(--ink-2);
+    text-wrap: pretty;
+  }
+  .trouble {
+    color: var(--trouble);
+  }
+</style>

@@ -1,0 +1,19 @@
+/** What the button of a toast says and does. */
+import type { Controls } from './controls.svelte.ts'
+import type { Toast, Wish } from '../../view.ts'
+import { WORDS } from '../messages/general.ts'
+import { ITEM } from '../messages/items.ts'
+
+/** Null if the toast has no button. */
+export function toastLabel({ is }: Toast): string | null {
+  if (is === 'unsure') return WORDS.sendAgain
+  if (is === 'renamed') return ITEM.useMine
+  return is === 'deleted' || is === 'deleted-done' || is === 'unticked' || is === 'added' || is === 'brought-back' ? WORDS.undo : null
+}
+
+/** `onwish` is for wishes that are no edits of the list. */
+export function obeyToast(toast: Toast, controls: Controls, onwish: (wish: Wish) => void): void {
+  if (toast.is === 'renamed') controls.wish({ do: 'rename', name: toast.mine })
+  else controls.wish(toast.is === 'unsure' ? { do: 'send-again', toast: toast.id } : { do: 'undo', of: toast.id })
+  onwish({ do: 'dismiss-toast', toast: toast.id })
+}

@@ -1,0 +1,19 @@
+/** The page's texts about why no direct connection comes up. */
+import { textsOf } from '../../i18n/language.svelte.ts'
+import type { Obstacle } from '../../view.ts'
+
+const OBSTACLES = textsOf('obstacles')
+
+export function obstacleWords(obstacle: Obstacle): string {
+  switch (obstacle.is) {
+    case 'off':
+    case 'hidden':
+      return OBSTACLES[obstacle.is]
+    case 'udp':
+      return OBSTACLES.udp(obstacle.server)
+    case 'turn-refused':
+      return OBSTACLES.turnRefused(obstacle.server)
+    case 'turn-away':
+      return OBSTACLES.turnAway(obstacle.server)
+  }
+}

@@ -1,0 +1,95 @@
+/** The page's texts about items: their state, and why an edit was refused. */
+import { textsOf } from '../../i18n/language.svelte.ts'
+import { charactersFrom } from '../../text/graphemes.ts'
+import type { Item, Person, EditRefusal, Stored, Toast, Typist } from '../../view.ts'
+import { nameOf, sentences, short, whoWas } from './general.ts'
+import { gaveBack, TAKING } from './taking.ts'
+import { theirs } from './user-text.ts'
+
+export const TEXT_MAX = 2_000
+
+export const ITEMS_MAX = 5_000
+
+export const ITEM = textsOf('items')
+/** For all done items together. */
+export const ALL_DONE = textsOf('allDone')
+const FORMAT = textsOf('format')
+const TOASTS = textsOf('toasts')
+
+/** The label of the ring around a checkbox. */
+export function pendingWords({ storedIn, of }: Stored): string {
+  return ITEM.pendingBrief(storedIn, of)
+}
+
+/** In the item's menu. `storedAt`: where its newest agreed change is stored, if known. */
+export function standingWords({ standing }: Item, storedAt: Stored | null): string {
+  if (standing.is === 'pending') return ITEM.pending(standing.storedIn, standing.of)
+  if (standing.is === 'refused') return ITEM.refused
+  return storedAt === null ? ITEM.agreed : ITEM.agreedIn(storedAt.storedIn, storedAt.of)
+}
+
+/** `too`: so is the user. */
+export function isTyping({ by, me }: Typist, too: boolean): string {
+  if (me) return ITEM.youType
+  return too ? ITEM.isTypingToo(nameOf(by)) : ITEM.isTyping(nameOf(by))
+}
+
+/** An emoji counts as several letters, so the message says how many characters must be removed. */
+export function tooLong(text: string): string {
+  // Very long texts are not counted.
+  const isCounted = text.length <= 10 * TEXT_MAX && charactersFrom(text, 0) < text.length
+  const over = isCounted ? charactersFrom(text, TEXT_MAX) : 0
+  return over > 0 ? ITEM.tooLongBy(over) : ITEM.tooLong(TEXT_MAX)
+}
+
+/** `text`: the text of the item. */
+export function refusalWords(why: EditRefusal, by: Person | null, text = ''): string {
+  switch (why) {
+    case 'deleted':
+      return by === null ? ITEM.wasDeleted : ITEM.theyDeleted(nameOf(by))
+    case 'gone':
+      return ITEM.wasDeletedLongAgo
+    case 'too-long':
+      return tooLong(text)
+    case 'full':
+      return ITEM.isFull(ITEMS_MAX)
+    case 'unknown':
+      return ITEM.mayNotBeAgreed
+  }
+}
+
+export function toastWords(toast: Toast): string {
+  switch (toast.is) {
+    case 'deleted':
+      return TOASTS.deleted(theirs(short(toast.text)))
+    case 'brought-back':
+      return TOASTS.broughtBack(theirs(short(toast.text)))
+    case 'deleted-done':
+      return TOASTS.deletedDone(toast.count)
+    case 'unticked':
+      return TOASTS.unticked(toast.count)
+    case 'added':
+      return TOASTS.added(toast.count)
+    case 'taken':
+      return TAKING.takenNow(theirs(short(toast.text)))
+    case 'given-back':
+      return gaveBack(toast.by, toast.text)
+    case 'renamed':
+      return TOASTS.renamed(whoWas(toast.by), theirs(short(toast.mine)))
+    case 'in-touch-again':
+      return sentences(toast.withOthers ? TOASTS.inTouchAgain : '', TOASTS.areAgreed(toast.agreed))
+    case 'left-alone': {
+      const texts = toast.texts.map((text) => TOASTS.quoted(theirs(short(text))))
+      return TOASTS.leftAlone(toast.count, toast.count > texts.length ? `${texts.join(' ')} …` : FORMAT.list(texts, 'and'))
+    }
+    case 'unsure':
+      return TOASTS.unsure(toast.count)
+    case 'full':
+      return ITEM.isFull(ITEMS_MAX)
+    case 'undone':
+    case 'redone':
+    case 'nothing-to-undo':
+    case 'nothing-to-redo':
+      return TOASTS[toast.is]
+  }
+}

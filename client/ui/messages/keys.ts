@@ -1,0 +1,59 @@
+/** The keyboard sheet: what each key does, by where it works. */
+import { textsOf } from '../../i18n/language.svelte.ts'
+
+interface Keys {
+  readonly title: string
+  readonly keys: readonly (readonly [what: string, ...keys: string[]])[]
+}
+
+const KEYS = textsOf('keys')
+
+const MAC_CAPS: { readonly [key: string]: string } = { Ctrl: '⌘', Alt: '⌥', Shift: '⇧' }
+
+/** What is printed on the key. */
+export function capOf(key: string, mac: boolean): string {
+  const caps: { readonly [key: string]: string } = KEYS.caps
+  return (mac ? MAC_CAPS[key] : undefined) ?? caps[key] ?? key
+}
+
+export function keyWords(): readonly Keys[] {
+  return [
+    {
+      title: KEYS.item,
+      keys: [
+        [KEYS.upAndDown, '↑', '↓'],
+        [KEYS.edit, 'Enter'],
+        [KEYS.doneOrNot, 'Space'],
+        [KEYS.move, 'Alt', '↑', '↓'],
+        [KEYS.toTopOrEnd, 'Alt', 'Home', 'End'],
+        [KEYS.take, 'T'],
+        [KEYS.delete, 'Del'],
+        [KEYS.actions, 'M'],
+      ],
+    },
+    {
+      title: KEYS.typing,
+      keys: [
+        [KEYS.newLine, 'Enter'],
+        [KEYS.stop, 'Esc'],
+        [KEYS.doneOrNot, 'Ctrl', 'Enter'],
+        [KEYS.line, '↑', '↓'],
+        [KEYS.move, 'Alt', '↑', '↓'],
+        [KEYS.join, 'Backspace'],
+        [KEYS.paste, 'Ctrl', 'V'],
+      ],
+    },
+    {
+      title: KEYS.anywhere,
+      keys: [
+        [KEYS.add, 'N'],
+        [KEYS.search, '/'],
+        [KEYS.undo, 'Ctrl', 'Z'],
+        [KEYS.redo, 'Ctrl', 'Shift', 'Z'],
+        [KEYS.share, 'S'],
+        [KEYS.cluster, 'C'],
+        [KEYS.sheet, '?'],
+      ],
+    },
+  ]
+}

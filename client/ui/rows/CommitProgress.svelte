@@ -1,0 +1,112 @@
+<script lang="ts">
+  /**
+   * The progress of an item, drawn around its checkbox. Nothing for 150 ms, then one arc for each voter, filled if the edit is stored
+   * there. If the user had to wait, the ring turns green and disappears. An agreed item shows nothing.
+   */
+  import { past } from '../components/delayed.svelte.ts'
+  import type { Millis, Standing } from '../../view.ts'
+  import { pendingWords } from '../messages/items.ts'
+
+  let { standing, id }: { standing: Standing; id: string } = $props()
+
+  const QUIET_MS = 150
+  const LATE_MS = 2_000
+  const CLOSED_MS = 1_200
+  /** The outline of a rounded square, whose length is set to 100 by `pathLength`. */
+  const AROUND = 'M16 2.2h5.3a8.5 8.5 0 0 1 8.5 8.5v10.6a8.5 8.5 0 0 1-8.5 8.5H10.7a8.5 8.5 0 0 1-8.5-8.5V10.7a8.5 8.5 0 0 1 8.5-8.5z'
+  const GAP = 4
+
+  const rings = past(() => (standing.is === 'pending' ? standing.since + QUIET_MS : null))
+  let since: Millis | null = null
+  let isClosed = $state(false)
+  $effect(() => {
+    if (standing.is === 'pending') {
+      since = standing.since
+      return
+    }
+    const waited = since === null ? 0 : Date.now() - since
+    since = null
+    if (standing.is !== 'agreed' || waited < LATE_MS) return
+    isClosed = true
+    const timer = setTimeout(() => (isClosed = false), CLOSED_MS)
+    return () => {
+      clearTimeout(timer)
+      isClosed = false
+    }
+  })
+
+  let arcs = $derived.by(() => {
+    if (standing.is !== 'pending') return []
+    const voters = Math.max(1, standing.of)
+    const slot = 100 / voters
+    const gap = voters === 1 ? 0 : GAP
+    return Array.from({ length: voters }, (_, i) => ({
+      have: i < standing.storedIn,
+      dashes: `0 ${i * slot + gap / 2} ${slot - gap} 100`,
+    }))
+  })
+</script>
+
+{#if standing.is === 'pending' && rings.on}
+  <span class="standing" {id} role="img" aria-label={pendingWords(standing)}>
+    <svg viewBox="0 0 32 32" aria-hidden="true">
+      {#each arcs as arc, i (i)}
+        <path class={arc.have ? 'have' : 'need'} d={AROUND} pathLength="100" stroke-dasharray={arc.dashes} />
+      {/each}
+    </svg>
+    <span class="plain" aria-hidden="true">{standing.storedIn}/{standing.of}</span>
+  </span>
+{:else if isClosed}
+  <span class="standing"><svg class="closed" viewBox="0 0 32 32" aria-hidden="true"><path d={AROUND} /></svg></span>
+{/if}
+
+<style>
+  .standing {
+    position: absolute;
+    inset: calc(50% - 1.125rem) auto auto calc(50% - 1.125rem);
+    width: 2.25rem;
+    height: 2.25rem;
+    pointer-events: none;
+  }
+  svg {
+    width: 100%;
+    height: 100%;
+    fill: none;
+    stroke: var(--ring, var(--pending));
+    stroke-width: 2.3;
+    overflow: visible;
+  }
+  .need {
+    stroke-opacity: 0.36;
+  }
+  .closed {
+    stroke: var(--agreed);
+  }
+  .plain {
+    display: none;
+    font-size: var(--text-xs);
+  }
+  @media (max-width: 40rem) {
+    /* The checkbox is at one side of a wider area for clicks. */
+    .standing {
+      inset-inline-start: 10px;
+      width: 40px;
+      height: 40px;
+      top: calc(50% - 20px);
+    }
+  }
+  @media (forced-colors: active) {
+    svg {
+      display: none;
+    }
+    .plain {
+      display: block;
+      translate: -0.5rem 0;
+    }
+  }
+  @media print {
+    .standing {
+      display: none;
+    }
+  }
+</style>

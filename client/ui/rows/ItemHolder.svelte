@@ -1,0 +1,108 @@
+<script lang="ts">
+  /** Who has the item: a flag in the slot, and a sentence in the margin. Pressing one's own flag gives the item back. */
+  import Flag from '../cluster/Flag.svelte'
+  import type { Controls } from '../list/controls.svelte.ts'
+  import Icon from '../components/Icon.svelte'
+  import Said from '../components/UserText.svelte'
+  import type { Holder, Item } from '../../view.ts'
+  import { whoWas } from '../messages/general.ts'
+  import { hasThis, TAKING } from '../messages/taking.ts'
+
+  interface Props {
+    item: Item
+    holder: Holder
+    controls: Controls
+    locked: boolean
+    /** Somebody types in the item, so slot and margin tell about them. */
+    quiet: boolean
+  }
+  let { item, holder, controls, locked, quiet }: Props = $props()
+</script>
+
+{#snippet flag()}
+  {#if holder.by === null}<Icon name="hand" />{:else}<Flag flag={holder.by.flag} />{/if}
+{/snippet}
+
+{#if !quiet}
+  {#if holder.me}
+    <button
+      type="button"
+      class="held mine"
+      class:asked={holder.asked}
+      disabled={locked}
+      tabindex="-1"
+      translate="no"
+      aria-label={TAKING.giveBackOf(item.text)}
+      data-name={whoWas(holder.by)}
+      onclick={() => controls.take(item.id)}><i>{@render flag()}</i></button
+    >
+  {:else}
+    <span class="held" data-held data-name={whoWas(holder.by)}><i>{@render flag()}</i></span>
+  {/if}
+{/if}
+<span class={quiet ? 'hide' : 'say'} class:mine={holder.me && !holder.asked} id="held-{item.id}"
+  ><span><Said words={hasThis(holder)} /></span></span
+>
+
+<style>
+  .held {
+    position: absolute;
+    inset-block-start: 0;
+    inset-inline-end: 0;
+    display: grid;
+    place-items: center;
+    width: var(--slot);
+    height: var(--row);
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--ink-3);
+    cursor: pointer;
+  }
+  i {
+    display: grid;
+    place-items: center;
+    width: calc(26 * var(--dot));
+    height: calc(26 * var(--dot));
+    border-radius: 0.4rem;
+  }
+  .held.mine i {
+    background: var(--accent-tint);
+  }
+  .held.asked i {
+    background: none;
+    opacity: 0.6;
+  }
+  .say {
+    color: var(--ink-3);
+  }
+  .say.mine {
+    color: var(--ink);
+    font-weight: 620;
+  }
+  @media (forced-colors: active) {
+    .held.mine i {
+      outline: 2px solid Highlight;
+    }
+  }
+  /* On paper nobody can ask whose flag it is. */
+  @media print {
+    .held {
+      position: static;
+      grid-row: 1;
+      grid-column: 3;
+      grid-auto-flow: column;
+      gap: var(--s1);
+      width: auto;
+      color: #000;
+      font: inherit;
+    }
+    .held::after {
+      content: attr(data-name);
+      font-size: var(--text-s);
+    }
+    .held.mine i {
+      background: none;
+    }
+  }
+</style>

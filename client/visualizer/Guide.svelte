@@ -1,0 +1,311 @@
+<script lang="ts">
+  /** The current text of the scenario, the button that it offers, and the other scenarios. */
+  import type { PracticeDeed } from '../../shared/trace/types.ts'
+  import { SCENARIOS } from './practice/scenarios.ts'
+  import type { LessonButton, Scenario } from './practice/scenario-steps.ts'
+  import Menu, { type MenuEntry } from '../ui/components/Menu.svelte'
+  import { ITEM } from '../ui/messages/items.ts'
+  import Sign from './ToolIcon.svelte'
+  import { FILES, GUIDE, REAL, SAYS, WORDS } from './messages-text.ts'
+
+  interface Props {
+    scenario: Scenario
+    /** Counted from 0. */
+    nth: number
+    text: string
+    offers: readonly (LessonButton & { readonly done: boolean })[]
+    /** Nothing new will follow. */
+    over: boolean
+    time: string
+    isMoving: boolean
+    speed: { readonly isFull: boolean; readonly toggle: () => void }
+    /** Scenarios that the user has finished. */
+    finished: ReadonlySet<string>
+    rules: 'paper' | 'ours'
+    ondeeds: (deeds: readonly PracticeDeed[]) => void
+    onrules: (rules: 'paper' | 'ours') => void
+    /** Starts the same scenario again. */
+    onagain: () => void
+    onsave: () => void
+    onopen: () => void
+    /** Begins a list whose tabs one may treat like those of a scenario. */
+    onowntabs: () => void
+  }
+  let {
+    scenario,
+    nth,
+    text,
+    offers,
+    over,
+    time,
+    isMoving,
+    speed,
+    finished,
+    rules,
+    ondeeds,
+    onrules,
+    onagain,
+    onsave,
+    onopen,
+    onowntabs,
+  }: Props = $props()
+
+  let next = $derived(SCENARIOS[SCENARIOS.findIndex(({ id }) => id === scenario.id) + 1])
+  let about = $derived(rules === 'paper' ? GUIDE.aboutPaper : GUIDE.aboutOurs)
+  let menu = $state.raw<HTMLElement | null>(null)
+  let entries = $derived<readonly MenuEntry[]>([
+    ...SCENARIOS.map(({ id }) => ({
+      is: 'choice' as const,
+      label: SAYS.titles[id],
+      chosen: id === scenario.id,
+      act: () => (id === scenario.id ? onagain() : (location.hash = `practice/${id}`)),
+    })),
+    { is: 'line' },
+    { is: 'choice', label: GUIDE.fullSpeed, chosen: speed.isFull, act: speed.toggle },
+    { is: 'line' },
+    { is: 'choice', label: `${GUIDE.rules} ${GUIDE.paper}`, chosen: rules === 'paper', act: () => onrules('paper') },
+    { is: 'choice', label: `${GUIDE.rules} ${GUIDE.ours}`, chosen: rules === 'ours', act: () => onrules('ours') },
+    { is: 'words', label: about },
+    { is: 'line' },
+    { is: 'act', label: FILES.save, act: onsave },
+    { is: 'act', label: FILES.open, act: onopen },
+  ])
+  let isLast = $derived(nth === scenario.steps.length - 1)
+  /** After the last scenario, one goes on with tabs of one's own. */
+  let isOwnTurn = $derived(over && next === undefined)
+  let told = $derived(isOwnTurn ? GUIDE.ownTabs : text)
+
+  /** When the pressed button disappears, the focus moves to the text and not to the top of the page. */
+  let words: HTMLElement
+  $effect(() => {
+    void [told, offers.length]
+    if (document.activeElement === document.body) words.focus({ preventScroll: true })
+  })
+</script>
+
+<section class="guide" aria-label={GUIDE.scenario}>
+  <h1>
+    <button
+      type="button"
+      class="others"
+      aria-haspopup="menu"
+      aria-label={GUIDE.others(SAYS.titles[scenario.id])}
+      onclick={(event) => (menu = event.currentTarget)}>{SAYS.titles[scenario.id]}<Sign name="fold" size={16} /></button
+    >
+    <b>{SAYS.titles[scenario.id]}</b>
+    <span class="nth">{ITEM.found(nth + 1, scenario.steps.length)}</span>
+    <span class="time" role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{time}</span>
+  </h1>
+  <p class="told">
+    <!-- Of an element that gets the focus, screen readers read its own text, and of a status not even that. -->
+    <span role="status"><span tabindex="-1" bind:this={words}>{told}</span></span>
+    {#each offers as { label, deeds, done } (label)}
+      <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || ondeeds(deeds)}
+        >{label}</button
+      >
+    {/each}
+    {#if isLast && next !== undefined}
+      <a class="button solid small" href="#practice/{next.id}">{SAYS.titles[next.id]}<Sign name="right" size={14} /></a>
+    {:else if isOwnTurn}
+      <button type="button" class="button solid small" onclick={onowntabs}>{REAL.practiceList}</button>
+    {/if}
+  </p>
+  <nav aria-label={GUIDE.scenarios}>
+    {#each SCENARIOS as { id } (id)}
+      <a
+        href="#practice/{id}"
+        aria-current={id === scenario.id ? 'page' : undefined}
+        class:seen={finished.has(id)}
+        onclick={() => id === scenario.id && onagain()}
+      >
+        <i><Sign name="check" size={13} /></i>{SAYS.titles[id]}
+      </a>
+    {/each}
+    <label class="rules">
+      {GUIDE.rules}
+      <select
+        value={rules}
+        disabled={scenario.isOnlyOnPaper}
+        onchange={(event) => onrules(event.currentTarget.value === 'ours' ? 'ours' : 'paper')}
+      >
+        <option value="paper">{GUIDE.paper}</option>
+        <option value="ours">{GUIDE.ours}</option>
+      </select>
+    </label>
+    <p class="about">{about}</p>
+    <div class="files">
+      <button type="button" class="button text small" onclick={onsave}>{FILES.save}</button>
+      <button type="button" class="button text small" onclick={onopen}>{FILES.open}</button>
+    </div>
+  </nav>
+</section>
+{#if menu !== null}
+  <Menu label={GUIDE.scenarios} {entries} opener={menu} onclose={() => (menu = null)} />
+{/if}
+
+<style>
+  .guide {
+    grid-area: 1 / 1;
+    display: flex;
+    flex-direction: column;
+    padding: var(--s5);
+    overflow: auto;
+    container: guide / inline-size;
+  }
+  h1 {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: var(--s2);
+    font-size: var(--text-m);
+    font-weight: 640;
+  }
+  b {
+    font-weight: inherit;
+  }
+  .nth,
+  .time {
+    white-space: nowrap;
+  }
+  .nth {
+    color: var(--ink-3);
+    font-weight: 400;
+  }
+  /* The other scenarios are below, and the clock is in the picture, if there is room. */
+  .others,
+  .time {
+    display: none;
+  }
+  .told {
+    margin: var(--s3) 0 var(--s4);
+    font-size: 1.125rem;
+    line-height: 1.5;
+    text-wrap: pretty;
+  }
+  .told span:focus {
+    outline: none;
+  }
+  .told [aria-disabled='true'] {
+    border-color: var(--hairline);
+    color: var(--ink-3);
+    cursor: default;
+  }
+  .told .button {
+    vertical-align: middle;
+  }
+  nav {
+    display: grid;
+    justify-items: start;
+    margin-top: auto;
+    padding-top: var(--s2);
+  }
+  nav a {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    min-height: 1.75rem;
+    color: var(--ink-2);
+    text-decoration: none;
+  }
+  nav a:hover {
+    color: var(--ink);
+  }
+  i {
+    display: grid;
+    place-items: center;
+    width: 1.25rem;
+    height: 1.25rem;
+    border: 1.5px solid var(--edge);
+    border-radius: 50%;
+  }
+  i > :global(svg) {
+    visibility: hidden;
+  }
+  .seen i {
+    border-color: var(--accent);
+    background: var(--accent-tint);
+    color: var(--accent);
+  }
+  .seen i > :global(svg) {
+    visibility: visible;
+  }
+  nav a[aria-current] {
+    color: var(--ink);
+    font-weight: 640;
+  }
+  nav a[aria-current] i {
+    border: 6px solid var(--accent);
+  }
+  nav a[aria-current] i > :global(svg) {
+    display: none;
+  }
+  .rules {
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+    margin-top: var(--s3);
+    color: var(--ink-2);
+    font-size: var(--text-s);
+  }
+  .about {
+    margin-top: var(--s1);
+    color: var(--ink-2);
+    font-size: var(--text-xs);
+  }
+  .files {
+    margin: var(--s2) calc(-1 * var(--s2)) 0;
+  }
+  select {
+    min-height: 1.75rem;
+    padding: 0 var(--s1);
+    border: 1px solid var(--hairline);
+    border-radius: 0.4rem;
+    background: var(--paper);
+    color: var(--ink);
+    font-weight: 550;
+  }
+  @media (max-width: 63.99rem) {
+    .guide {
+      padding: var(--s3) min(1.125rem, 6vw);
+    }
+    .told {
+      min-height: 4.5rem;
+      margin: 0.25rem 0 0;
+      font-size: var(--text-row);
+    }
+    nav,
+    b {
+      display: none;
+    }
+    .others {
+      display: inline-flex;
+      align-items: center;
+      gap: 0.125rem;
+      margin: -0.5rem 0;
+      padding: 0.5rem 0;
+      border: 0;
+      background: none;
+      color: inherit;
+      font: inherit;
+      cursor: pointer;
+    }
+    .time {
+      display: block;
+      margin-inline-start: auto;
+      color: var(--ink-2);
+      font: 500 var(--text-s) / 1.5 var(--mono);
+    }
+  }
+  /* Four lines, so that the picture stays where it is whatever they say. */
+  @media (max-width: 40rem) {
+    .told {
+      min-height: 6.75rem;
+    }
+  }
+  /* With large letters, the text needs the room. */
+  @container guide (max-width: 15rem) {
+    .time {
+      display: none;
+    }
+  }
+</style>

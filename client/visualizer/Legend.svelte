@@ -1,0 +1,57 @@
+<script lang="ts">
+  /** Explains how the messages in this picture are drawn. */
+  import type { Picture } from '../../shared/trace/types.ts'
+  import { explained } from './messages.ts'
+  import { messageWords, votesLegend } from './messages-text.ts'
+
+  let { picture }: { picture: Picture } = $props()
+
+  let votes = $derived(votesLegend(picture))
+</script>
+
+<p class="legend">
+  {#if votes !== null}
+    <span><svg viewBox="0 0 14 14"><path d="M13 7 1 13V1z" fill="var(--candidate)" /></svg>{votes.asks}</span>
+    <span><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--candidate)" stroke-width="2" /></svg>{votes.yes}</span>
+    <span><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--lost)" stroke-width="2" /></svg>{votes.no}</span>
+  {:else}
+    {#each explained(picture) as is (is)}
+      <span
+        ><svg viewBox="0 0 14 14">
+          {#if is === 'beat'}
+            <circle cx="7" cy="7" r="3.5" fill="var(--leader)" />
+          {:else if is === 'entries'}
+            <circle cx="7" cy="7" r="6" fill="var(--leader)" />
+          {:else if is === 'stored'}
+            <circle cx="7" cy="7" r="4.5" fill="none" stroke="var(--leader)" stroke-width="2" />
+          {:else if is === 'edit'}
+            <rect x="1.5" y="1.5" width="11" height="11" rx="2" fill="var(--pending)" />
+          {:else}
+            <circle cx="7" cy="7" r="4.5" fill="var(--ink-2)" />
+          {/if}
+        </svg>{messageWords(is)}</span
+      >
+    {/each}
+  {/if}
+</p>
+
+<style>
+  .legend {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 0 var(--s4);
+    min-height: 1.25rem;
+    color: var(--ink-2);
+    font-size: var(--text-xs);
+  }
+  span {
+    display: inline-flex;
+    align-items: center;
+    gap: 0.375rem;
+  }
+  svg {
+    width: 0.75rem;
+    height: 0.75rem;
+  }
+</style>

@@ -1,0 +1,136 @@
+<script lang="ts">
+  /** The newest entries of a log, each with its term. */
+  import type { Index } from '../../shared/raft/types.ts'
+  import type { Cell, DrawnNode, Picture } from '../../shared/trace/types.ts'
+  import { stripOf } from './rows.ts'
+  import { entryWords, TABLE } from './messages-text.ts'
+
+  let { node, picture }: { node: DrawnNode; picture: Picture } = $props()
+
+  const TERM_COLOURS = 6
+  const REM = 16
+
+  let width = $state(0)
+  let strip = $derived(stripOf(node, width / REM))
+
+  function storedBy(index: Index, cell: Cell): number {
+    return picture.nodes.filter(({ log }) => log.cells[index - log.first]?.term === cell.term).length
+  }
+</script>
+
+<div class="strip" dir="ltr" bind:clientWidth={width} style:--commit="{strip.commit}rem">
+  {#each strip.cells as cell (cell.is === 'entry' ? cell.index : cell.is === 'room' ? `room ${cell.nth}` : 'early')}
+    {#if cell.is === 'early'}
+      <i class="early" title={TABLE.early}>{cell.words}</i>
+    {:else if cell.is === 'room'}
+      <i class="none"></i>
+    {:else}
+      <i
+        translate="no"
+        class:open={!cell.committed}
+        class:told={cell.cell.text !== ''}
+        class:begins={cell.begins}
+        style:--t="var(--term-{cell.cell.term % TERM_COLOURS})"
+        title={entryWords(cell.index, cell.cell, cell.committed, storedBy(cell.index, cell.cell), picture.nodes.length)}
+      >
+        <span>{cell.begins ? `${TABLE.term} ${cell.cell.term}` : cell.cell.term}</span>{#if cell.cell.text !== ''}<span class="text"
+            >{cell.cell.text}</span
+          >{/if}
+      </i>
+    {/if}
+  {/each}
+</div>
+
+<style>
+  .strip {
+    position: relative;
+    display: flex;
+    gap: 0.125rem;
+    height: 1.75rem;
+    padding-bottom: 0.4375rem;
+    overflow: hidden;
+  }
+  i {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 0.25rem;
+    flex: 0 0 1.25rem;
+    min-width: 0;
+    border-radius: 3px;
+    background: var(--t);
+    color: var(--ink);
+    font: 550 var(--text-xs) / 1 var(--mono);
+    font-style: normal;
+  }
+  .open {
+    background: repeating-linear-gradient(135deg, var(--t) 0 3px, var(--raised) 3px 6px);
+    box-shadow: inset 0 0 0 1.5px var(--pending);
+  }
+  .none {
+    background: none;
+    box-shadow: inset 0 0 0 1px var(--contour);
+  }
+  .early {
+    flex-basis: 2.5rem;
+    background: var(--water-deep);
+    color: var(--ink-2);
+    font-family: var(--sans);
+    font-size: 0.6875rem;
+  }
+  .told {
+    flex-basis: 3.5rem;
+  }
+  .begins {
+    flex-basis: 3.125rem;
+    font-family: var(--sans);
+    white-space: nowrap;
+  }
+  .text {
+    overflow: hidden;
+    font-family: var(--sans);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .open span {
+    padding: 0 2px;
+    border-radius: 2px;
+    background: var(--raised);
+  }
+  .strip::after,
+  .strip::before {
+    content: '';
+    position: absolute;
+    bottom: 1px;
+    background: var(--accent);
+  }
+  .strip::after {
+    left: 0;
+    width: var(--commit);
+    height: 2px;
+    border-radius: 2px;
+  }
+  .strip::before {
+    left: calc(var(--commit) - 2px);
+    width: 2px;
+    height: 7px;
+  }
+  @media (max-width: 63.99rem) {
+    :global(.lab.window) .strip {
+      height: 1.625rem;
+    }
+  }
+  @media (forced-colors: active) {
+    i {
+      border: 1px solid CanvasText;
+    }
+    .open {
+      border-style: dashed;
+    }
+    .strip::before,
+    .strip::after {
+      background: Highlight;
+      forced-color-adjust: none;
+    }
+  }
+</style>

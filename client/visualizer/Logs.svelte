@@ -1,0 +1,170 @@
+<script lang="ts">
+  /** One row for each node: role, term and log. Entries that are not committed are hatched, and the line below ends at the commit index. */
+  import { namesOf } from './playback/node-names.ts'
+  import type { Picture, Sailor } from '../../shared/trace/types.ts'
+  import Flag from '../ui/cluster/Flag.svelte'
+  import Said from '../ui/components/UserText.svelte'
+  import { CLUSTER } from '../ui/messages/cluster.ts'
+  import { flagsHere } from './flags.ts'
+  import { partsOf } from './layout.ts'
+  import LogKey from './LogKey.svelte'
+  import LogStrip from './LogStrip.svelte'
+  import { logOf } from './rows.ts'
+  import { roleName, SAYS, TABLE } from './messages-text.ts'
+
+  let { crew, picture }: { crew: readonly Sailor[]; picture: Picture } = $props()
+
+  let nameOf = $derived(namesOf(crew, SAYS))
+  const flagsOf = flagsHere()
+  let flags = $derived(flagsOf(crew.map(({ person }) => person)))
+  let flagOf = $derived(new Map(crew.map(({ node, person }) => [node, flags.get(person)!])))
+  let parts = $derived(partsOf(picture).map((part) => part.map((id) => picture.nodes.find((node) => node.id === id)!)))
+
+  /** The number of a person's tab stays visible, however long the name is. */
+  const parted = (name: string): readonly string[] => name.split(/(?= \d+$)/)
+</script>
+
+<table class="logs">
+  <thead>
+    <tr>
+      <th scope="col">{TABLE.name}</th>
+      <th scope="col" class="role">{TABLE.role}</th>
+      <th scope="col" class="number">{TABLE.term}</th>
+      <th scope="col" class="number">{TABLE.log}</th>
+      <th scope="col" class="number">{TABLE.commit}</th>
+    </tr>
+  </thead>
+  {#each parts as part, nth (part[0]!.id)}
+    {#if nth > 0}
+      <tbody class="between"><tr><td colspan="5"><span class="sea">{TABLE.cut}</span></td></tr></tbody>
+    {/if}
+    {#each part as node (node.id)}
+      {@const flag = flagOf.get(node.id)}
+      <tbody class={node.state === 'up' ? node.role : 'away'} data-node={node.id} data-role={node.state === 'up' ? node.role : node.state}>
+        <tr>
+          <th scope="row"
+            ><span class="who"
+              >{#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}<span><Said words={part} /></span
+                >{/each}</span
+            ></th
+          >
+          <td class="role">{roleName(node)}</td>
+          <td class="number">{node.term}</td>
+          <td class="number">{logOf(node)?.lastIndex ?? CLUSTER.unknown}</td>
+          <td class="number">{logOf(node)?.commitIndex ?? CLUSTER.unknown}</td>
+        </tr>
+        <tr aria-hidden="true">
+          <td colspan="5" class="log"><LogStrip {node} {picture} /></td>
+        </tr>
+      </tbody>
+    {/each}
+  {/each}
+</table>
+<LogKey />
+
+<style>
+  .logs {
+    position: relative;
+    width: 100%;
+    table-layout: fixed;
+    border-collapse: collapse;
+    font-size: var(--text-s);
+  }
+  th,
+  td {
+    padding-block: 0;
+    padding-inline: 0 0.375rem;
+    font-weight: 400;
+    text-align: start;
+    white-space: nowrap;
+  }
+  thead th {
+    height: 1.5rem;
+    color: var(--ink-2);
+    font-size: var(--text-xs);
+  }
+  .number {
+    width: 2.25rem;
+    text-align: end;
+  }
+  .number:last-child {
+    width: 3rem;
+  }
+  thead .role {
+    width: 4.875rem;
+  }
+  :is(th, td):last-child {
+    padding-inline-end: 0;
+  }
+  .who {
+    display: flex;
+    align-items: center;
+    gap: 0.4375rem;
+    height: 1.5rem;
+    font-weight: 560;
+  }
+  .who span {
+    flex: none;
+    white-space: pre;
+  }
+  .who span:first-of-type {
+    flex: 0 1 auto;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .who span + span {
+    margin-inline-start: -0.4375rem;
+  }
+  .role {
+    color: var(--ink-2);
+  }
+  .leader .role {
+    color: var(--leader);
+    font-weight: 650;
+  }
+  .candidate .role {
+    color: var(--candidate);
+    font-weight: 650;
+  }
+  .away {
+    opacity: 0.6;
+  }
+  .between td {
+    color: var(--trouble);
+    text-align: center;
+    background: radial-gradient(circle, var(--trouble) 1px, transparent 1.3px) left center / 7px 3px repeat-x;
+  }
+  .between span {
+    padding: 0 0.75rem;
+    background: var(--ground, var(--paper));
+    font-size: 1.0625rem;
+    line-height: 2.25;
+  }
+  @media (max-width: 63.99rem) {
+    :global(.lab.window) thead,
+    :global(.lab.window) :is(.role, .number) {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+    :global(.lab.window) :is(.logs, .between, .between tr, .between td) {
+      display: block;
+    }
+    :global(.lab.window) tbody:not(.between) {
+      display: grid;
+      grid-template-columns: 5.75rem minmax(0, 1fr);
+      align-items: start;
+    }
+    :global(.lab.window) tbody:not(.between) tr {
+      display: contents;
+    }
+    :global(.lab.window) .who {
+      height: 1.25rem;
+    }
+    :global(.lab.window) .between span {
+      line-height: 1.5;
+    }
+  }
+</style>

@@ -1,0 +1,167 @@
+<script lang="ts">
+  /** The nodes as boats, their connections, and all messages under way. Boats are buttons, so that tools can act on the chosen ones. */
+  import { cubicOut } from 'svelte/easing'
+  import { prefersReducedMotion, Tween } from 'svelte/motion'
+  import type { NodeId } from '../../shared/raft/types.ts'
+  import { namesOf } from './playback/node-names.ts'
+  import type { Picture, Sailor } from '../../shared/trace/types.ts'
+  import Said from '../ui/components/UserText.svelte'
+  import { isCrowd, placesInCrowd, radiusInCrowd, sidesInCrowd } from './large-cluster.ts'
+  import { huesHere, keepersHere } from './flags.ts'
+  import { sidesOf } from './labels.ts'
+  import { boatRadius, partsOf, placesOf, reefOf, type Place, type Space } from './layout.ts'
+  import MeshNode from './MeshNode.svelte'
+  import Messages from './Messages.svelte'
+  import Reef from './PartitionLine.svelte'
+  import { outline, REAL, SAYS } from './messages-text.ts'
+  import { waysOf } from './edges.ts'
+
+  interface Props {
+    crew: readonly Sailor[]
+    picture: Picture
+    moving: boolean
+    /** Null if nothing can be done to them. */
+    chosen: ReadonlySet<NodeId> | null
+    /** In which tab this is; null where it is in none of them. */
+    own: NodeId | null
+    onchoose: (node: NodeId) => void
+  }
+  let { crew, picture, moving, chosen, own, onchoose }: Props = $props()
+
+  const id = $props.id()
+  const MOVE_MS = 400
+
+  let width = $state(0)
+  let height = $state(0)
+  let room = $derived({ width, height })
+  let nameOf = $derived(namesOf(crew, SAYS))
+  const huesOf = huesHere()
+  const isKeeper = keepersHere()
+  let hues = $derived(huesOf(crew))
+  // The picture changes with every frame, but the layout only with a partition. As text, it stays the same value.
+  let layout = $derived(JSON.stringify([picture.nodes.map(({ id }) => id), partsOf(picture)]))
+  let parts = $derived<readonly (readonly NodeId[])[]>(JSON.parse(layout)[1])
+  let crowded = $derived(isCrowd(picture.nodes.length))
+  let places = $derived(
+    crowded
+      ? placesInCrowd(parts, room)
+      : placesOf(
+          JSON.parse(layout)[0].map((id: NodeId) => ({ id })),
+          parts,
+          room,
+        ),
+  )
+  let goal = $derived(Object.fromEntries(places))
+  let radius = $derived(crowded ? radiusInCrowd(places, room) : boatRadius(room))
+  const sizes = $state<Record<NodeId, Space>>({})
+  let notable = $derived(
+    JSON.stringify(picture.nodes.filter(({ id, role, state }) => id === own || (role === 'leader' && state === 'up')).map(({ id }) => id)),
+  )
+  let isParted = $derived(parts.length > 1)
+  let sides = $derived(
+    crowded
+      ? sidesInCrowd({ places, radius, sizes, notable: JSON.parse(notable), isParted }, room)
+      : sidesOf(places, isParted, room, sizes),
+  )
+  /** The lines between all boats of a crowd would hide those that say something. */
+  let ways = $derived(waysOf(picture).filter(({ is }) => !crowded || is === 'live' || is === 'asks' || (is === 'cut' && !isParted)))
+
+  const sailing = new Tween<Readonly<Record<NodeId, Place>>>({}, { easing: cubicOut, interpolate: sail })
+  let seen = { layout: '', width: 0 }
+  $effect(() => {
+    const moves = seen.layout !== '' && seen.layout !== layout && seen.width === width && !prefersReducedMotion.current
+    seen = { layout, width }
+    void sailing.set(goal, { duration: moves ? MOVE_MS : 0 })
+  })
+  let placeOf = $derived((id: NodeId): Place => sailing.current[id] ?? goal[id] ?? { x: 0, y: 0 })
+
+  function sail(from: Readonly<Record<NodeId, Place>>, to: Readonly<Record<NodeId, Place>>) {
+    return (share: number): Readonly<Record<NodeId, Place>> =>
+      Object.fromEntries(
+        Object.entries(to).map(([id, end]) => {
+          const start = from[id] ?? end
+          return [id, { x: start.x + (end.x - start.x) * share, y: start.y + (end.y - start.y) * share }]
+        }),
+      )
+  }
+</script>
+
+<div class="mesh" role="group" aria-labelledby={id} bind:clientWidth={width} bind:clientHeight={height}>
+  <span {id} hidden><Said words={outline(picture, nameOf)} /></span>
+  {#if width > 0}
+    <svg viewBox="0 0 {width} {height}" aria-hidden="true">
+      {#if isParted}<Reef {room} reef={reefOf(room)} />{/if}
+      {#each ways as { from, to, is } (`${from} ${to}`)}
+        {@const a = placeOf(from)}
+        {@const b = placeOf(to)}
+        <line class="way {is}" x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
+      {/each}
+    </svg>
+    {#each picture.nodes as node (node.id)}
+      <MeshNode
+        {node}
+        {picture}
+        {nameOf}
+        shown={node.id === own ? `${nameOf(node.id)}, ${REAL.you}` : nameOf(node.id)}
+        called={node.id === own ? `${nameOf(node.id)}, ${REAL.thisTab}` : nameOf(node.id)}
+        {radius}
+        {room}
+        hue={hues.get(node.id) ?? 'slate'}
+        isKeeper={isKeeper(node.id)}
+        place={placeOf(node.id)}
+        side={sides.get(node.id) ?? null}
+        {crowded}
+        onsize={(size) => (sizes[node.id] = size)}
+        {moving}
+        chosen={chosen?.has(node.id) ?? null}
+        onchoose={() => onchoose(node.id)}
+      />
+    {/each}
+    <Messages {picture} {placeOf} {room} {radius} />
+  {/if}
+</div>
+
+<style>
+  .mesh {
+    position: relative;
+    width: 100%;
+    height: 100%;
+    min-height: 0;
+  }
+  svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+  }
+  .way {
+    stroke: var(--edge);
+    stroke-width: 1;
+    opacity: 0.5;
+  }
+  .live {
+    stroke: var(--leader);
+    stroke-width: 1.75;
+    opacity: 1;
+  }
+  .asks {
+    stroke: var(--candidate);
+    stroke-width: 1.5;
+    stroke-dasharray: 5 3;
+    opacity: 1;
+  }
+  .cut {
+    stroke: var(--lost);
+    stroke-dasharray: 1.5 6;
+    opacity: 0.55;
+  }
+  .none {
+    display: none;
+  }
+  @media (forced-colors: active) {
+    .way {
+      stroke: CanvasText;
+    }
+  }
+</style>

@@ -1,0 +1,326 @@
+<script lang="ts">
+  /** A node as a boat in a ring. The ring shows the time until it campaigns, or the votes that it has. A leader has a thick ring. */
+  import type { NodeId } from '../../shared/raft/types.ts'
+  import type { DrawnNode, Picture } from '../../shared/trace/types.ts'
+  import Boat from '../ui/cluster/Boat.svelte'
+  import Said from '../ui/components/UserText.svelte'
+  import type { Hue } from '../view.ts'
+  import { NEAR_PX } from './large-cluster.ts'
+  import { GAP_PX, type Side } from './labels.ts'
+  import { isNarrow, type Place, type Space } from './layout.ts'
+  import { shapeOf } from './shape.ts'
+  import { briefStanding, standing, standingInMotion } from './messages-text.ts'
+
+  interface Props {
+    node: DrawnNode
+    picture: Picture
+    nameOf: (id: NodeId) => string
+    /** Its name, and what else tells it from others. */
+    called: string
+    /** The same for little room. */
+    shown: string
+    hue: Hue
+    /** It runs on a server. */
+    isKeeper: boolean
+    place: Place
+    radius: number
+    room: Space
+    /** Where its text is. Null if there is no room: it then shows under the pointer or with the focus. */
+    side: Side | null
+    /** It is one of many, so its text is only its name. */
+    crowded: boolean
+    /** Called with the width of its name and the height of its text. Neither changes with its role. */
+    onsize: (size: Space) => void
+    /** The picture changes with every frame. */
+    moving: boolean
+    /** Null if it cannot be chosen. */
+    chosen: boolean | null
+    onchoose: () => void
+  }
+  let {
+    node,
+    picture,
+    nameOf,
+    called,
+    shown,
+    hue,
+    isKeeper,
+    place,
+    radius,
+    room,
+    side: given,
+    crowded,
+    onsize,
+    moving,
+    chosen,
+    onchoose,
+  }: Props = $props()
+
+  const MARGIN_PX = 4
+  /** The padding of the name. */
+  const HALO_PX = 3
+
+  const id = $props.id()
+  let side = $derived<Side>(given ?? { at: place.y > room.height / 2 ? 'above' : 'below', lean: 0, isCrossed: true })
+  let is = $derived(shapeOf(node, picture))
+  let leads = $derived(is === 'leader' || is === 'old')
+  let ring = $derived(radius + Math.min(5, radius * 0.27))
+  let around = $derived(2 * Math.PI * ring)
+  let left = $derived(
+    node.deadline === null || node.state !== 'up' || node.role !== 'follower'
+      ? null
+      : Math.min(1, Math.max(0, (node.deadline - picture.at) / Math.max(1, node.deadline - node.timerSince))),
+  )
+  let box = $derived(radius + 14)
+  let words = $derived(standing(node, picture, nameOf))
+  /** Towards the boat. */
+  let align = $derived(
+    side.at === 'right' || (side.at !== 'left' && side.lean > 0) ? 'left' : side.at === 'left' || side.lean < 0 ? 'right' : null,
+  )
+  let wide = $state(0)
+  let high = $state(0)
+  let nameWide = $state(0)
+  $effect(() => {
+    if (high > 0) onsize({ width: nameWide - 2 * HALO_PX, height: high })
+  })
+  /** How far the label must move to be completely visible. */
+  let aside = $derived.by(() => {
+    if (wide === 0 || (crowded && given !== null) || side.at === 'right' || side.at === 'left') return 0
+    const left = place.x + ((side.lean - 1) * wide) / 2
+    return Math.max(MARGIN_PX - left, 0) + Math.min(room.width - MARGIN_PX - left - wide, 0)
+  })
+</script>
+
+<button
+  type="button"
+  class="node {is}"
+  class:chosen
+  class:crowded
+  data-node={node.id}
+  data-role={node.state === 'up' ? node.role : node.state}
+  disabled={chosen === null}
+  aria-pressed={chosen ?? undefined}
+  aria-labelledby={id}
+  style:left="{place.x}px"
+  style:top="{place.y}px"
+  style:--radius="{radius}px"
+  onclick={onchoose}
+>
+  <svg viewBox="{-box} {-box} {2 * box} {2 * box}" style:width="{2 * box}px" aria-hidden="true">
+    {#if chosen}<circle class="mark" r={ring + (crowded ? 3 : 6)} />{/if}
+    <circle class="buoy" r={leads ? radius + 3 : radius} />
+    {#if left !== null}
+      <circle class="timer" r={ring} stroke-dasharray="{around * left} {around}" transform="rotate(-90)" />
+    {:else if node.state === 'up' && (node.role === 'candidate' || node.role === 'pre-candidate')}
+      {@const arc = around / node.voters.length}
+      {#each node.voters as voter, nth (voter)}
+        <circle
+          class="vote"
+          class:none={nth >= node.votes.length}
+          r={ring}
+          stroke-dasharray="{Math.max(1, arc - 5)} {around}"
+          stroke-dashoffset={-nth * arc - 2.5}
+          transform="rotate(-90)"
+        />
+      {/each}
+    {/if}
+  </svg>
+  <span class="ship"
+    ><Boat
+      is={isKeeper && node.state === 'up' ? (leads ? 'keeper-leads' : 'keeper') : is}
+      {hue}
+      size={radius * (leads ? 1.36 : 1.2)}
+    /></span
+  >
+  <span
+    class="label {side.at}"
+    class:covers={side.isCrossed}
+    class:spare={given === null}
+    aria-hidden="true"
+    style:margin-left="{aside}px"
+    style:--gap="{crowded ? NEAR_PX : GAP_PX}px"
+    style:--lean="{(side.lean - 1) * 50}%"
+    style:justify-items={align}
+    bind:clientWidth={wide}
+    bind:clientHeight={high}
+    ><b bind:clientWidth={nameWide}><Said words={shown} /></b>{#if !crowded}<span class="role"
+        ><Said words={isNarrow(room) ? briefStanding(node, picture, nameOf) : words} /></span
+      >{/if}</span
+  >
+  <span {id} hidden><Said words="{called}, {moving ? standingInMotion(node, picture, nameOf) : words}" /></span>
+</button>
+
+<style>
+  .node {
+    position: absolute;
+    display: block;
+    width: calc(2 * var(--radius));
+    height: calc(2 * var(--radius));
+    margin: calc(-1 * var(--radius));
+    padding: 0;
+    border: 0;
+    border-radius: 50%;
+    background: none;
+    color: var(--ink);
+    cursor: pointer;
+  }
+  .node:disabled {
+    cursor: default;
+  }
+  .node:focus-visible {
+    outline: none;
+  }
+  .node:focus-visible .buoy {
+    stroke: var(--ink);
+    stroke-width: 4;
+  }
+  .node > svg,
+  .ship {
+    position: absolute;
+    left: 50%;
+    top: 50%;
+    translate: -50% -50%;
+  }
+  .ship {
+    margin-top: -1px;
+  }
+  circle {
+    fill: none;
+  }
+  .buoy {
+    fill: var(--raised);
+    stroke: var(--follower);
+    stroke-width: 1.5;
+  }
+  .node:not(:disabled):hover .buoy {
+    fill: var(--accent-tint);
+  }
+  :is(.leader, .old) .buoy {
+    stroke: var(--leader);
+    stroke-width: 3;
+  }
+  .candidate .buoy {
+    stroke: none;
+  }
+  .lost .buoy {
+    fill: none;
+    stroke: var(--lost);
+    stroke-dasharray: 2 4;
+  }
+  .timer {
+    stroke: var(--follower);
+    stroke-width: 3;
+    opacity: 0.75;
+  }
+  .vote {
+    stroke: var(--candidate);
+    stroke-width: 3.5;
+  }
+  .none {
+    stroke-opacity: 0.34;
+  }
+  .mark {
+    stroke: var(--ink);
+    stroke-width: 2;
+  }
+  .label {
+    position: absolute;
+    /* Above the messages. */
+    z-index: 1;
+    display: grid;
+    width: max-content;
+    /* Beside the next tab there is little room on a phone, however large the letters are. */
+    font-size: min(0.75rem, 3.9vw);
+    line-height: min(1rem, 4.6vw);
+    justify-items: center;
+    white-space: nowrap;
+    /* An outline in the colour of the water. */
+    text-shadow:
+      0 0 3px var(--water),
+      0 0 3px var(--water),
+      0 0 3px var(--water),
+      0 0 2px var(--water),
+      0 0 2px var(--water),
+      0 0 1px var(--water);
+  }
+  .covers {
+    border-radius: 0.375rem;
+    background: color-mix(in srgb, var(--water) 80%, transparent);
+  }
+  .below,
+  .above {
+    left: 50%;
+    translate: var(--lean) 0;
+  }
+  .below {
+    top: calc(100% + var(--gap));
+  }
+  .above {
+    bottom: calc(100% + var(--gap));
+  }
+  .right,
+  .left {
+    top: 50%;
+    translate: 0 var(--lean);
+  }
+  .right {
+    left: calc(100% + var(--gap));
+  }
+  .left {
+    right: calc(100% + var(--gap));
+  }
+  /* Clear of the ring around a chosen boat. */
+  .chosen:not(.crowded) .label {
+    margin-block: 0.375rem;
+  }
+  /* Long names end in dots. The padding is room for the halo. */
+  b {
+    max-width: min(10.25rem, 42vw);
+    margin: -3px;
+    padding: 3px;
+    overflow: hidden;
+    font-size: min(0.8125rem, 4.2vw);
+    font-weight: 600;
+    text-overflow: ellipsis;
+  }
+  .crowded b {
+    max-width: min(8rem, 36vw);
+    font-size: 1em;
+  }
+  .crowded.leader b {
+    color: var(--leader);
+  }
+  .crowded :is(.timer, .vote) {
+    stroke-width: 1.5;
+  }
+  .node:not(:hover, :focus-visible) .spare {
+    visibility: hidden;
+  }
+  .spare {
+    z-index: 2;
+    background: var(--raised);
+    pointer-events: none;
+  }
+  .role {
+    color: var(--ink-2);
+  }
+  :is(.leader, .old) .role {
+    color: var(--leader);
+    font-weight: 650;
+  }
+  .candidate .role {
+    color: var(--candidate);
+    font-weight: 650;
+  }
+  @media (forced-colors: active) {
+    circle {
+      stroke: CanvasText;
+    }
+    .mark {
+      stroke: Highlight;
+    }
+    .label {
+      text-shadow: none;
+    }
+  }
+</style>

@@ -1,0 +1,147 @@
+<script lang="ts">
+  /**
+   * All messages under way, at their current positions. Requests are filled, answers hollow, and messages about votes are triangles. An
+   * edit on its way to the leader is a square. With
+   * reduced motion, a message stands still at the end of a line from its sender.
+   */
+  import { prefersReducedMotion } from 'svelte/motion'
+  import type { NodeId } from '../../shared/raft/types.ts'
+  import type { Flight, Picture } from '../../shared/trace/types.ts'
+  import type { Place, Space } from './layout.ts'
+  import { kindOf, type MessageKind } from './messages.ts'
+
+  interface Props {
+    picture: Picture
+    placeOf: (id: NodeId) => Place
+    room: Space
+    radius: number
+  }
+  let { picture, placeOf, room, radius }: Props = $props()
+
+  /** How far a lost message travels before it disappears, and in what time. */
+  const LOST = { share: 0.45, ms: 20 }
+
+  /** Nearer to the receiver, so that a request and its answer do not overlap. */
+  const STILL = 0.72
+
+  interface Drawn {
+    readonly key: string
+    readonly from: Place
+    readonly is: MessageKind
+    readonly x: number
+    readonly y: number
+    readonly turn: number
+    readonly lost: boolean
+  }
+
+  let drawn = $derived(picture.flights.map((flight) => draw(flight, picture.at)))
+
+  function draw(flight: Flight, at: number): Drawn {
+    const [from, to] = [placeOf(flight.from), placeOf(flight.to)]
+    const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
+    // From edge to edge of the boats, so that a message is always visible.
+    const rim = Math.min(0.45, (radius + 14) / length)
+    const way = (share: number): Place => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share })
+    const passed = prefersReducedMotion.current ? (flight.arrives === null ? LOST.share : STILL) : shareOf(flight, at)
+    return {
+      key: `${flight.type} ${flight.from} ${flight.to} ${flight.term} ${flight.key} ${flight.left}`,
+      is: kindOf(flight),
+      from: way(rim),
+      ...way(rim + (1 - 2 * rim) * passed),
+      turn: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI,
+      lost: flight.arrives === null && at - flight.left >= LOST.ms * LOST.share,
+    }
+  }
+
+  function shareOf({ left, arrives }: Flight, at: number): number {
+    if (arrives === null) return Math.min(LOST.share, (at - left) / LOST.ms)
+    return arrives <= left ? 1 : Math.min(1, Math.max(0, (at - left) / (arrives - left)))
+  }
+</script>
+
+<svg viewBox="0 0 {room.width} {room.height}" aria-hidden="true">
+  {#each drawn as { key, is, from, x, y, turn, lost } (key)}
+    {#if prefersReducedMotion.current}<line class="from {is}" x1={from.x} y1={from.y} x2={x} y2={y} />{/if}
+    {#if lost}
+      <path class="lost" d="M-5-5 5 5M5-5-5 5" transform="translate({x} {y})" />
+    {:else if is === 'ballot' || is === 'granted' || is === 'refused'}
+      <path class={is} d="M8 0-5.5 6.5v-13z" transform="translate({x} {y}) rotate({turn})" />
+    {:else if is === 'edit'}
+      <rect class="edit" x="-6" y="-6" width="12" height="12" rx="2" transform="translate({x} {y})" />
+    {:else}
+      <circle class={is} cx={x} cy={y} r={is === 'entries' ? 6 : is === 'beat' ? 4 : 4.5} />
+    {/if}
+  {/each}
+</svg>
+
+<style>
+  svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+    pointer-events: none;
+  }
+  .entries,
+  .beat {
+    fill: var(--leader);
+    stroke: var(--water);
+    stroke-width: 2;
+  }
+  .stored {
+    fill: var(--water);
+    stroke: var(--leader);
+    stroke-width: 2;
+  }
+  .edit {
+    fill: var(--pending);
+    stroke: var(--water);
+    stroke-width: 2;
+  }
+  .other {
+    fill: var(--ink-2);
+    stroke: var(--water);
+    stroke-width: 2;
+  }
+  .ballot {
+    fill: var(--candidate);
+    stroke: var(--water);
+    stroke-width: 2;
+  }
+  .granted {
+    fill: var(--water);
+    stroke: var(--candidate);
+    stroke-width: 2;
+  }
+  .refused {
+    fill: var(--water);
+    stroke: var(--lost);
+    stroke-width: 2;
+  }
+  .lost {
+    stroke: var(--trouble);
+    stroke-width: 2;
+    stroke-linecap: round;
+  }
+  .from {
+    stroke-width: 3;
+  }
+  .from:is(.entries, .beat) {
+    stroke: var(--leader);
+  }
+  .from.ballot {
+    stroke: var(--candidate);
+  }
+  .from.edit {
+    stroke: var(--pending);
+  }
+  .from.other {
+    stroke: var(--ink-2);
+  }
+  @media (forced-colors: active) {
+    svg * {
+      stroke: CanvasText;
+    }
+  }
+</style>

@@ -1,0 +1,10 @@
+<script lang="ts">
+  /** Practice, in the language of the page. */
+  import type { PracticeProps } from '../ui/components/lazy-parts.ts'
+  import Scenarios from './Scenarios.svelte'
+  import Spoken from './Localized.svelte'
+
+  let props: PracticeProps = $props()
+</script>
+
+<Spoken><Scenarios {...props} /></Spoken>

@@ -1,0 +1,96 @@
+<script lang="ts">
+  /** One run of a scenario. */
+  import { onDestroy, untrack } from 'svelte'
+  import { prefersReducedMotion } from 'svelte/motion'
+  import { writeRecording } from './playback/recording-file.ts'
+  import { isCalm } from './playback/queries.ts'
+  import type { Scenario } from './practice/scenario-steps.ts'
+  import { saveAsFile } from '../ui/browser/clipboard-and-files.ts'
+  import { flagsHere, flyFlags, huesHere } from './flags.ts'
+  import Guide from './Guide.svelte'
+  import { Run } from './practice/run.svelte.ts'
+  import Viewer from './Viewer.svelte'
+  import { FILES, GUIDE, seconds } from './messages-text.ts'
+
+  interface Props {
+    scenario: Scenario
+    rules: 'paper' | 'ours'
+    shown: 'picture' | 'words'
+    finished: ReadonlySet<string>
+    /** Another recording is shown, so this run is paused. */
+    away: boolean
+    onfinish: () => void
+    onrules: (rules: 'paper' | 'ours') => void
+    onagain: () => void
+    onopen: () => void
+    onowntabs: () => void
+  }
+  let { scenario, rules, shown, finished, away, onfinish, onrules, onagain, onopen, onowntabs }: Props = $props()
+
+  // svelte-ignore state_referenced_locally: another scenario, or other rules, is another component.
+  const run = new Run(scenario, rules, () => prefersReducedMotion.current)
+  const { source, playhead } = run
+  // svelte-ignore state_referenced_locally
+  flyFlags(flagsHere(), huesHere(), (node) => node === scenario.keeper?.node)
+  onDestroy(() => run.close())
+
+  let { chapter, offers } = $derived(run)
+  let over = $derived(chapter.isLast && !playhead.hasNews && isCalm(playhead.picture))
+  $effect(() => {
+    if (source.isReady && chapter.isLast) untrack(onfinish)
+  })
+  $effect(() => {
+    if (away) untrack(() => playhead.pause())
+  })
+</script>
+
+{#if away}{:else if source.isReady}
+  <Viewer
+    {source}
+    {playhead}
+    place="window"
+    {shown}
+    ondeeds={(deeds) => run.do(deeds)}
+    onnext={() => run.next()}
+    quiet={chapter.isLast || offers.some(({ done }) => !done)}
+    {over}
+    clock={(at) => seconds(at - source.film.begins)}
+  >
+    {#snippet guide()}
+      <Guide
+        {scenario}
+        nth={chapter.nth}
+        text={chapter.text}
+        {offers}
+        {over}
+        time={seconds(playhead.at - source.film.begins)}
+        isMoving={playhead.runs !== 'no'}
+        speed={{ isFull: playhead.isFast, toggle: () => (playhead.isFast = !playhead.isFast) }}
+        {finished}
+        {rules}
+        ondeeds={(deeds) => run.do(deeds)}
+        {onrules}
+        {onagain}
+        {onopen}
+        {onowntabs}
+        onsave={() => saveAsFile(FILES.saved, writeRecording(source.film.recording))}
+      />
+    {/snippet}
+  </Viewer>
+{:else}
+  <p>{GUIDE.soon}</p>
+{/if}
+
+<style>
+  /* Usually it is loaded before anybody can read this. */
+  p {
+    padding: var(--s5);
+    color: var(--ink-2);
+    animation: appear 0s 600ms backwards;
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
+  }
+</style>

@@ -1,0 +1,164 @@
+<script lang="ts">
+  /** One lane for each node: when it led and when it campaigned. Drag to go to any moment that was seen. */
+  import type { Film } from './playback/timeline.ts'
+  import { namesOf } from './playback/node-names.ts'
+  import { editMarks } from './edit-marks.ts'
+  import Said from '../ui/components/UserText.svelte'
+  import { laneSpans, marksOf, rulerOf } from './lanes.ts'
+  import type { Playhead } from './playhead.svelte.ts'
+  import { SAYS, seconds, WORDS } from './messages-text.ts'
+
+  interface Props {
+    film: Film
+    /** The film is complete up to here. The lanes are updated with it. */
+    until: number
+    playhead: Playhead
+  }
+  let { film, until, playhead }: Props = $props()
+
+  const TOP = 25
+  const LANE = 15
+  /** Words that would lie on the next ones are left out. */
+  const LETTER = 8
+
+  let width = $state(0)
+  let nameOf = $derived(namesOf(film.crew, SAYS))
+  let lanes = $derived(laneSpans(film, until))
+  let marks = $derived(marksOf(film, until).filter(({ at }) => at <= playhead.seen))
+  /** The film grows up to `until` but stays the same object. */
+  let edits = $derived(until >= film.begins ? editMarks(film) : [])
+  let laneOf = $derived(new Map(film.crew.map(({ node }, lane) => [node, lane])))
+  let ruler = $derived(rulerOf(film.begins, playhead.seen, width))
+  let height = $derived(TOP + LANE * film.crew.length - 6)
+
+  const x = (at: number): number => ((Math.min(at, ruler.to) - film.begins) / (ruler.to - film.begins)) * width
+</script>
+
+<ol>
+  {#each film.crew as { node } (node)}<li><Said words={nameOf(node)} /></li>{/each}
+</ol>
+<!-- Time runs to the right in every language. -->
+<div class="lanes" dir="ltr" bind:clientWidth={width} style:height="{height}px">
+  <svg viewBox="0 0 {Math.max(1, width)} {height}" aria-hidden="true">
+    {#each ruler.ticks as at (at)}
+      <path class="grid" d="M{x(at)} 16V{height}" />
+      <text x={x(at)} y="10" text-anchor={at === film.begins ? 'start' : 'middle'}
+        >{at === film.begins ? '0' : `${+((at - film.begins) / 1_000).toFixed(2)} s`}</text
+      >
+    {/each}
+    {#each marks as { at, words }, nth (nth)}
+      {@const room = x(marks[nth + 1]?.at ?? Infinity) - x(at)}
+      <path class="deed" d="M{x(at)} 16V{height}" />
+      {#if nth === marks.length - 1 || room > words.length * LETTER}
+        <text class="deed-words" x={x(at) + 5} y="21">{words}</text>
+      {/if}
+    {/each}
+    {#each lanes as spans, lane (lane)}
+      {#each spans.filter(({ from }) => from <= playhead.seen) as { is, from, to } (from)}
+        <path class={is} d="M{x(from)} {TOP + lane * LANE}H{x(Math.min(to, playhead.seen))}" />
+      {/each}
+    {/each}
+    {#each edits.filter(({ at }) => at <= playhead.seen) as { node, at, committedAt }, nth (nth)}
+      <circle class="edit" class:committed={committedAt <= playhead.at} cx={x(at)} cy={TOP + (laneOf.get(node) ?? 0) * LANE} r="4.5" />
+    {/each}
+    <path class="head" d="M{x(playhead.at)} 14V{height}" />
+    <circle class="knob" cx={x(playhead.at)} cy="14" r="5" />
+  </svg>
+  <input
+    type="range"
+    aria-label={WORDS.moment}
+    aria-valuetext={seconds(playhead.toldAt - film.begins)}
+    min={film.begins}
+    max={ruler.to}
+    step="any"
+    value={playhead.toldAt}
+    oninput={(event) => {
+      playhead.go(event.currentTarget.valueAsNumber)
+      event.currentTarget.valueAsNumber = playhead.at
+    }}
+  />
+</div>
+
+<style>
+  ol {
+    padding-top: 1.125rem;
+    color: var(--ink-2);
+    font-size: var(--text-xs);
+    line-height: 0.9375rem;
+  }
+  .lanes {
+    position: relative;
+    min-width: 0;
+  }
+  svg,
+  input {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+  }
+  input {
+    margin: 0;
+    opacity: 0;
+    cursor: pointer;
+  }
+  .lanes:has(:focus-visible) {
+    outline: 2px solid var(--accent);
+    outline-offset: 4px;
+    border-radius: var(--r1);
+  }
+  text {
+    font: 400 0.6875rem var(--sans);
+    fill: var(--ink-3);
+  }
+  .grid {
+    stroke: var(--hairline);
+  }
+  .follower {
+    stroke: var(--follower);
+    stroke-width: 1.5;
+    opacity: 0.6;
+  }
+  .candidate {
+    stroke: var(--candidate);
+    stroke-width: 4;
+    stroke-dasharray: 5 3;
+  }
+  .leader {
+    stroke: var(--leader);
+    stroke-width: 5;
+    stroke-linecap: round;
+  }
+  .deed {
+    stroke: var(--trouble);
+    stroke-width: 1.5;
+    stroke-dasharray: 2 4;
+  }
+  .deed-words {
+    fill: var(--trouble);
+  }
+  .edit {
+    stroke: var(--pending);
+    stroke-width: 1.5;
+    stroke-dasharray: 2.5 2;
+    fill: var(--paper);
+  }
+  .edit.committed {
+    stroke: var(--paper);
+    stroke-dasharray: none;
+    fill: var(--agreed);
+  }
+  .head {
+    stroke: var(--ink);
+    stroke-width: 1.5;
+  }
+  .knob {
+    fill: var(--ink);
+  }
+  @media (forced-colors: active) {
+    path {
+      stroke: CanvasText;
+    }
+  }
+</style>

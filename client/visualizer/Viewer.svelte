@@ -1,0 +1,381 @@
+<script lang="ts">
+  /**
+   * Shows a cluster from any `Source`, which may still grow: picture, current sentence, buttons, logs and timeline.
+   * `place`: `window` fills the room below the masthead, with `guide` beside the picture. `panel` is one column beside a list.
+   * `onnext`: replaces going to the next sentence.
+   * `ondeeds`: called when the user does something to the chosen boats, with the moment that is shown. Without it there are no tools.
+   * The arrow keys, Space, Home and End work everywhere in a window, and in a panel while the focus is in it.
+   */
+  import type { Snippet } from 'svelte'
+  import { prefersReducedMotion } from 'svelte/motion'
+  import { SvelteSet } from 'svelte/reactivity'
+  import type { NodeId } from '../../shared/raft/types.ts'
+  import type { PracticeDeed } from '../../shared/trace/types.ts'
+  import Depths from './Background.svelte'
+  import { stepFor } from './keys.ts'
+  import Legend from './Legend.svelte'
+  import Logs from './Logs.svelte'
+  import Mesh from './Mesh.svelte'
+  import type { Playhead } from './playhead.svelte.ts'
+  import Sentences from './Sentences.svelte'
+  import Sides from './Sides.svelte'
+  import type { SignName } from './icons.ts'
+  import type { Source } from './source.ts'
+  import Steps from './Steps.svelte'
+  import Timeline from './Timeline.svelte'
+  import Tools from './Tools.svelte'
+  import Said from '../ui/components/UserText.svelte'
+  import { quoted, seconds, WORDS } from './messages-text.ts'
+
+  interface Props {
+    source: Source
+    playhead: Playhead
+    place: 'window' | 'panel'
+    shown: 'picture' | 'words'
+    ondeeds?: ((deeds: readonly PracticeDeed[]) => void) | undefined
+    onnext?: () => void
+    /** Tools that are left out. */
+    without?: readonly SignName[]
+    guide?: Snippet | undefined
+    /** Replaces the logs. */
+    side?: Snippet | undefined
+    /** Of real tabs, the node of this one. */
+    own?: NodeId | null
+    /** Something other than Next is recommended. */
+    quiet?: boolean
+    /** Nothing new will follow, so there is no Next. */
+    over?: boolean
+    /** The format of a moment. */
+    clock?: (at: number) => string
+  }
+  let {
+    source,
+    playhead,
+    place,
+    shown,
+    ondeeds,
+    onnext = () => playhead.next(prefersReducedMotion.current),
+    without = [],
+    guide,
+    side,
+    own = null,
+    quiet = false,
+    over = false,
+    clock = seconds,
+  }: Props = $props()
+
+  const chosen = new SvelteSet<NodeId>()
+  let isToolsOpen = $state(false)
+  let root: HTMLElement
+  let picture = $derived(playhead.picture)
+  let crew = $derived(source.film.crew)
+  /** Every frame changes the picture. Screen readers are told only of the sentences. */
+  let isMoving = $derived(playhead.runs !== 'no')
+  let isFlying = $derived(playhead.isFast && playhead.isPlaying)
+
+  function choose(node: NodeId): void {
+    if (!chosen.delete(node)) chosen.add(node)
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (place === 'panel' && !root.contains(event.target as Node)) return
+    const step = stepFor(event)
+    if (step === null) return
+    event.preventDefault()
+    if (step !== 'next') playhead[step]()
+    else if (!over) onnext()
+  }
+</script>
+
+<svelte:window {onkeydown} />
+
+<!--
+  Each sentence is a new element. If only its parts changed, screen readers would read these one by one, and leave some out. The outer
+  element has no name, which they would read before every sentence.
+-->
+{#snippet said(words: string)}
+  <span class="said"
+    >{#key words}<span class="said"><Said {words} /></span>{/key}</span
+  >
+{/snippet}
+
+<section class="lab {place} {shown}" aria-label={WORDS.viewer} bind:this={root}>
+  {@render guide?.()}
+  <section class="water" aria-label={WORDS.mesh}>
+    <Depths />
+    {#if shown === 'words'}
+      <Sentences {playhead} {clock} />
+    {:else}
+      <div class="clock">
+        <span role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{clock(playhead.at)}</span>
+        <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>{WORDS.fullSpeed}</button>
+      </div>
+      <div class="legend"><Legend {picture} /></div>
+      <Sides {picture} />
+      <div class="chart">
+        <Mesh {crew} {picture} moving={isMoving} chosen={ondeeds === undefined ? null : chosen} {own} onchoose={choose} />
+      </div>
+      {#if ondeeds !== undefined}<Tools {picture} {chosen} open={isToolsOpen} {without} {ondeeds} />{/if}
+    {/if}
+  </section>
+  <div class="run">
+    <Steps
+      {playhead}
+      {quiet}
+      {over}
+      {onnext}
+      tools={ondeeds === undefined || shown === 'words' ? null : { open: isToolsOpen, toggle: () => (isToolsOpen = !isToolsOpen) }}
+    />
+    <!-- At full speed there are too many sentences, so none are announced. -->
+    <p class="moment" role="status" aria-label={WORDS.now} aria-live={isFlying ? 'off' : 'polite'}>
+      {@render said(quoted(playhead.told.at(playhead.sentence)?.text ?? ''))}
+    </p>
+    <p class="hide" aria-live="polite">
+      {@render said(isFlying ? (playhead.told.findLast(({ kind }) => kind === 'leader' || kind === 'elected')?.text ?? '') : '')}
+    </p>
+  </div>
+  {#if side}{@render side()}{:else}<section class="side" aria-label={WORDS.logs}><Logs {crew} {picture} /></section>{/if}
+  {#if place === 'window'}
+    <section class="time" aria-label={WORDS.timeline}><Timeline film={source.film} until={source.until} {playhead} /></section>
+  {/if}
+</section>
+
+<style>
+  .lab {
+    --deep: color-mix(in srgb, var(--water-deep) 55%, var(--water));
+    /* The colours of terms repeat after six. The number is always shown. */
+    --term-0: light-dark(#d2d9e1, #3a4653);
+    --term-1: light-dark(#bfd9ee, #1f4560);
+    --term-2: light-dark(#f3dfb8, #5a4315);
+    --term-3: light-dark(#cbe4c6, #264c33);
+    --term-4: light-dark(#f4d0c5, #5e2f25);
+    --term-5: light-dark(#e4cfe9, #4d3357);
+  }
+  .water {
+    position: relative;
+    container-type: inline-size;
+    background: var(--water);
+  }
+  .clock {
+    position: absolute;
+    inset-inline-start: 0;
+    top: 0;
+    z-index: 1;
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+    color: var(--ink-2);
+    font: 500 var(--text-s) / 1.5 var(--mono);
+  }
+  .clock button {
+    padding: 0 0.375rem;
+    border: 1px solid var(--contour);
+    border-radius: 1rem;
+    background: none;
+    color: var(--ink-2);
+    font: 500 var(--text-xs) / 1.5 var(--sans);
+    cursor: pointer;
+  }
+  .clock [aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--accent);
+    color: var(--on-accent);
+  }
+  .legend {
+    position: absolute;
+    inset-inline-end: var(--s4);
+    top: var(--s4);
+    z-index: 1;
+  }
+  /* A reef may lie behind it. */
+  .legend > :global(p > span) {
+    border-radius: 0.375rem;
+    background: color-mix(in srgb, var(--water) 80%, transparent);
+  }
+  /* The sentence always has two lines of room. */
+  .moment {
+    min-height: 2.875rem;
+    font-size: var(--text-row);
+    line-height: 1.4375;
+    text-wrap: pretty;
+  }
+
+  .said {
+    display: block;
+  }
+
+  .window {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto auto / 19rem minmax(0, 1fr) 22rem;
+    height: calc(100dvh - var(--masthead));
+    /* In a lower window the page scrolls and the picture keeps its size. */
+    min-height: 34rem;
+  }
+  .window .water {
+    grid-area: 1 / 2;
+    display: grid;
+    grid-template-rows: 2.5rem minmax(0, 1fr) auto auto;
+    min-height: 0;
+    overflow: hidden;
+  }
+  .window .water > :global(ol) {
+    grid-row: 1 / -1;
+    position: relative;
+  }
+  .window .clock {
+    inset-inline-start: var(--s4);
+    top: var(--s4);
+  }
+  .window .chart {
+    grid-row: 2;
+    min-height: 0;
+  }
+  .window .side {
+    grid-area: 1 / 3;
+    padding: var(--s4) var(--s5);
+    border-inline-start: 1px solid var(--hairline);
+    overflow: auto;
+  }
+  .window .run {
+    grid-area: 2 / 1 / 3 / -1;
+    display: grid;
+    grid-template-columns: subgrid;
+    align-items: center;
+    min-height: 4.5rem;
+    border-top: 1px solid var(--hairline);
+  }
+  .window .run > :global(.steps) {
+    padding: 0 var(--s5);
+  }
+  .window .moment {
+    grid-column: 2 / -1;
+    display: grid;
+    align-items: center;
+    padding-inline-end: var(--s5);
+    font-size: 1.0625rem;
+  }
+  .time {
+    grid-area: 3 / 1 / 4 / -1;
+    display: grid;
+    grid-template-columns: 19rem minmax(0, 1fr);
+    padding-block-end: var(--s4);
+    padding-inline-end: var(--s5);
+    /* The lanes of many tabs must leave room for the picture. */
+    max-height: max(10rem, 24dvh);
+    overflow-y: auto;
+    /* For the outline of the focus. */
+    margin-top: -6px;
+    padding-top: 6px;
+  }
+  .time > :global(ol) {
+    padding-inline-start: var(--s5);
+  }
+
+  /* The text and Next stay on one screen. */
+  @media (max-height: 40rem) {
+    .time {
+      display: none;
+    }
+  }
+
+  .panel {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s3);
+  }
+  .panel .water {
+    height: 18.5rem;
+    background: none;
+  }
+  /* Above the waves. */
+  .panel .water > :global(ol) {
+    position: relative;
+  }
+  /* On the left in every language: the name of the highest boat is on its right. */
+  .panel .clock {
+    inset-inline: auto;
+    left: 0;
+  }
+  .panel .clock button {
+    display: none;
+  }
+  .panel .chart {
+    /* With large letters, the clock and the legend need room of their own. */
+    --clock: max(0px, 2.5 * (1rem - 16px));
+    position: relative;
+    top: var(--clock);
+    height: min(100% - 1.25rem - var(--clock), 110vw);
+  }
+  .panel .legend {
+    inset: auto 0 0;
+  }
+  /* Below the buttons, so that these stay in place whatever its length. */
+  .panel .run {
+    display: grid;
+    gap: var(--s3);
+  }
+
+  @media (max-width: 63.99rem) {
+    .window {
+      display: flex;
+      flex-direction: column;
+      height: auto;
+      min-height: calc(100dvh - var(--masthead));
+      padding-bottom: calc(4rem + env(safe-area-inset-bottom));
+    }
+    .window .water {
+      flex: 1 0 15.625rem;
+      grid-template-rows: 0 minmax(0, 1fr) auto;
+    }
+    .window .legend {
+      position: relative;
+      inset: 0;
+      grid-row: 3;
+    }
+    .window .clock,
+    .time {
+      display: none;
+    }
+    .window .run {
+      display: block;
+      min-height: 0;
+      padding: var(--s2) 1.125rem;
+      border: 0;
+    }
+    .window .moment {
+      display: block;
+      min-height: 2.625rem;
+      padding: 0;
+      font-size: var(--text-m);
+      line-height: 1.5;
+    }
+    /* The list already contains this sentence. */
+    .window.words .moment {
+      display: none;
+    }
+    .window .side {
+      padding: 0 1.125rem var(--s2);
+      border: 0;
+      overflow: visible;
+    }
+  }
+  /* A phone in landscape, or with large letters: the buttons follow the text, so that both are on one screen. */
+  @media (max-width: 63.99rem) and (max-height: 30rem) {
+    .window {
+      padding-bottom: 0;
+    }
+    .window .run {
+      display: contents;
+    }
+    .window .water {
+      order: 1;
+    }
+    .window .moment {
+      order: 2;
+      padding: var(--s2) 1.125rem;
+    }
+    .window .side {
+      order: 3;
+    }
+  }
+</style>

@@ -1,0 +1,105 @@
+/** Questions about a picture, such as who leads. The texts of scenarios use them. */
+import type { NodeId, Term } from '../../../shared/raft/types.ts'
+import type { DrawnNode, Edit, Picture } from '../../../shared/trace/types.ts'
+
+/** The running leader with the latest term. Null if there is none. */
+export function leaderIn(now: Picture): DrawnNode | null {
+  return newest(now, 'leader')
+}
+
+/** The running candidate with the latest term. */
+export function candidateIn(now: Picture): DrawnNode | null {
+  return newest(now, 'candidate')
+}
+
+function newest({ nodes }: Picture, role: DrawnNode['role']): DrawnNode | null {
+  const found = nodes.filter((node) => node.role === role && node.state === 'up')
+  return found.toSorted((a, b) => b.term - a.term)[0] ?? null
+}
+
+export function nodeIn({ nodes }: Picture, id: NodeId | null): DrawnNode | null {
+  return nodes.find((node) => node.id === id) ?? null
+}
+
+export function latestTerm({ nodes }: Picture): Term {
+  return Math.max(0, ...nodes.map(({ term }) => term))
+}
+
+/** True if all running nodes follow the leader. */
+export function doAllFollow(now: Picture): boolean {
+  const leader = leaderIn(now)
+  return leader !== null && now.nodes.every((node) => node.state !== 'up' || node.leader === leader.id)
+}
+
+/** True if every running node knows that everything is committed. */
+export function isCalm(now: Picture): boolean {
+  const isSettled = ({ state, commitIndex, log }: DrawnNode): boolean => state !== 'up' || commitIndex === log.first + log.cells.length - 1
+  return doAllFollow(now) && now.nodes.every(isSettled)
+}
+
+/** Who voted for whom in the latest term. */
+export function votesIn(now: Picture): ReadonlyMap<NodeId, readonly NodeId[]> {
+  const votes = new Map<NodeId, readonly NodeId[]>()
+  for (const { id, term, votedFor } of now.nodes) {
+    if (votedFor !== null && term === latestTerm(now)) votes.set(votedFor, [...(votes.get(votedFor) ?? []), id])
+  }
+  return votes
+}
+
+/** E6: votes of learners do not count. Of a node that is known only from a brief report, the voters are not known. */
+export function doesVoteCount(voter: NodeId, { voters }: Pick<DrawnNode, 'voters'>): boolean {
+  return voters.length === 0 || voters.includes(voter)
+}
+
+/** The edits submitted since then, oldest first. */
+export function editsSince(now: Picture, began: Picture): readonly Edit[] {
+  return now.edits.filter(({ id }) => !began.edits.some((edit) => edit.id === id))
+}
+
+/** True if the edit is in this node's log. */
+export function holds({ log }: DrawnNode, { id }: Edit): boolean {
+  return log.cells.some(({ edit }) => edit === id)
+}
+
+/** The term in which the edit was written into this node's log. Infinity if it is not there. */
+export function termOf({ log }: DrawnNode, { id }: Edit): Term {
+  return log.cells.find(({ edit }) => edit === id)?.term ?? Infinity
+}
+
+/** True if this node knows that the edit is committed. That depends on its `commitIndex`, not on how many nodes have stored it. */
+export function knowsCommitted({ log, commitIndex }: DrawnNode, { id }: Edit): boolean {
+  const place = log.cells.findIndex(({ edit }) => edit === id)
+  return place >= 0 && log.first + place <= commitIndex
+}
+
+/** True if no message passes directly between the two. */
+export function isCut(faults: Picture['faults'], a: NodeId, b: NodeId): boolean {
+  return faults.some(
+    (fault) =>
+      fault.do === 'cut' && ((fault.some.includes(a) && fault.others.includes(b)) || (fault.some.includes(b) && fault.others.includes(a))),
+  )
+}
+
+/** All nodes that this node can reach, directly or over others, including itself. */
+export function sideOf({ nodes, faults }: Picture, id: NodeId): readonly NodeId[] {
+  const reached = [id]
+  // `reached` grows during this loop.
+  for (const one of reached)
+    for (const { id: other } of nodes) if (!reached.includes(other) && !isCut(faults, one, other)) reached.push(other)
+  return reached
+}
+
+/** True if all of these can reach each other. */
+export function isWhole(now: Picture, [first, ...rest]: readonly NodeId[]): boolean {
+  return first !== undefined && rest.every((node) => sideOf(now, first).includes(node))
+}
+
+/** True if every log is a prefix of the leader's, in the part that is drawn. */
+export function doLogsAgree(now: Picture): boolean {
+  const leader = leaderIn(now)
+  if (leader === null) return false
+  const { first, cells } = leader.log
+  const isAsTheirs = ({ log }: DrawnNode): boolean =>
+    log.cells.every(({ term }, k) => log.first + k < first || cells[log.first + k - first]?.term === term)
+  return now.nodes.every((node) => node.state !== 'up' || isAsTheirs(node))
+}

@@ -1,0 +1,156 @@
+/** Recordings as text, for saving and opening files. A file that is opened may come from anybody, so everything is checked. */
+import * as v from 'valibot'
+import type { Message } from '../../../shared/raft/messages.ts'
+import { LIMITS } from '../../../shared/limits.ts'
+import { CELLS_MAX } from '../../../shared/trace/node-view.ts'
+import type { Recording } from '../../../shared/trace/types.ts'
+
+export type OpenedRecording = { readonly ok: true; readonly recording: Recording } | { readonly ok: false; readonly why: string }
+
+/** JSON, to be saved as it is. */
+export function writeRecording(recording: Recording): string {
+  return JSON.stringify(recording)
+}
+
+/**
+ * Reads any text as a recording. If it is none, returns a sentence for people that says why. Texts in a recording are untrusted: show
+ * them only as text.
+ */
+export function readRecording(text: string): OpenedRecording {
+  if (text.length > LIMITS.recordingText) return { ok: false, why: 'This file is too large for a recording.' }
+  let value: unknown
+  try {
+    value = JSON.parse(text)
+  } catch {
+    return { ok: false, why: 'This file is no recording, or only a part of one.' }
+  }
+  if (v.is(NEWER, value)) return { ok: false, why: 'A newer version of Flotilla wrote this recording.' }
+  const read = v.safeParse(RECORDING, value, { abortEarly: true })
+  if (read.success) return { ok: true, recording: read.output }
+  const place = v.getDotPath(read.issues[0])
+  return { ok: false, why: `This file is no recording${place === null ? '' : `: ${place.slice(0, PLACE_MAX)} is wrong`}.` }
+}
+
+/** Removes everything that people typed: items and names. */
+export function withoutWords(recording: Recording): Recording {
+  const people = recording.crew.map(({ person }) => person)
+  const crew = recording.crew.map(({ node, person }) => ({ node, person: `${people.indexOf(person)}`, name: '' }))
+  // Everything that people typed is in a field named `text`.
+  const emptied = JSON.stringify({ ...recording, crew }, (key, value: unknown) => (key === 'text' ? '' : value))
+  return JSON.parse(emptied) as Recording
+}
+
+const PLACE_MAX = 100
+/** Nodes that came and went in a long simulated run are included. */
+const NODES_MAX = 1_000
+const EVENTS_MAX = 100_000
+/** The most messages received or sent in one turn. */
+const NOTES_MAX = 10_000
+
+const NEWER = v.object({ version: v.pipe(v.number(), v.integer(), v.minValue(2)) })
+
+const listOf = <const T extends v.GenericSchema>(item: T, max: number) => v.pipe(v.array(item), v.maxLength(max))
+const words = v.pipe(v.string(), v.maxLength(LIMITS.itemText))
+const id = v.pipe(v.string(), v.maxLength(LIMITS.listName))
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
+const time = v.pipe(v.number(), v.finite())
+const nodes = listOf(id, NODES_MAX)
+
+const CELL = v.strictObject({
+  term: count,
+  kind: v.picklist(['noop', 'configuration', 'command', 'level', 'checksum']),
+  edit: v.nullable(id),
+  text: words,
+})
+
+const PORTRAIT = v.strictObject({
+  role: v.picklist(['follower', 'pre-candidate', 'candidate', 'leader']),
+  term: count,
+  votedFor: v.nullable(id),
+  leader: v.nullable(id),
+  votes: nodes,
+  deadline: v.nullable(time),
+  log: v.strictObject({ first: count, cells: listOf(CELL, CELLS_MAX) }),
+  commitIndex: count,
+  voters: nodes,
+})
+
+const { entries: drawn } = PORTRAIT
+const CHANGES = v.strictObject({
+  role: v.exactOptional(drawn.role),
+  term: v.exactOptional(drawn.term),
+  votedFor: v.exactOptional(drawn.votedFor),
+  leader: v.exactOptional(drawn.leader),
+  votes: v.exactOptional(drawn.votes),
+  deadline: v.exactOptional(drawn.deadline),
+  log: v.exactOptional(drawn.log),
+  commitIndex: v.exactOptional(drawn.commitIndex),
+  voters: v.exactOptional(drawn.voters),
+})
+
+/** The type makes sure that no message type is missing. */
+const MESSAGES = {
+  RequestVote: null,
+  RequestVoteReply: null,
+  AppendEntries: null,
+  AppendEntriesReply: null,
+  TimeoutNow: null,
+  Propose: null,
+  ProposeRefused: null,
+  Farewell: null,
+  ReadIndex: null,
+  ReadIndexReply: null,
+  InstallSnapshot: null,
+  InstallSnapshotReply: null,
+} as const satisfies Readonly<Record<Message['type'], null>>
+
+const NOTE = v.strictObject({
+  type: v.picklist(Object.keys(MESSAGES) as Message['type'][]),
+  from: id,
+  to: id,
+  term: count,
+  key: id,
+  entries: count,
+  yes: v.nullable(v.boolean()),
+})
+
+const DEED = v.variant('do', [
+  v.strictObject({ do: v.literal('cut'), some: nodes, others: nodes }),
+  v.strictObject({ do: v.literal('mend') }),
+  v.strictObject({ do: v.picklist(['pause', 'resume', 'crash', 'leave', 'open']), node: id }),
+  v.strictObject({ do: v.literal('slow'), node: id, by: time }),
+  v.strictObject({ do: v.literal('lose'), share: time }),
+  v.strictObject({ do: v.literal('add'), node: id, text: words }),
+])
+
+const EVENT = v.variant('is', [
+  v.strictObject({
+    at: time,
+    is: v.literal('turn'),
+    node: id,
+    heard: listOf(NOTE, NOTES_MAX),
+    said: listOf(NOTE, NOTES_MAX),
+    now: CHANGES,
+  }),
+  v.strictObject({ at: time, is: v.literal('asked'), node: id, edit: id, text: words }),
+  v.strictObject({ at: time, is: v.literal('gone'), node: id }),
+  v.strictObject({ at: time, is: v.literal('deed'), deed: DEED }),
+])
+
+const PICTURE = v.strictObject({
+  at: time,
+  nodes: listOf(v.strictObject({ ...PORTRAIT.entries, id, timerSince: time, state: v.picklist(['up', 'paused', 'gone']) }), NODES_MAX),
+  flights: listOf(v.strictObject({ ...NOTE.entries, left: time, arrives: v.nullable(time) }), EVENTS_MAX),
+  edits: listOf(v.strictObject({ id, text: words, askedOf: id, agreed: v.boolean() }), EVENTS_MAX),
+  faults: listOf(DEED, EVENTS_MAX),
+})
+
+const RECORDING: v.GenericSchema<unknown, Recording> = v.strictObject({
+  version: v.literal(1),
+  crew: listOf(v.strictObject({ node: id, person: id, name: id }), NODES_MAX),
+  from: PICTURE,
+  events: v.pipe(
+    listOf(EVENT, EVENTS_MAX),
+    v.check((events) => events.every(({ at }, k) => k === 0 || at >= events[k - 1]!.at)),
+  ),
+})

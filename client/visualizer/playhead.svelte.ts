@@ -1,0 +1,261 @@
+/**
+ * The moment that is shown, and how it moves: from sentence to sentence, or continuously. Playback is slowed down. The fastest message
+ * under way takes 0.6 s. A time without messages takes 0.6 s, or 2 s without a leader, because the timers are then worth watching. The
+ * displayed time is always the true one.
+ */
+import type { Millis } from '../../shared/raft/types.ts'
+import type { Sentence } from './playback/narrator.ts'
+import type { Picture } from '../../shared/trace/types.ts'
+import type { Source, FilmStop } from './source.ts'
+
+const SEEN_MS = 600
+const WAITED_MS = 2_000
+/** How long a lost message is under way. */
+const LOST_MS: Millis = 20
+/** The least latency that is assumed. Within one machine it is too short to be measured. */
+const SHORTEST_MS: Millis = 0.2
+/** When more becomes known of real tabs, their sentences move by less than this. */
+const MOVED_MS: Millis = 1_000
+/** If a frame comes later than this, playback does not jump ahead. */
+const FRAME_MAX_MS = 100
+
+interface Span {
+  readonly from: Millis
+  readonly to: Millis
+}
+
+export class Playhead {
+  readonly #source: Source
+  #at = $state<Millis>(0)
+  /** The index of the last stop that was reached. Several may have the same moment. */
+  #stop = $state(0)
+  /** The furthest stop that was reached. Later ones have not been shown yet. */
+  #furthest = $state(0)
+  #seen = $state<Millis>(0)
+  #runs = $state<'no' | 'to-next' | 'on'>('no')
+  /** Plays in real time. */
+  isFast = $state(false)
+  /** The stop at which playback ends. */
+  #goal = 0
+  /** The sentence of the stop that was reached last. */
+  #here: Pick<Sentence, 'at' | 'text'> | null = null
+  #calm: Span | null = null
+  #frame = 0
+  #drawnAt = 0
+
+  constructor(source: Source) {
+    this.#source = source
+    this.#at = source.film.begins
+    this.#seen = this.#at
+  }
+
+  readonly picture = $derived.by((): Picture => {
+    void this.#source.until
+    return this.#source.film.pictureAt(this.#at)
+  })
+
+  get at(): Millis {
+    return this.#at
+  }
+
+  /** The latest moment that was shown. */
+  get seen(): Millis {
+    return this.#seen
+  }
+
+  get runs(): 'no' | 'to-next' | 'on' {
+    return this.#runs
+  }
+
+  /**
+   * The moment that screen readers are told. While it moves, that is the one of the last sentence: if every frame were a change, they
+   * would drop the sentences.
+   */
+  get toldAt(): Millis {
+    return this.#runs === 'no' ? this.#at : (this.#source.stops[this.#stop]?.at ?? this.#at)
+  }
+
+  get isPlaying(): boolean {
+    return this.#runs === 'on'
+  }
+
+  get isFirst(): boolean {
+    return this.#stop === 0 && this.#at <= (this.#source.stops[0]?.at ?? this.#at)
+  }
+
+  /** True if there is something that has not been shown yet. */
+  get hasNews(): boolean {
+    return this.#source.stops.some((_, nth) => nth > this.#stop && !this.#isRepeated(nth))
+  }
+
+  get stop(): number {
+    return this.#stop
+  }
+
+  /** The index of the current sentence in `told`. */
+  get sentence(): number {
+    return this.#source.stops[this.#stop]?.sentence ?? 0
+  }
+
+  readonly told = $derived.by((): readonly Sentence[] =>
+    this.#source.told.slice(0, (this.#source.stops[this.#furthest]?.sentence ?? 0) + 1),
+  )
+
+  toggle(): void {
+    if (this.isPlaying) this.pause()
+    else this.play()
+  }
+
+  play(): void {
+    this.#run('on')
+  }
+
+  pause(): void {
+    cancelAnimationFrame(this.#frame)
+    this.#runs = 'no'
+  }
+
+  /** Plays to the next new sentence. Jumps there if it is already playing, or with `leaps`. */
+  next(leaps = false): void {
+    const goal = this.#runs === 'to-next' ? this.#goal : this.#newsAfter(this.#stop)
+    const next = this.#source.stops[goal]
+    if (next !== undefined && (leaps || this.#runs === 'to-next' || next.at <= this.#at)) return this.#settle(goal)
+    this.#goal = goal
+    this.#run('to-next')
+  }
+
+  /** Goes to the previous sentence, or to the beginning. */
+  back(): void {
+    const here = this.#source.stops[this.#stop]
+    if (here !== undefined && this.#at > here.at) return this.#settle(this.#stop)
+    let stop = Math.max(0, this.#stop - 1)
+    while (stop > 0 && this.#isRepeated(stop)) stop--
+    this.#settle(stop)
+  }
+
+  goToSentence(sentence: number): void {
+    const stop = this.#source.stops.findIndex((one) => one.sentence === sentence)
+    if (stop >= 0) this.#settle(stop)
+  }
+
+  first(): void {
+    this.#settle(0)
+  }
+
+  /** Goes to the latest moment that was shown. */
+  last(): void {
+    this.go(this.#seen)
+  }
+
+  go(at: Millis): void {
+    this.pause()
+    this.#calm = null
+    this.#at = Math.min(this.#seen, Math.max(this.#source.film.begins, at))
+    this.#stop = Math.max(
+      0,
+      this.#source.stops.findLastIndex((stop) => stop.at <= this.#at),
+    )
+    this.#note()
+  }
+
+  /** The film was replaced by one that knows more. Stays at the same sentence, or goes on as before. */
+  stay(): void {
+    const [runs, here] = [this.#runs, this.#here]
+    const isNear = (at: Millis): boolean => here !== null && Math.abs(at - here.at) < MOVED_MS
+    const same = this.#source.told.filter(({ at, text }) => text === here?.text && isNear(at))
+    const [again] = same.toSorted((a, b) => Math.abs(a.at - here!.at) - Math.abs(b.at - here!.at))
+    this.go(again === undefined ? this.#at : again.at + (this.#at - here!.at))
+    if (runs === 'on') this.play()
+    if (runs === 'to-next') this.next()
+  }
+
+  #note(): void {
+    this.#here = this.#source.told[this.#source.stops[this.#stop]?.sentence ?? -1] ?? null
+  }
+
+  /** Allows going to any moment. With `isLive` it goes to the end and follows new events. */
+  reveal(isLive: boolean): void {
+    this.#furthest = Math.max(0, this.#source.stops.length - 1)
+    this.#seen = this.#source.until
+    if (isLive) this.go(this.#seen)
+  }
+
+  /** The next stop with news. A repeated round of heartbeats counts only if nothing else follows. */
+  #newsAfter(stop: number): number {
+    const news = this.#source.stops.findIndex((_, nth) => nth > stop && !this.#isRepeated(nth))
+    return news < 0 ? stop + 1 : news
+  }
+
+  #isRepeated(stop: number): boolean {
+    const [before, here] = [this.#source.stops[stop - 1], this.#source.stops[stop]]
+    return before !== undefined && before.sentence === here?.sentence && before.chapter === here.chapter
+  }
+
+  /** The film has changed from here on. */
+  forget(): void {
+    this.#seen = this.#at
+    this.#furthest = this.#stop
+    this.#calm = null
+  }
+
+  #settle(stop: number): void {
+    this.pause()
+    this.#calm = null
+    this.#reach(stop, this.#source.stops[stop]!.at)
+  }
+
+  #reach(stop: number, at: Millis): void {
+    const isNew = stop !== this.#stop
+    this.#stop = stop
+    if (isNew) this.#note()
+    this.#at = at
+    this.#furthest = Math.max(this.#furthest, stop)
+    this.#seen = Math.max(this.#seen, at)
+    this.#source.want(at)
+  }
+
+  #run(how: 'to-next' | 'on'): void {
+    cancelAnimationFrame(this.#frame)
+    this.#runs = how
+    this.#drawnAt = performance.now()
+    this.#source.want(this.#at)
+    this.#frame = requestAnimationFrame((now) => this.#draw(now))
+  }
+
+  #draw(now: number): void {
+    const passed = Math.min(FRAME_MAX_MS, Math.max(0, now - this.#drawnAt))
+    this.#drawnAt = now
+    const to = Math.min(this.#at + passed * this.#pace(), this.#source.until)
+    if (this.#advance(to) || (this.#source.isWhole === true && to >= this.#source.until)) return this.pause()
+    this.#frame = requestAnimationFrame((next) => this.#draw(next))
+  }
+
+  /** Moves to a time, past all stops on the way. Returns true if playback ends at one of them. */
+  #advance(to: Millis): boolean {
+    let next: FilmStop | undefined
+    while ((next = this.#source.stops[this.#stop + 1]) !== undefined && next.at <= to) {
+      this.#reach(this.#stop + 1, next.at)
+      if (next.halts || (this.#runs === 'to-next' && this.#stop >= this.#goal)) return true
+    }
+    this.#reach(this.#stop, Math.max(this.#at, to))
+    return false
+  }
+
+  /** How many milliseconds of the recording pass in a millisecond of playback. */
+  #pace(): number {
+    if (this.isFast) return 1
+    const under = this.picture.flights.map(({ left, arrives }) => (arrives === null ? LOST_MS : arrives - left))
+    if (under.length > 0) {
+      this.#calm = null
+      return Math.max(SHORTEST_MS, Math.min(...under)) / SEEN_MS
+    }
+    if (this.#calm === null || this.#calm.to <= this.#at) this.#calm = { from: this.#at, to: this.#endOfCalm() }
+    const isLed = this.picture.nodes.some(({ role, state }) => role === 'leader' && state === 'up')
+    return Math.max(SHORTEST_MS, this.#calm.to - this.#calm.from) / (isLed ? SEEN_MS : WAITED_MS)
+  }
+
+  #endOfCalm(): Millis {
+    const next = this.#source.film.events.find((event) => event.at > this.#at && event.is === 'turn' && event.said.length > 0)
+    return next?.at ?? this.#source.until
+  }
+}

@@ -1,0 +1,65 @@
+/** What the tools do to the chosen nodes. */
+import type { NodeId } from '../../shared/raft/types.ts'
+import type { PracticeDeed, Picture } from '../../shared/trace/types.ts'
+import { TOOLS } from './messages-text.ts'
+import type { SignName } from './icons.ts'
+
+export interface Tool {
+  readonly sign: SignName
+  readonly words: string
+  /** Empty if the tool cannot be used on these nodes. */
+  readonly deeds: readonly PracticeDeed[]
+}
+
+const SLOW_MS = 100
+const LOSS = 1 / 3
+/** Items that are added if no text was typed. */
+const ITEMS = ['Rope', 'Kite', 'Tent', 'Oats', 'Torch', 'Lamp', 'Soap', 'Salt', 'Tea', 'Map']
+
+/** In the order of drawing. Tools that need no boats come last. */
+export function toolsFor(
+  picture: Picture,
+  chosen: ReadonlySet<NodeId>,
+): { readonly ofBoats: readonly Tool[]; readonly ofAll: readonly Tool[] } {
+  const { nodes, faults } = picture
+  const some = nodes.filter(({ id }) => chosen.has(id))
+  const others = nodes.filter(({ id }) => !chosen.has(id)).map(({ id }) => id)
+  const ids = some.map(({ id }) => id)
+  const up = some.filter(({ state }) => state === 'up').map(({ id }) => id)
+  const away = some.filter(({ state }) => state === 'gone').map(({ id }) => id)
+  const paused = some.filter(({ state }) => state === 'paused').map(({ id }) => id)
+  const slow = ids.filter((id) => faults.some((fault) => fault.do === 'slow' && fault.node === id))
+  const areSlow = ids.length > 0 && slow.length === ids.length
+  const losing = faults.some((fault) => fault.do === 'lose')
+  const running = away.length === 0 ? [...up, ...paused] : []
+  const each = (nodes: readonly NodeId[], what: 'pause' | 'resume' | 'crash' | 'leave' | 'open'): readonly PracticeDeed[] =>
+    nodes.map((node) => ({ do: what, node }))
+  return {
+    ofBoats: [
+      { sign: 'part', words: TOOLS.partition, deeds: ids.length > 0 && others.length > 0 ? [{ do: 'cut', some: ids, others }] : [] },
+      { sign: 'cut', words: TOOLS.cut, deeds: ids.length === 2 ? [{ do: 'cut', some: [ids[0]!], others: [ids[1]!] }] : [] },
+      paused.length > 0
+        ? { sign: 'play', words: TOOLS.resume, deeds: each(paused, 'resume') }
+        : { sign: 'pause', words: TOOLS.pause, deeds: each(up, 'pause') },
+      {
+        sign: 'slow',
+        words: areSlow ? TOOLS.quick : TOOLS.slow,
+        deeds: ids.map((node) => ({ do: 'slow', node, by: areSlow ? 0 : SLOW_MS })),
+      },
+      away.length > 0
+        ? { sign: 'open', words: TOOLS.open, deeds: each(away, 'open') }
+        : { sign: 'crash', words: TOOLS.crash, deeds: each(running, 'crash') },
+      { sign: 'leave', words: TOOLS.leave, deeds: each(running, 'leave') },
+      { sign: 'plus', words: TOOLS.add, deeds: up.map((node, nth) => ({ do: 'add', node, text: freshItem(picture, nth) })) },
+    ],
+    ofAll: [
+      { sign: 'lose', words: losing ? TOOLS.loseNone : TOOLS.lose, deeds: [{ do: 'lose', share: losing ? 0 : LOSS }] },
+      { sign: 'mend', words: TOOLS.mend, deeds: faults.length > 0 ? [{ do: 'mend' }] : [] },
+    ],
+  }
+}
+
+function freshItem({ edits }: Picture, nth: number): string {
+  const unused = ITEMS.filter((item) => edits.every(({ text }) => text !== item))
+  return unused[nth] ?? `Item ${edits.length + nth + 1}`
+}

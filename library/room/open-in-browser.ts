@@ -1,0 +1,45 @@
+/** `openRoom` in a web page. */
+import ClockWorker from '../../client/tab/clock-worker.ts?worker&inline'
+import { pageSources, TabClock } from '../../shared/adapters/clock.ts'
+import { openMesh, type OpenMeshOptions } from '../../client/network/open-mesh.ts'
+import { openInTab } from '../../client/tab/open-in-tab.ts'
+import { portsOfBrowser, type Ports } from '../../client/tab/ports.ts'
+import { linkTo, nameInAddress, secretIn } from './link.ts'
+import { forgetUnused, notesOfPage } from './room-metadata.ts'
+import { openRoomIn, type RoomPlace, type SomeOptions } from './open.ts'
+import type { SomeRoom } from './room-handle.ts'
+import { serverOfPage } from './server-address.ts'
+import type { OpenRoom } from './types.ts'
+
+/** Of this page, for all of its rooms. */
+let portsOfPage: Ports | null = null
+
+export const openRoom: OpenRoom = (options) => open(options as unknown as SomeOptions) as Promise<never>
+
+async function open(options: SomeOptions): Promise<SomeRoom> {
+  const ports = (portsOfPage ??= portsOfBrowser(new TabClock(pageSources(() => new ClockWorker()))))
+  // Signaling within this process is for Node.
+  const signalingUrl = serverOfPage(options.server as string | undefined)
+  const reaching = { signalingUrl, admits: () => false, openMesh: async (given: OpenMeshOptions) => openMesh(given) }
+  const place: RoomPlace = {
+    ports,
+    notes: notesOfPage,
+    server: signalingUrl,
+    secret: secretIn(options.link),
+    linkTo,
+    async open(about, begin) {
+      const unnamed = options.link === undefined ? nameInAddress(about.secret) : () => {}
+      const opened = await openInTab(ports, { ...reaching, ...about }, (given) => begin(given))
+      return {
+        ...opened,
+        async leave() {
+          unnamed()
+          opened.leave()
+        },
+      }
+    },
+  }
+  const room = await openRoomIn(place, options)
+  void forgetUnused(ports).catch(() => {}) // Tried again when the next room is opened.
+  return room
+}

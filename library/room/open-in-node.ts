@@ -1,0 +1,80 @@
+/**
+ * `openRoom` in Node: an app's own server, which is always there, a bot, or a test. It has no page, and reaches the others over the signaling
+ * server.
+ */
+import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
+import { introducedAt } from '../../shared/adapters/signaling-client.ts'
+import type { RoomInFolder } from '../../server/keeper/room-store.ts'
+import { seatedBy } from '../../server/keeper/local-signaling.ts'
+import { ServerMember } from '../../server/keeper/headless-member.ts'
+import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
+import { isSecret } from '../../shared/wire/share-link.ts'
+import { systemClock } from '../../shared/adapters/clock.ts'
+import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
+import { NodeMember, type StartMember } from './node-member.ts'
+import { openRoomIn, type RoomPlace, type SomeOptions } from './open.ts'
+import type { SomeRoom } from './room-handle.ts'
+import { serverFolder } from './server-address.ts'
+import type { OpenRoom } from './types.ts'
+
+export const openRoom: OpenRoom = (options) => open(options as unknown as SomeOptions) as Promise<never>
+
+async function open(options: SomeOptions): Promise<SomeRoom> {
+  const { link = '', server = ROOMS, folder } = options
+  const { page, secret } = readAddress(link)
+  const url = typeof server === 'string' ? serverFolder(server, page) : page
+  const { opening, latest, note, close } = folder === undefined ? inMemory(secret === null) : await inFolder(folder)
+  const { ports } = opening
+  const place: RoomPlace = {
+    ports,
+    notes: new Map(),
+    server: url,
+    secret: secret ?? latest,
+    linkTo: (named) => new URL(`#${named}`, page).href,
+    async open(about, begin) {
+      const reaching =
+        typeof server === 'string'
+          ? { introduceBy: introducedAt(url, ports.clock), isInServer: false }
+          : { introduceBy: (request: JoinRequest) => seatedBy(server.takeSeat, request, ports.clock, () => {}), isInServer: true }
+      const start: StartMember = (storage, inTrouble) =>
+        ServerMember.open({ ...about, ...reaching, keeps: folder !== undefined, inTrouble, opening: storage }, begin)
+      const member = await NodeMember.open(start, opening, folder === undefined ? null : () => inFolder(folder))
+      await note(member.room, about.secret)
+      return {
+        room: member.room,
+        get life() {
+          return member.life
+        },
+        leave: () => member.close().then(close),
+      }
+    },
+  }
+  return openRoomIn(place, options).catch(async (error: unknown) => {
+    opening.release()
+    await close()
+    throw error
+  })
+}
+
+/** Whoever begins a room must vote. A member that only joins one does not, because what it has ends with its process. */
+function inMemory(votes: boolean): RoomInFolder {
+  const clock = systemClock()
+  const locks = votes ? new MemoryMachine(clock).open() : null
+  const opening = { ports: { ...portsInMemory(clock), locks }, release() {} }
+  return { opening, latest: null, note: async () => {}, close: async () => clock.close() }
+}
+
+/** Only members with a folder load the database. */
+async function inFolder(folder: string): Promise<RoomInFolder> {
+  const { useFolder } = await import('../../server/keeper/room-store.ts')
+  return useFolder(folder)
+}
+
+function readAddress(link: string): { readonly page: string; readonly secret: string | null } {
+  const [page = '', secret = ''] = link.split('#')
+  if (!URL.canParse(page))
+    throw new Error(`In Node, openRoom needs the address of a page as its \`link\`, for example http://localhost:3000/. It has "${link}".`)
+  if (secret !== '' && !isSecret(secret))
+    throw new Error(`"${link}" is no link of a room. Copy the whole link, or give only what is before the # for a new room.`)
+  return { page, secret: secret === '' ? null : secret }
+}

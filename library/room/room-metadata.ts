@@ -1,0 +1,34 @@
+/** What this browser remembers of its rooms, outside their databases. */
+import { forgetList } from '../../client/tab/delete-list.ts'
+import { nodeLock } from '../../shared/supervisor/held-locks.ts'
+import type { LifePorts } from '../../shared/supervisor/options.ts'
+import { openAt, type Notes } from './known-people.ts'
+
+const KEY = 'flotilla-room:'
+const FORGOTTEN_MS = 30 * 24 * 60 * 60 * 1_000
+
+/** Nothing is remembered where the browser blocks the data of the page. */
+export const notesOfPage: Notes = {
+  get: (room) => attempt(() => localStorage.getItem(KEY + room)),
+  set: (room, text) => attempt(() => localStorage.setItem(KEY + room, text)),
+}
+
+/** Deletes what this browser has of rooms that nobody has opened here for 30 days. */
+export async function forgetUnused(ports: LifePorts): Promise<void> {
+  for (const key of attempt(() => Object.keys(localStorage)) ?? []) {
+    if (!key.startsWith(KEY) || Date.now() - openAt(localStorage.getItem(key)) < FORGOTTEN_MS) continue
+    const room = key.slice(KEY.length)
+    const [nodes, held] = await Promise.all([ports.registry.nodes(room), ports.locks?.held()])
+    if (nodes.some(({ node }) => held?.has(nodeLock(node)) === true)) continue
+    await forgetList(ports, room)
+    localStorage.removeItem(key)
+  }
+}
+
+function attempt<T>(run: () => T): T | undefined {
+  try {
+    return run()
+  } catch {
+    return undefined
+  }
+}

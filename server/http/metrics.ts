@@ -1,0 +1,79 @@
+/** What `GET /metrics` answers, for Prometheus. Only this file uses prom-client. */
+import { Counter, Gauge, Registry } from 'prom-client'
+import { PROBLEM_KINDS, type Problems } from '../problems.ts'
+import { tabCount, type Rooms } from '../signaling/rooms.ts'
+
+export interface MetricSources {
+  readonly rooms: Rooms
+  /** How often each event happened. Refusals begin with `refused:`. */
+  readonly counts: () => Readonly<Record<string, number>>
+  /** Null if this server is not meant to keep lists. Its keeper is null while the folder cannot be used. */
+  readonly service: { readonly keeper: { readonly size: number; readonly open: number } | null } | null
+  readonly problems: Problems
+  /** How often each failure was logged. */
+  readonly failures: ReadonlyMap<string, number>
+}
+
+export interface Metrics {
+  readonly contentType: string
+  text(): Promise<string>
+}
+
+/** Everything is read when somebody asks. */
+export function metricsOf({ rooms, service, problems, failures, ...measured }: MetricSources): Metrics {
+  const registry = new Registry()
+  const gauge = (name: string, help: string, value: () => number): void => {
+    registry.registerMetric(
+      new Gauge({
+        name,
+        help,
+        registers: [],
+        collect() {
+          this.set(value())
+        },
+      }),
+    )
+  }
+  const counter = (name: string, help: string, values: () => Iterable<readonly [kind: string, value: number]>): void => {
+    registry.registerMetric(
+      new Counter({
+        name,
+        help,
+        labelNames: ['kind'],
+        registers: [],
+        collect() {
+          this.reset()
+          for (const [kind, value] of values()) this.inc({ kind }, value)
+        },
+      }),
+    )
+  }
+  gauge('flotilla_rooms', 'Lists that somebody has open', () => rooms.size)
+  gauge('flotilla_tabs', 'Tabs that are connected', () => tabCount(rooms))
+  if (service !== null) {
+    gauge('flotilla_kept_lists', 'Lists that this server keeps', () => service.keeper?.size ?? 0)
+    gauge('flotilla_kept_lists_open', 'Kept lists that somebody has open', () => service.keeper?.open ?? 0)
+  }
+  const refused = 'refused:'
+  counter('flotilla_refusals_total', 'Requests that were refused, by reason', () =>
+    Object.entries(measured.counts()).flatMap(([event, count]) =>
+      event.startsWith(refused) ? [[event.slice(refused.length), count] as const] : [],
+    ),
+  )
+  counter('flotilla_events_total', 'Connections, introductions, relayed signals and their bytes', () =>
+    Object.entries(measured.counts()).filter(([event]) => !event.startsWith(refused)),
+  )
+  counter('flotilla_failures_total', 'Failures of the keeper and its disk, by log event', () => failures)
+  registry.registerMetric(
+    new Gauge({
+      name: 'flotilla_problems',
+      help: 'What is wrong now: 1, or the number of lists concerned',
+      labelNames: ['kind'],
+      registers: [],
+      collect() {
+        for (const kind of PROBLEM_KINDS) this.set({ kind }, problems.count(kind))
+      },
+    }),
+  )
+  return { contentType: registry.contentType, text: () => registry.metrics() }
+}

@@ -1,0 +1,224 @@
+/**
+ * Serves the built page. All files under `dist` are read once at the start, so a running server stays whole while a build replaces them.
+ * Paths that were not read cannot be requested, however they are written. (`sirv` opens a file at each request, and ends the server if it is
+ * gone.)
+ */
+import { createHash } from 'node:crypto'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { extname, join, relative, sep } from 'node:path'
+import { brotliCompressSync, gzipSync } from 'node:zlib'
+
+/** Each as the header `accept-encoding` calls it, the smallest first. */
+const ENCODINGS = ['br', 'gzip'] as const
+
+interface Asset {
+  readonly body: Buffer
+  readonly encoded: { readonly [encoding in (typeof ENCODINGS)[number]]?: Buffer }
+  /** Of its content. */
+  readonly hash: string
+  readonly headers: Readonly<Record<string, string>>
+  /** What the policy says of the scripts in a page. */
+  readonly scripts?: string
+}
+
+/** Answers requests for the library for rooms, which lies in this folder. */
+export function readLibrary(dist: string): Site {
+  const file = join(dist, ROOM)
+  const asset = readAsset(readFileSync(file), ROOM, statSync(file + BROTLI, { throwIfNoEntry: false }) === undefined ? null : file + BROTLI)
+  return { serve: (request, response) => serveAsset(request, response, asset) }
+}
+
+export interface Site {
+  /** Answers every request. */
+  serve(request: IncomingMessage, response: ServerResponse): void
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.json': 'application/json',
+  '.map': 'application/json',
+  '.webmanifest': 'application/manifest+json',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.ico': 'image/x-icon',
+  '.woff2': 'font/woff2',
+  '.txt': 'text/plain; charset=utf-8',
+}
+/** The library for rooms. Pages of other origins may import it. */
+const ROOM = '/room.js'
+const ANYWHERE = { 'access-control-allow-origin': '*' }
+const COMPRESSED = /^(?:text\/|application\/|image\/svg)/
+/** The build writes files with this ending beside large ones (`scripts/compressed.ts`). */
+const BROTLI = '.br'
+/** Compressing more than this by Brotli would delay the start. */
+const SMALL_BYTES = 10_000
+/** Files whose names contain a hash of their content, so they never change. */
+const HASHED = /^\/assets\/.*-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/
+
+/** The http and https origins among these words. WebSockets use the same ones. */
+export function originsOf(words: readonly string[]): readonly string[] {
+  return words.flatMap((word) => (URL.canParse(word) && /^(?:https?|wss?):$/.test(new URL(word).protocol) ? [httpOrigin(word)] : []))
+}
+
+const httpOrigin = (url: string): string => new URL(url).origin.replace(/^ws/, 'http')
+
+/**
+ * Allows only this server. `connectTo` adds the origin of another signaling server, for http and for WebSockets, because one does not
+ * include the other.
+ */
+export function contentSecurityPolicy(connectTo: readonly string[] = []): string {
+  const origins = originsOf(connectTo)
+  return [
+    `default-src 'self'`,
+    `connect-src ${[...new Set(["'self'", ...connectTo, ...origins, ...origins.map((origin) => origin.replace(/^http/, 'ws'))])].join(' ')}`,
+    `img-src 'self' data:`,
+    `font-src 'self' data:`,
+    `style-src 'self'`,
+    // Inline style attributes position rows and boats. They cannot load or run anything.
+    `style-src-attr 'unsafe-inline'`,
+    `object-src 'none'`,
+    `base-uri 'none'`,
+    `form-action 'self'`,
+    `frame-ancestors 'none'`,
+  ].join('; ')
+}
+
+/** What the page is told by its server, each as a `<meta>` of that name. Null is left out. */
+interface PageSettings {
+  /** The origin of the signaling server, if it is another one. */
+  readonly signaling: string | null
+  /** The https address of this page, or an https port of the same host. */
+  readonly secure: string | number | null
+}
+
+export function readSite(dist: string, policy: string, told: PageSettings): Site {
+  const assets = readAssets(dist, told)
+  return {
+    serve(request, response) {
+      const asset = assets.get(pathOf(request))
+      const headers = securityHeaders(policy + (asset?.scripts ?? assets.get('/')?.scripts ?? ''))
+      for (const [name, value] of Object.entries(headers)) response.setHeader(name, value)
+      if (request.method !== 'GET' && request.method !== 'HEAD') return end(response, 405, 'This address can only be read.\n')
+      if (asset !== undefined) return serveAsset(request, response, asset)
+      if (assets.size === 0) return end(response, 503, 'The page is not built yet: npm run build\n')
+      return end(response, 404, 'Nothing here.\n')
+    },
+  }
+}
+
+/** Allows the scripts that stand in a page itself, and no others, by the hashes of their texts. Rooms have a Worker without a file. */
+function ownScripts(page: string): string {
+  const scripts = [...page.matchAll(/<script(?: type="module")?>([^]*?)<\/script>/g)]
+  const hashes = scripts.map(([, script]) => `'sha256-${createHash('sha256').update(script!).digest('base64')}'`)
+  const workers = page.includes(`flotilla${ROOM}`) ? `; worker-src 'self' blob:` : ''
+  return hashes.length === 0 ? '' : `; script-src 'self' ${hashes.join(' ')}${workers}`
+}
+
+function securityHeaders(policy: string): Readonly<Record<string, string>> {
+  return { flotilla: 'page', 'content-security-policy': policy, 'x-content-type-options': 'nosniff', 'referrer-policy': 'no-referrer' }
+}
+
+function readAssets(dist: string, told: PageSettings): ReadonlyMap<string, Asset> {
+  const assets = new Map<string, Asset>()
+  const files = filesUnder(dist)
+  for (const file of files) {
+    const path = `/${relative(dist, file).split(sep).join('/')}`
+    if (path.endsWith(BROTLI)) continue
+    const body = readFileSync(file)
+    const asset = readAsset(path === '/index.html' ? telling(body, told) : body, path, files.includes(file + BROTLI) ? file + BROTLI : null)
+    assets.set(path, asset)
+    if (path.endsWith('/index.html')) assets.set(path.slice(0, -'index.html'.length), asset)
+  }
+  return assets
+}
+
+function filesUnder(folder: string): readonly string[] {
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) return []
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name))
+}
+
+/** Read by `client/network/open-mesh.ts` and `client/state/notices.ts`. */
+function telling(page: Buffer, told: PageSettings): Buffer {
+  const metas = Object.entries(told).flatMap(([name, content]) =>
+    // In a normalised address, `&` is the only character that HTML treats specially.
+    content === null ? [] : [`<meta name="${name}" content="${String(content).replaceAll('&', '&amp;')}" />`],
+  )
+  const start = /^\s*<!doctype html>\s*(?:<html[^>]*>\s*)?(?:<head>)?/i
+  return Buffer.from(page.toString('utf8').replace(start, (head) => head + metas.join('')))
+}
+
+/** `compressed`: the file with the body as Brotli, if there is one. */
+function readAsset(body: Buffer, path: string, compressed: string | null): Asset {
+  const type = TYPES[extname(path)] ?? 'application/octet-stream'
+  const cache = HASHED.test(path) ? 'public, max-age=31536000, immutable' : 'no-cache'
+  return {
+    body,
+    encoded: COMPRESSED.test(type) ? encodings(body, compressed) : {},
+    hash: createHash('sha256').update(body).digest('base64url').slice(0, 22),
+    headers: { 'content-type': type, 'cache-control': cache, vary: 'accept-encoding', ...(path === ROOM && ANYWHERE) },
+    ...(path.endsWith('.html') && { scripts: ownScripts(body.toString('utf8')) }),
+  }
+}
+
+function encodings(body: Buffer, compressed: string | null): Asset['encoded'] {
+  const gzip = gzipSync(body, { level: 9 })
+  if (compressed !== null) return { br: readFileSync(compressed), gzip }
+  return body.length > SMALL_BYTES ? { gzip } : { br: brotliCompressSync(body), gzip }
+}
+
+function serveAsset(request: IncomingMessage, response: ServerResponse, asset: Asset): void {
+  for (const [name, value] of Object.entries(asset.headers)) response.setHeader(name, value)
+  const accepted = acceptedBy(request)
+  const encoding = ENCODINGS.find((encoding) => accepted.includes(encoding) && asset.encoded[encoding] !== undefined)
+  const etag = `"${asset.hash}${encoding === undefined ? '' : `-${encoding}`}"`
+  response.setHeader('etag', etag)
+  if (isKnown(request, etag)) {
+    response.writeHead(304).end()
+    return
+  }
+  if (encoding !== undefined) response.setHeader('content-encoding', encoding)
+  const body = (encoding === undefined ? undefined : asset.encoded[encoding]) ?? asset.body
+  response.writeHead(200, { 'content-length': body.byteLength })
+  response.end(request.method === 'HEAD' ? undefined : body)
+}
+
+/** A proxy that compresses marks the tag as weak, which does not matter here (RFC 9110, 13.1.2). */
+function isKnown({ headers }: IncomingMessage, etag: string): boolean {
+  const tags = (headers['if-none-match'] ?? '').split(',').map((tag) => tag.trim().replace(/^W\//, ''))
+  return tags.includes(etag) || tags.includes('*')
+}
+
+/** The names of encodings. One with the quality 0 is not accepted. */
+function acceptedBy({ headers }: IncomingMessage): readonly string[] {
+  const offers = (headers['accept-encoding'] ?? '').split(',')
+  return offers.flatMap((offer) => (/;\s*q=0(?:\.0*)?\s*$/.test(offer) ? [] : [offer.split(';', 1)[0]!.trim().toLowerCase()]))
+}
+
+/**
+ * Where a link leads whose `#` some program has encoded. Browsers then send the secret, so this answer is not stored, and the server writes
+ * the secret nowhere. Null for all other addresses. `folder` ends in a slash.
+ */
+export function withItsHash(url: string, folder: string): string | null {
+  const hash = /%(?:25)*23/.exec(url)
+  if (hash === null) return null
+  const before = url.slice(0, hash.index)
+  const secret = url.slice(hash.index + hash[0].length)
+  // Parameters may have other texts with a `#`.
+  if (before.includes('?') && !/^[\w-]{22}/.test(secret)) return null
+  // Relative, because a proxy may have taken the folder off.
+  return `${`${before}/` === folder ? folder : './'}#${secret}`
+}
+
+/** Null bytes, `..` and percent signs need no checks, because only files that were read can be found. */
+export function pathOf(request: IncomingMessage): string {
+  return (request.url ?? '/').split(/[?#]/, 1)[0]!
+}
+
+function end(response: ServerResponse, status: number, text: string): void {
+  response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }).end(text)
+}

@@ -1,0 +1,68 @@
+/** A member on a server. It is one like any other, without a page: the same life, with its links over the signaling server. */
+import { meshInNode } from '../../shared/adapters/headless-mesh.ts'
+import type { Mesh } from '../../shared/mesh/mesh.ts'
+import { mintKeeper } from '../../shared/mesh/tab-id.ts'
+import type { Introduce } from '../../shared/mesh/types.ts'
+import { HeadlessMember, type HeadlessLife, type HeadlessPorts } from '../../shared/keeper/headless-member.ts'
+import type { LifeOptions } from '../../shared/supervisor/options.ts'
+import { openLink, type Living, type Opening } from '../../shared/supervisor/connect.ts'
+import { BUILD } from '../../shared/limits.ts'
+import type { JoinRequest } from '../../shared/signaling.ts'
+import type { OpenPorts } from './ports.ts'
+
+export { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/headless-member.ts'
+
+interface OpeningOnServer extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'shows'>, Pick<HeadlessPorts, 'inTrouble'> {
+  readonly opening: OpenPorts
+  readonly introduceBy: (request: JoinRequest) => Introduce
+  /** See MeshOptions. */
+  readonly isInServer: boolean
+  /** True for a keeper: it stores everything, and is there for a long time. */
+  readonly keeps: boolean
+}
+
+export class ServerMember<L extends HeadlessLife & Living> extends HeadlessMember<L> {
+  readonly room: string
+
+  private constructor(room: string, life: L, ports: HeadlessPorts) {
+    super(life, ports)
+    this.room = room
+  }
+
+  /** `begin` calls `changed` whenever something may have changed. */
+  static async open<L extends HeadlessLife & Living>(
+    { opening, introduceBy, isInServer, keeps, inTrouble, ...about }: OpeningOnServer,
+    begin: (options: LifeOptions, changed: () => void) => Promise<L>,
+  ): Promise<ServerMember<L>> {
+    const { ports } = opening
+    let member: ServerMember<L> | null = null
+    let isLeaving = false
+    const opened = await openLink<Mesh, L>(
+      {
+        ...about,
+        ports,
+        newTab: ({ signalKey }) => mintKeeper(signalKey, crypto.getRandomValues(new Uint8Array(12)), !isInServer),
+        connect: (tab, keys) => meshInNode(tab, keys, { clock: ports.clock, introduceBy, isInServer }),
+        watch: () => () => {},
+        build: BUILD,
+        device: 'server',
+        isSeen: () => keeps && !isLeaving,
+      },
+      (options) => begin(options, () => member?.update()),
+    )
+    member = new ServerMember(opened.room, opened.life, {
+      clock: ports.clock,
+      inTrouble,
+      beginLeaving() {
+        isLeaving = true
+      },
+      leave() {
+        opened.leave()
+        opened.mesh.close()
+        opening.release()
+      },
+    })
+    member.update()
+    return member
+  }
+}

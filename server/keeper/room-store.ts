@@ -1,0 +1,66 @@
+/** Folders with rooms, shared by everything in this process that opens the same one. */
+import { resolve } from 'node:path'
+import { systemClock } from '../../shared/adapters/clock.ts'
+import { reasonOf } from '../log.ts'
+import { Problems } from '../problems.ts'
+import { portsOn, type OpenPorts } from './ports.ts'
+import { KeeperStorage } from './storage.ts'
+
+interface Folder {
+  readonly openPorts: () => OpenPorts
+  /** How many members use it. */
+  users: number
+  close(): Promise<void>
+}
+
+export interface RoomInFolder {
+  readonly opening: OpenPorts
+  /** The room that was opened here last. Null if there is none. */
+  readonly latest: string | null
+  /** Makes this the latest one. */
+  note(this: void, room: string, secret: string): Promise<void>
+  /** Resolves once another process may use the folder. */
+  close(this: void): Promise<void>
+}
+
+const open = new Map<string, Folder>()
+const closing = new Map<string, Promise<void>>()
+
+export async function useFolder(given: string): Promise<RoomInFolder> {
+  const path = resolve(given)
+  await closing.get(path)
+  const folder = open.get(path) ?? begin(path)
+  open.set(path, folder)
+  folder.users++
+  const opening = folder.openPorts()
+  const { registry } = opening.ports
+  const close = async (): Promise<void> => {
+    if (--folder.users > 0) return
+    open.delete(path)
+    closing.set(path, folder.close())
+    await closing.get(path)
+    closing.delete(path)
+  }
+  const lists = await registry.lists().catch(async (error: unknown) => {
+    await close()
+    throw new Error(`The folder ${path} cannot be used: ${reasonOf(error)}.`, { cause: error })
+  })
+  return {
+    opening,
+    latest: lists[0]?.secret ?? null,
+    note: (room, secret) => registry.putList({ room, secret, name: '', visitedAt: Date.now(), items: 0, pending: 0, agreedAt: null }),
+    close,
+  }
+}
+
+function begin(path: string): Folder {
+  const problems = new Problems((event, { why } = {}) => {
+    if (why !== undefined) process.emitWarning(`${path}: ${why}`, { type: 'FlotillaWarning', code: event })
+  })
+  const [storage, clock] = [new KeeperStorage(path, problems), systemClock()]
+  const close = async (): Promise<void> => {
+    await storage.close()
+    clock.close()
+  }
+  return { openPorts: portsOn(storage, clock), users: 0, close }
+}

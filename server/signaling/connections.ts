@@ -1,0 +1,195 @@
+/**
+ * Limits the engine.io connections beneath the sockets: their number, and the bytes that they hold. A connection exists before its socket
+ * and can outlive it, so the limits for sockets do not cover it.
+ */
+import type { EventEmitter } from 'node:events'
+import { ServerResponse, type IncomingMessage } from 'node:http'
+import { LIMITS } from '../../shared/limits.ts'
+import type { ServerLimits } from './limits.ts'
+import { SendBuffers, type SendBuffer } from './send-buffers.ts'
+
+/** The server of engine.io, which emits `connection` with an EngineSocket. */
+interface Engine extends EventEmitter {
+  use(middleware: (request: IncomingMessage, response: unknown, next: () => void) => void): void
+}
+
+interface EngineSocket extends EventEmitter {
+  /** The handshake. */
+  readonly request: IncomingMessage
+  readonly transport: { readonly sid: string }
+  close(discard: boolean): void
+}
+
+interface ConnectionsOptions {
+  readonly limits: Pick<ServerLimits, 'connections' | 'addressConnections' | 'sendBuffers'>
+  readonly addressOf: (request: IncomingMessage) => string
+  /** A connection was closed for exceeding a limit. */
+  readonly dropped: (why: DropReason, address: string) => void
+}
+
+type DropReason = 'slow-reader' | 'too-large'
+
+interface Packet {
+  readonly type: string
+  readonly data?: unknown
+}
+
+/** Larger frames end the connection. Between signalBytes and this size the socket gets a refusal with a reason. */
+export const FRAME_BYTES = 4 * LIMITS.signalBytes
+/** About what a queued packet costs besides its data. */
+const PACKET_OVERHEAD = 256
+/** A client has at most a poll, a POST and a WebSocket in flight. */
+const OUTPUTS_MAX = 8
+/** How long a closed connection may take to write its last packets. */
+const LINGER_MS = 5_000
+
+export class Connections {
+  readonly #options: ConnectionsOptions
+  readonly #buffers: SendBuffers
+  readonly #bySession = new Map<string, Connection>()
+  readonly #countByAddress = new Map<string, number>()
+  /** The output of a handshake, until its connection exists. */
+  readonly #handshakes = new WeakMap<IncomingMessage, Output>()
+
+  constructor(options: ConnectionsOptions) {
+    this.#options = options
+    this.#buffers = new SendBuffers(options.limits.sendBuffers)
+  }
+
+  /** False if the server, or the address of this handshake, has too many connections. */
+  admits(request: IncomingMessage): boolean {
+    const { limits, addressOf } = this.#options
+    return this.#bySession.size < limits.connections && (this.#countByAddress.get(addressOf(request)) ?? 0) < limits.addressConnections
+  }
+
+  watch(engine: Engine): void {
+    engine.use((request, response, next) => {
+      const output = { stream: request.socket, response: response instanceof ServerResponse ? response : null }
+      // engine.io has parsed the query. Another parser could find another session in it.
+      const { sid = '' } = Reflect.get(request, '_query') as { readonly sid?: string }
+      if (sid === '') this.#handshakes.set(request, output)
+      else this.#bySession.get(sid)?.add(output)
+      next()
+    })
+    engine.on('connection', (socket: EngineSocket) => this.#open(socket))
+  }
+
+  #open(socket: EngineSocket): void {
+    const { addressOf, dropped } = this.#options
+    const address = addressOf(socket.request)
+    const { sid } = socket.transport
+    const connection = new Connection(socket, address, this.#buffers, (why) => dropped(why, address))
+    this.#bySession.set(sid, connection)
+    this.#countByAddress.set(address, (this.#countByAddress.get(address) ?? 0) + 1)
+    socket.once('close', () => {
+      this.#bySession.delete(sid)
+      const left = this.#countByAddress.get(address)! - 1
+      if (left > 0) this.#countByAddress.set(address, left)
+      else this.#countByAddress.delete(address)
+    })
+    connection.add(this.#handshakes.get(socket.request)!)
+  }
+}
+
+/** Where engine.io writes: a response to a poll, or a WebSocket, which has no response. */
+interface Output {
+  readonly stream: IncomingMessage['socket']
+  readonly response: ServerResponse | null
+}
+
+const isFinished = ({ stream, response }: Output): boolean => stream.destroyed || response?.writableFinished === true
+const unsentIn = ({ stream, response }: Output): number => (response ?? stream).writableLength
+
+function bytesIn({ data }: Packet): number {
+  if (typeof data === 'string') return data.length
+  return ArrayBuffer.isView(data) ? data.byteLength : 0
+}
+
+/** Its send buffer is the queue of engine.io, and whatever the kernel has not yet accepted from its outputs. */
+class Connection implements SendBuffer {
+  readonly address: string
+  readonly #socket: EngineSocket
+  readonly #buffers: SendBuffers
+  readonly #dropped: (why: DropReason) => void
+  readonly #outputs = new Set<Output>()
+  #queued = 0
+  /** The binary parts of the event that is arriving. socket.io holds them until the last one. */
+  #attachments = 0
+  #isDropped = false
+  /** Set once the connection has closed. */
+  #linger: NodeJS.Timeout | undefined
+
+  constructor(socket: EngineSocket, address: string, buffers: SendBuffers, dropped: (why: DropReason) => void) {
+    this.address = address
+    this.#socket = socket
+    this.#buffers = buffers
+    this.#dropped = dropped
+    socket.on('packetCreate', (packet: Packet) => {
+      this.#queued += PACKET_OVERHEAD + bytesIn(packet)
+      this.#update()
+    })
+    socket.on('flush', () => (this.#queued = 0))
+    socket.on('drain', this.#update)
+    socket.on('packet', (packet: Packet) => this.#received(packet))
+    socket.once('close', () => {
+      this.#queued = 0
+      this.#linger = setTimeout(() => this.#destroyOutputs(), LINGER_MS).unref()
+      this.#releaseIfDone()
+    })
+  }
+
+  add(output: Output): void {
+    const writer: EventEmitter = output.response ?? output.stream
+    this.#outputs.add(output)
+    writer.once('close', () => this.#releaseIfDone())
+    // Pings of WebSocket and probes of an upgrade are answered past the queue. Unlike `on`, this does not start the stream.
+    if (output.response === null) output.stream.prependListener('data', this.#update)
+    this.#update()
+    if (this.#outputs.size > OUTPUTS_MAX) this.discard()
+  }
+
+  size(): number {
+    let size = this.#queued
+    for (const output of this.#outputs) {
+      if (isFinished(output)) this.#outputs.delete(output)
+      else size += unsentIn(output)
+    }
+    return size
+  }
+
+  discard(): void {
+    this.#drop('slow-reader')
+  }
+
+  readonly #update = (): void => {
+    if (!this.#isDropped) this.#buffers.update(this)
+  }
+
+  #received(packet: Packet): void {
+    if (packet.type === 'message' && typeof packet.data === 'string') this.#attachments = 0
+    else this.#attachments += bytesIn(packet)
+    if (this.#attachments > FRAME_BYTES) this.#drop('too-large')
+  }
+
+  #drop(why: DropReason): void {
+    if (this.#isDropped) return
+    this.#isDropped = true
+    this.#dropped(why)
+    // Not at once: the caller may be in the middle of notifying a room, which closing would change.
+    queueMicrotask(() => {
+      this.#socket.close(true)
+      this.#destroyOutputs()
+    })
+  }
+
+  #releaseIfDone(): void {
+    if (this.#linger !== undefined && [...this.#outputs].every(isFinished)) this.#destroyOutputs()
+  }
+
+  #destroyOutputs(): void {
+    clearTimeout(this.#linger)
+    for (const output of this.#outputs) if (!isFinished(output)) output.stream.destroy()
+    this.#outputs.clear()
+    this.#buffers.remove(this)
+  }
+}

@@ -1,0 +1,25 @@
+/** The mesh of a member in Node, which has no WebRTC. It reaches the others over the signaling server. */
+import type { Clock, TabId } from '../host/ports.ts'
+import type { JoinRequest } from '../signaling.ts'
+import type { ListKeys } from '../wire/keys.ts'
+import { mintSecret } from '../wire/share-link.ts'
+import { keyedMesh } from '../mesh/secure-mesh.ts'
+import type { Mesh } from '../mesh/mesh.ts'
+import { neverOpens } from './null-channel.ts'
+import type { Introduce, OpenChannel } from '../mesh/types.ts'
+
+interface Options {
+  readonly clock: Clock
+  readonly introduceBy: (request: JoinRequest) => Introduce
+  /** See MeshOptions. */
+  readonly isInServer: boolean
+  /** For tests whose tabs have direct links. */
+  readonly openChannel?: OpenChannel
+}
+
+/** See `keyedMesh`. */
+export function meshInNode(tab: TabId, keys: ListKeys, { introduceBy, ...options }: Options): Mesh {
+  const token = mintSecret(crypto.getRandomValues(new Uint8Array(16)))
+  const introduce = introduceBy({ room: keys.room, tab, token })
+  return keyedMesh({ openChannel: neverOpens, ...options, tab, keys, introduce, admits: () => false, openNear: null })
+}

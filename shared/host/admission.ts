@@ -1,0 +1,171 @@
+/** Checks commands before the leader appends them: in order of seq, each once, and only those that the current level knows (C2). */
+import type { Message, ProposeRefused } from '../raft/messages.ts'
+import type { RaftNode } from '../raft/node.ts'
+import type { Input } from '../raft/step.ts'
+import type { RefusedProposal } from '../raft/step-context.ts'
+import type { Command, Index, Millis, NodeId, Term } from '../raft/types.ts'
+import { birthOf } from '../replica/session-name.ts'
+import type { HostedReplica, Completing } from './hosted-replica.ts'
+import { commonLevel } from './applier.ts'
+
+type Judge = Pick<HostedReplica<unknown>, 'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing' | 'onDemand'>
+
+export interface Admitted {
+  readonly inputs: readonly Input[]
+  /** Refusals for other nodes, and (`to` is null) for this tab's own clients. */
+  readonly refusals: readonly { readonly to: NodeId | null; readonly refusal: RefusedProposal }[]
+}
+
+/**
+ * Knows the newest seq of each session: from the state machine, and from the part of the log that is not applied yet. That part is read
+ * once a term and then as it grows.
+ */
+export class Gate {
+  readonly #replica: Judge
+  #term: Term = 0
+  #scanned: Index = 0
+  #appended = new Map<string, number>()
+  #editedBy: NodeId | null = null
+  #isLevelNeeded = false
+  /** After everything in the log, and after the commands of this turn, which may not enter it. */
+  #states: { readonly log: unknown; readonly turn: unknown } = { log: null, turn: null }
+
+  constructor(replica: Judge) {
+    this.#replica = replica
+  }
+
+  /** The node whose client sent the last command that was accepted. Null before the first. */
+  get editedBy(): NodeId | null {
+    return this.#editedBy
+  }
+
+  /** True once a command of this term has had to wait for the newest level. */
+  get isLevelNeeded(): boolean {
+    return this.#isLevelNeeded
+  }
+
+  /** Admits inputs, and sends every refusal on: to this tab's own clients, or as a message to another node. */
+  pass(
+    node: RaftNode,
+    inputs: readonly Input[],
+    own: (refusal: RefusedProposal) => void,
+    send: (message: Message) => void,
+  ): readonly Input[] {
+    const { inputs: admitted, refusals } = this.admit(node, inputs)
+    for (const { to, refusal } of refusals) {
+      if (to === null) own(refusal)
+      else send(refusalMessage(node, to, refusal))
+    }
+    return admitted
+  }
+
+  admit(node: RaftNode, inputs: readonly Input[]): Admitted {
+    if (node.role.name !== 'leader' || !inputs.some(isProposal)) return { inputs, refusals: [] }
+    this.#scan(node)
+    const turn = new Map<string, number>()
+    const { lastApplied, completing } = this.#replica
+    // A new leader applies everything from earlier terms together with its first entry. Until then, clients may know a newer level.
+    const isCurrent = completing === undefined && node.log.termAt(lastApplied) === node.currentTerm
+    // The leader may be another node of this tab than the one whose log is applied here.
+    const isBehind = completing !== undefined && node.log.base.index > lastApplied
+    const now = { time: Math.max(node.log.lastTime, this.#replica.time), isCurrent, isBehind, node }
+    const refusals: { to: NodeId | null; refusal: RefusedProposal }[] = []
+    const admitted = inputs.map((input): Input => {
+      const to = input.type === 'message' ? input.message.from : null
+      const gaps = new Set<string>()
+      const keep = (commands: readonly Command[]): Command[] => {
+        const kept = commands.filter((command) => {
+          const refusal = this.#judge(turn, command, now)
+          if (refusal === 'known') return false
+          // One refusal is enough for a gap. The client sends everything again from there, and would do so once for every refusal.
+          const isTold = refusal?.reason === 'gap' && gaps.has(refusal.session)
+          if (refusal?.reason === 'gap') gaps.add(refusal.session)
+          if (refusal !== null && !isTold) refusals.push({ to, refusal })
+          if (refusal === null) this.#editedBy = to ?? node.id
+          return refusal === null
+        })
+        return completing === undefined ? kept : kept.map((command) => this.#complete(command, completing))
+      }
+      if (input.type === 'proposal') return { ...input, commands: keep(input.commands) }
+      if (input.type !== 'message' || input.message.type !== 'Propose') return input
+      return { ...input, message: { ...input.message, commands: keep(input.message.commands) } }
+    })
+    return { inputs: admitted, refusals }
+  }
+
+  /** Null if the command may be appended. `known` if nothing needs to be done: it is in the log already, or its session has expired. */
+  #judge(
+    turn: Map<string, number>,
+    { header, bytes }: Command,
+    {
+      time,
+      isCurrent,
+      isBehind,
+      node,
+    }: { readonly time: Millis; readonly isCurrent: boolean; readonly isBehind: boolean; readonly node: RaftNode },
+  ): RefusedProposal | 'known' | null {
+    const { session, seq } = header
+    const last = turn.get(session) ?? this.#last(session)
+    if (seq <= last) return 'known'
+    if (this.#replica.isExpired(session)) return 'known'
+    // The session was created in another cluster of the list, whose log time is ahead. If it were appended now, it would never take
+    // effect.
+    if (last === 0 && birthOf(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
+    if (seq > last + 1) return { session, seq, reason: 'gap', expected: last + 1 }
+    if (isBehind) return { session, seq, reason: 'busy', expected: seq }
+    if (this.#awaitsLevel(node, bytes)) {
+      this.#isLevelNeeded = true
+      return { session, seq, reason: 'busy', expected: seq }
+    }
+    if (!this.#replica.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }
+    turn.set(session, seq)
+    return null
+  }
+
+  #awaitsLevel(node: RaftNode, bytes: Uint8Array): boolean {
+    const { onDemand } = this.#replica
+    return onDemand !== undefined && !this.#replica.isValid(bytes) && onDemand.isNeededBy(bytes, commonLevel(node, onDemand.levels))
+  }
+
+  #complete(command: Command, completing: Completing<unknown>): Command {
+    const { state, bytes } = completing.complete(this.#states.turn, command.bytes)
+    this.#states = { ...this.#states, turn: state }
+    return { ...command, bytes }
+  }
+
+  /** The newest seq of a session in the log, applied or not. */
+  #last(session: string): number {
+    return Math.max(this.#appended.get(session) ?? 0, this.#replica.lastSeq(session))
+  }
+
+  #scan(node: RaftNode): void {
+    if (this.#term !== node.currentTerm) {
+      this.#term = node.currentTerm
+      this.#appended = new Map()
+      this.#isLevelNeeded = false
+      this.#scanned = -1
+    }
+    const { lastApplied, completing } = this.#replica
+    let { log } = this.#states
+    if (lastApplied > this.#scanned) [this.#scanned, log] = [lastApplied, completing?.applied()]
+    // Entries that are gone from the log were applied.
+    for (let index = Math.max(this.#scanned, node.log.base.index) + 1; index <= node.log.lastIndex; index++) {
+      const body = node.log.at(index)!.body
+      if (body.type !== 'command') continue
+      const { session, seq } = body.command.header
+      if (seq !== this.#last(session) + 1) continue
+      this.#appended.set(session, seq)
+      log = completing?.follow(log, body.command.bytes)
+    }
+    this.#scanned = node.log.lastIndex
+    this.#states = { log, turn: log }
+  }
+}
+
+function isProposal(input: Input): boolean {
+  return input.type === 'proposal' || (input.type === 'message' && input.message.type === 'Propose')
+}
+
+function refusalMessage(node: RaftNode, to: NodeId, refusal: RefusedProposal): ProposeRefused {
+  return { type: 'ProposeRefused', from: node.id, to, term: node.currentTerm, ...refusal }
+}

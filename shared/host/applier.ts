@@ -1,0 +1,106 @@
+/** Gives committed entries to this tab's replica, tells waiting clients their results, and decides when to take a snapshot. */
+import { configurationOf, isChangeInFlight, type RaftNode } from '../raft/node.ts'
+import { entrySize } from '../raft/replication.ts'
+import type { Entry, Index, Snapshot, Levels, Mark, Term } from '../raft/types.ts'
+import { LIMITS } from '../limits.ts'
+import type { HostOptions } from './options.ts'
+import { membersOf } from '../raft/quorum.ts'
+import type { Input } from '../raft/step.ts'
+import type { HostedReplica } from './hosted-replica.ts'
+
+type Served = Pick<HostOptions, 'replica' | 'proposals' | 'clock' | 'snapshotAfter'>
+
+export class Applying {
+  readonly #options: Served
+  /** Bytes of log applied since the last snapshot. */
+  #bytes = 0
+
+  constructor(options: Served) {
+    this.#options = options
+  }
+
+  restore(snapshot: Snapshot): void {
+    const { replica, proposals, clock } = this.#options
+    // The hash was right, so a newer build wrote this snapshot or there is a bug. Stopping is better than going on with a wrong state.
+    if (!replica.restore(snapshot.bytes)) throw new Error(`a snapshot up to ${snapshot.index} that cannot be read`)
+    this.#bytes = 0
+    proposals.restored(replica, clock.now())
+    proposals.expire(replica, clock.now())
+  }
+
+  /** Applies one or more entries. True if one of them was proposed here, so that somebody is waiting for its result. */
+  apply(entries: readonly Entry[]): boolean {
+    const { replica, proposals, clock } = this.#options
+    const [now, batch] = [clock.now(), { first: entries[0]!.index, last: entries.at(-1)!.index }]
+    let isAwaited = false
+    for (const entry of entries) {
+      this.#bytes += entrySize(entry)
+      const outcome = replica.apply(entry, batch)
+      if (outcome !== null && proposals.applied(outcome.session, outcome.seq, outcome.result, now)) isAwaited = true
+      if (outcome?.isUnion === true) proposals.restored(replica, now)
+    }
+    proposals.expire(replica, now)
+    return isAwaited
+  }
+
+  /** A snapshot for the nodes of this tab, if one is due. Null also if the replica has stopped. */
+  snapshotDue({ snapshot }: RaftNode): { readonly type: 'snapshot'; readonly index: Index; readonly bytes: Uint8Array } | null {
+    const { replica, snapshotAfter = LIMITS.logBytesBeforeSnapshot } = this.#options
+    if (!isSnapshotDue(this.#bytes, snapshot?.bytes.length ?? 0, snapshotAfter)) return null
+    this.#bytes = 0
+    const bytes = replica.snapshot()
+    return bytes === null ? null : { type: 'snapshot', index: replica.lastApplied, bytes }
+  }
+}
+
+/** A snapshot is due when the log since the last one is larger than that snapshot. So snapshots write no more bytes than the log does. */
+export function isSnapshotDue(logBytes: number, snapshotBytes: number, atLeast: number): boolean {
+  return logBytes > Math.max(snapshotBytes, atLeast)
+}
+
+// Entries that a leader adds for the state machine, without a client's command: checksums and levels (C10, C12).
+
+export class LogMarks {
+  #term: Term = 0
+  #checksumAt: Index = 0
+  #level = 0
+
+  /**
+   * The next such entry, each once a term. Those of earlier leaders were either applied or lost. Only the main node's log is applied
+   * here. `isLevelNeeded`: a command waits for the newest level.
+   */
+  due(node: RaftNode, isMain: boolean, replica: HostedReplica<unknown>, isLevelNeeded = false): Input | null {
+    const { role, currentTerm } = node
+    // A node whose state machine has stopped still stores and votes, but it must not lead.
+    if (replica.stop !== null) return node.abstains ? null : { type: 'abstain' }
+    if (!isMain || role.name !== 'leader' || role.transfer !== null) return null
+    if (currentTerm !== this.#term) [this.#term, this.#checksumAt, this.#level] = [currentTerm, 0, 0]
+    const mark = this.#checksum(replica) ?? this.#raise(node, replica, isLevelNeeded)
+    return mark && { type: 'mark', mark }
+  }
+
+  #checksum({ checksum }: HostedReplica<unknown>): Mark | null {
+    if (checksum === null || checksum.index <= this.#checksumAt) return null
+    this.#checksumAt = checksum.index
+    return { type: 'checksum', ...checksum }
+  }
+
+  /**
+   * Raises the level to what every member can apply, this one included. Not while a change is in flight: it may be rolled back, and then
+   * the members are others.
+   */
+  #raise(node: RaftNode, { level, levels, completing, onDemand }: HostedReplica<unknown>, isNeeded: boolean): Mark | null {
+    if (isChangeInFlight(node)) return null
+    const common = Math.min(commonLevel(node, levels), isNeeded ? Infinity : (onDemand?.eagerLevel ?? Infinity))
+    // Where the leader completes the commands, a newer one goes first, and the others are asked to reload.
+    const next = completing === undefined ? common : levels.max
+    if (next <= level || next <= this.#level) return null
+    this.#level = next
+    return { type: 'level', level: next }
+  }
+}
+
+/** The highest level that this build and every member can apply. */
+export function commonLevel(node: RaftNode, levels: Levels): number {
+  return Math.min(levels.max, ...membersOf(configurationOf(node)).map((member) => member.levels.max))
+}

@@ -1,0 +1,310 @@
+/** Runs one node: inbox -> step -> send -> save -> apply. All decisions are the core's. */
+import type { Message } from '../raft/messages.ts'
+import { start } from '../raft/node.ts'
+import type { RaftNode, Settings } from '../raft/node.ts'
+import type { Save } from '../raft/persistence.ts'
+import { step } from '../raft/step.ts'
+import type { Input, Outgoing, Output, Step } from '../raft/step.ts'
+import type { RefusedProposal } from '../raft/step-context.ts'
+import type { Entry, Index, Moment, NodeId, SaveNumber, Snapshot } from '../raft/types.ts'
+import { encodeRecord } from '../wire/journal-record.ts'
+import type { Replayed } from '../wire/journal-replay.ts'
+import { rewrite } from '../wire/journal-rewrite.ts'
+import { TIMES } from '../limits.ts'
+import type { Clock, Journal, Millis, Result, SaveError } from './ports.ts'
+import type { Transition } from './transition.ts'
+
+/** Why a node has stopped. The other nodes of the tab go on. */
+export type Stopped =
+  | { readonly why: 'left' }
+  | { readonly why: 'storage'; readonly error: SaveError }
+  | { readonly why: 'broken'; readonly error: unknown }
+  /** Another tab has seen a newer start of this node, so this is a restored or copied profile (K3). */
+  | { readonly why: 'copied' }
+  /** After the entry at `index`, the leader's state differed from the one here. */
+  | { readonly why: 'disagrees'; readonly index: Index }
+
+/** What a runner tells its host, within a turn and in this order. The host must not call back into the runner synchronously. */
+export interface RunnerEvents {
+  /** Is given the inputs of a turn before the core, and may take some out. */
+  admit(node: RaftNode, inputs: readonly Input[]): readonly Input[]
+  /** Called before a step takes effect. If it returns false, the step is discarded and the node is frozen as diverged. */
+  readonly accepts?: ((before: RaftNode, step: Step) => boolean) | undefined
+  send(messages: readonly Message[]): void
+  /** The state machine has to start from this snapshot. Called before `apply`. */
+  restore(snapshot: Snapshot): void
+  /** Returns true if one of the entries is a command whose result a client here waits for. */
+  apply(entries: readonly Entry[]): boolean
+  refused(refusals: readonly RefusedProposal[]): void
+  /** Called after `apply`, so that a read sees everything applied in this turn. */
+  read(output: Pick<Output, 'answer' | 'unanswered'>): void
+  /** After every turn that changed the node. */
+  changed(before: RaftNode, after: RaftNode): void
+  stopped(stopped: Stopped): void
+  /** Saves are waiting because the browser has no room or closed the database. Null: they go on. */
+  readonly waits?: ((why: 'full' | 'lost' | null) => void) | undefined
+  /** For observers. They must not call back. */
+  readonly transition?: ((transition: Transition) => void) | undefined
+}
+
+export class Runner {
+  readonly incarnation: number
+  readonly nonce: string
+  readonly #born: Pick<Replayed, 'cluster' | 'node' | 'machine' | 'createdAt'>
+  readonly #journal: Journal
+  readonly #clock: Clock
+  readonly #events: RunnerEvents
+  #node: RaftNode
+  #inbox: Input[] = []
+  #cannotStore = false
+  #isTurnDue = false
+  #isFrozen = false
+  #held: Outgoing[] = []
+  /**
+   * The number of the newest record in the journal. It differs from the core's save numbers: hints are records too, and the core counts
+   * anew at each start.
+   */
+  #record: number
+  #hintedCommit: Index
+  #hintedAt: Millis = -Infinity
+  #cancelHint: (() => void) | null = null
+  #hinting: Promise<void> | null = null
+  #cancelWake: (() => void) | null = null
+  #wakeAt: Millis = Infinity
+  #stopped: Stopped | null = null
+
+  /** Starts from what the journal returned. `journal` has records up to `saved.last`. */
+  constructor(saved: Replayed, journal: Journal, settings: Settings, clock: Clock, events: RunnerEvents) {
+    this.incarnation = saved.incarnation
+    this.nonce = saved.nonce
+    this.#born = saved
+    this.#journal = journal
+    this.#clock = clock
+    this.#events = events
+    this.#record = saved.last
+    this.#hintedCommit = saved.commitIndex
+    const { term: currentTerm, votedFor, entries, commitIndex, compaction } = saved
+    this.#node = start(saved.node, { currentTerm, votedFor, entries, commitIndex, compaction }, settings, this.#moment())
+    events.transition?.({ type: 'started', ...this.#self, after: this.#node })
+    this.deliver([{ type: 'wake' }])
+  }
+
+  get node(): RaftNode {
+    return this.#node
+  }
+
+  get stopped(): Stopped | null {
+    return this.#stopped
+  }
+
+  /** Adds inputs for the next turn, which takes all that are waiting. */
+  deliver(inputs: readonly Input[]): void {
+    if (this.#stopped !== null || this.#isFrozen) return
+    for (const input of inputs) this.#inbox.push(input)
+    if (this.#isTurnDue || this.#inbox.length === 0) return
+    this.#isTurnDue = true
+    void Promise.resolve().then(() => this.#turn())
+  }
+
+  /** Marks the node as diverged from its leader. It takes no more steps, so that its log stays as it is for reconciliation (G10). */
+  freeze(): void {
+    this.#isFrozen = true
+    this.#inbox = []
+    this.#node = { ...this.#node, isContradicted: true }
+  }
+
+  /** Stops for good. A save under way may still be completed. */
+  stop(why: Stopped): void {
+    if (this.#stopped !== null) return
+    this.#cancelHint?.()
+    // Store the commit index, so that after a reload the page can show as agreed what was agreed, even if no other tab is open.
+    if (why.why === 'left') this.#hint()
+    this.#stopped = why
+    this.#inbox = []
+    this.#held = []
+    this.#cancelWake?.()
+    this.#journal.close()
+    this.#events.transition?.({ type: 'stopped', ...this.#self, why: why.why })
+    this.#events.stopped(why)
+  }
+
+  get #self(): { readonly node: NodeId; readonly incarnation: number } {
+    return { node: this.#node.id, incarnation: this.incarnation }
+  }
+
+  #moment(): Moment {
+    return { now: this.#clock.now(), random: this.#clock.random() }
+  }
+
+  #turn(): void {
+    this.#isTurnDue = false
+    if (this.#stopped !== null || this.#isFrozen) return
+    const before = this.#node
+    try {
+      const inputs = this.#events.admit(before, this.#inbox)
+      this.#inbox = []
+      const { node, output } = step(before, inputs, this.#moment())
+      if (this.#events.accepts?.(before, { node, output }) === false) return this.freeze()
+      this.#node = node
+      // Send first: messages that need no save should leave before a save starts and before observers run.
+      this.#sendNow(output.send)
+      this.#events.transition?.({ type: 'stepped', ...this.#self, before, inputs, output, after: node })
+      this.#obey(output)
+      this.#events.changed(before, node)
+    } catch (error) {
+      // A broken invariant stops this node only, not the page and not the other nodes of the tab.
+      this.stop({ why: 'broken', error })
+    }
+  }
+
+  #sendNow(send: readonly Outgoing[]): void {
+    const now: Message[] = []
+    for (const outgoing of send) {
+      if (outgoing.after === null) now.push(outgoing.message)
+      else this.#held.push(outgoing)
+    }
+    if (now.length > 0) this.#events.send(now)
+  }
+
+  #obey(output: Output): void {
+    if (output.save !== null) this.#save(output.save)
+    if (output.restore !== null) {
+      this.#events.restore(output.restore)
+      this.deliver([{ type: 'applied', index: output.restore.index }])
+    }
+    if (output.apply.length > 0) {
+      const isAwaited = this.#events.apply(output.apply)
+      this.#applied(output.apply.at(-1)!.index, isAwaited)
+    }
+    if (output.save === null) this.#hintSoon()
+    if (output.refused.length > 0) this.#events.refused(output.refused)
+    if (output.answer.length > 0 || output.unanswered.length > 0) this.#events.read(output)
+    this.#wake(output.wake)
+  }
+
+  /**
+   * Tells the core what was applied, which starts the next turn. If a client is waiting for a result, that turn starts in a separate
+   * task, so that the client's next edit can go out in the same messages.
+   */
+  #applied(index: Index, isAwaited: boolean): void {
+    const applied = { type: 'applied', index } as const
+    if (!isAwaited) return this.deliver([applied])
+    this.#inbox.push(applied)
+    this.#clock.wake(this.#clock.now(), () => this.deliver([]))
+  }
+
+  #save(save: Save): void {
+    this.#cancelHint?.()
+    this.#cancelHint = null
+    this.#hintedCommit = save.commitIndex
+    if (this.#hinting === null) return this.#write(save)
+    // Wait for a commit hint that is being written. If it fails, its number stays free, and a save after that gap would make the journal
+    // look damaged.
+    void this.#hinting.then(() => this.#write(save)).catch((error: unknown) => this.stop({ why: 'broken', error }))
+  }
+
+  #write({ number, ...content }: Save): void {
+    if (this.#stopped !== null) return
+    const first = this.#record + 1
+    const { incarnation, nonce } = this
+    const isAnew = content.compaction !== null
+    const records = isAnew
+      ? rewrite({ ...this.#born, incarnation, nonce, ...content }, first)
+      : [encodeRecord(first, { kind: 'save', ...content })]
+    this.#record += records.length
+    const write = (): Promise<Result<null, SaveError>> =>
+      isAnew ? this.#journal.compact(first, records) : this.#journal.append(first, records[0]!)
+    void this.#append(write).then((error) => {
+      if (error !== null) return this.stop({ why: 'storage', error })
+      this.#release(number)
+      this.deliver([{ type: 'saved', number }])
+    })
+  }
+
+  /**
+   * Retries an aborted save once, under its own number, because an aborted transaction leaves nothing behind. Without room or a database
+   * it keeps trying. To the others this is a node with a slow disk; later changes go into the next save.
+   */
+  async #append(write: () => Promise<Result<null, SaveError>>): Promise<SaveError | null> {
+    let hasAborted = false
+    while (this.#stopped === null) {
+      const saved = await write()
+      if (saved.ok || this.#stopped !== null) break
+      const { error } = saved
+      if (error.type === 'collision') return error
+      if (error.type === 'aborted') {
+        if (hasAborted) return error
+        hasAborted = true
+        continue
+      }
+      this.#cannotStore = true
+      this.#events.waits?.(error.type)
+      await new Promise<void>((resolve) => this.#clock.wake(this.#clock.now() + TIMES.storeAgain, resolve))
+    }
+    this.#cannotStore = false
+    this.#events.waits?.(null)
+    return null
+  }
+
+  /**
+   * Sends the messages that waited for this save. Those of an older term are dropped, because the entries that they acknowledge may be
+   * gone by now.
+   */
+  #release(number: SaveNumber): void {
+    if (this.#stopped !== null) return
+    const due = this.#held.filter(({ after }) => after !== null && after <= number)
+    this.#held = this.#held.filter(({ after }) => after === null || after > number)
+    const messages = due.map(({ message }) => message).filter(({ term }) => term >= this.#node.currentTerm)
+    this.#events.transition?.({ type: 'saved', ...this.#self, number, sent: messages })
+    if (messages.length > 0) this.#events.send(messages)
+  }
+
+  /** True while saves wait for room or for a database. */
+  get cannotStore(): boolean {
+    return this.#cannotStore
+  }
+
+  /** If no save follows soon after a commit, stores the commit index alone, so that the page shows after a crash what was agreed. */
+  #hintSoon(): void {
+    if (this.#cancelHint !== null || !this.#isHintDue) return
+    const at = Math.max(this.#clock.now() + TIMES.commitHint, this.#hintedAt + TIMES.commitHintPause)
+    this.#cancelHint = this.#clock.wake(at, () => {
+      this.#cancelHint = null
+      this.#hint()
+    })
+  }
+
+  /** False while a save or another hint is under way. */
+  get #isHintDue(): boolean {
+    const { commitIndex, saves } = this.#node
+    return this.#stopped === null && saves.inFlight === null && this.#hinting === null && commitIndex > this.#hintedCommit
+  }
+
+  /** Writes a commit hint if one is due. If it fails, its number is used again; only a collision stops the node. */
+  #hint(): void {
+    if (!this.#isHintDue) return
+    const { commitIndex } = this.#node
+    this.#hintedCommit = commitIndex
+    this.#hintedAt = this.#clock.now()
+    const record = ++this.#record
+    const bytes = encodeRecord(record, { kind: 'hint', commitIndex })
+    this.#hinting = this.#append(() => this.#journal.append(record, bytes)).then((error) => {
+      this.#hinting = null
+      if (error?.type === 'collision') this.stop({ why: 'storage', error })
+      else if (error !== null) this.#record--
+      this.#hintSoon()
+    })
+  }
+
+  /** Deadlines mostly move later. Keeping the earlier timer, and setting it again when it fires, is cheaper than replacing it each time. */
+  #wake(at: Millis): void {
+    if (at >= this.#wakeAt) return
+    this.#cancelWake?.()
+    this.#wakeAt = at
+    if (at === Infinity) return
+    this.#cancelWake = this.#clock.wake(at, () => {
+      this.#wakeAt = Infinity
+      this.deliver([{ type: 'wake' }])
+    })
+  }
+}

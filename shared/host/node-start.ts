@@ -1,0 +1,63 @@
+/**
+ * The three ways to start a node: `mint` a new one with nothing, `create` one with a first log, `reopen` one from its journal. They are
+ * separate, so that no start can confuse them.
+ */
+import { encodeRecord } from '../wire/journal-record.ts'
+import { beginStart, replay } from '../wire/journal-replay.ts'
+import type { Damage, Replayed } from '../wire/journal-replay.ts'
+import type { ClusterId } from '../wire/envelope.ts'
+import type { Disk, Journal, MachineId, NodeId, OpenError, Result, SaveError } from './ports.ts'
+
+export interface Alive {
+  readonly saved: Replayed
+  readonly journal: Journal
+}
+
+export interface Minting {
+  readonly node: NodeId
+  readonly machine: MachineId
+  readonly cluster: ClusterId
+  readonly nonce: string
+  /** By the wall clock. */
+  readonly at: number
+}
+
+/** What a node has at its first start. */
+export type Born = Pick<Replayed, 'term' | 'votedFor' | 'commitIndex' | 'entries'>
+
+/** A new node with nothing. It becomes a learner in an existing cluster. */
+export function mint(disk: Disk, minting: Minting): Promise<Result<Alive, SaveError>> {
+  return create(disk, minting, { term: 0, votedFor: null, commitIndex: 0, entries: [] })
+}
+
+/** Continues a stored node as a new incarnation. Only under the node's lock. `remembered` is the newest start that the registry knows. */
+export async function reopen(
+  disk: Disk,
+  node: NodeId,
+  nonce: string,
+  remembered: number,
+  termsToSkip?: (saved: Replayed) => number,
+): Promise<Result<Alive, OpenError<Damage>>> {
+  let saved: Replayed | null = null
+  const opened = await disk.open(node, (records) => {
+    const started = beginStart(nonce, remembered, termsToSkip)(records)
+    if (started.ok) saved = started.value.state
+    return started
+  })
+  if (!opened.ok) return opened
+  return { ok: true, value: { saved: saved!, journal: opened.value.journal } }
+}
+
+/** A new node with a first term and log, durable in one record. */
+export function create(disk: Disk, minting: Minting, born: Born): Promise<Result<Alive, SaveError>> {
+  const { node, machine, cluster, nonce, at: createdAt } = minting
+  return store(disk, node, [encodeRecord(1, { kind: 'birth', incarnation: 1, node, machine, cluster, nonce, createdAt, ...born })])
+}
+
+export async function store(disk: Disk, node: NodeId, records: readonly Uint8Array[]): Promise<Result<Alive, SaveError>> {
+  const created = await disk.create(node, ...records)
+  if (!created.ok) return created
+  const replayed = replay(records.map((bytes, k) => ({ number: 1 + k, bytes })))
+  if (!replayed.ok) throw new Error(`a birth that cannot be read: ${JSON.stringify(replayed.error)}`)
+  return { ok: true, value: { saved: replayed.value, journal: created.value } }
+}

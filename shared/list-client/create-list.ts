@@ -1,0 +1,32 @@
+/** Creates the first node of a new list. */
+import { create } from '../host/node-start.ts'
+import type { Alive, Minting } from '../host/node-start.ts'
+import type { Disk, Result, SaveError } from '../host/ports.ts'
+import { LEVELS } from '../limits.ts'
+import type { Body, Entry, Member } from '../raft/types.ts'
+import { packCommand } from '../wire/commands.ts'
+
+/**
+ * Only "New list" and "Bring in" call this. Creates a cluster of one, durable in one record before its link is shown (K4). `more`: commands
+ * of the same session after the first, which names the list.
+ */
+export function found(
+  disk: Disk,
+  minting: Minting,
+  name: string,
+  session: string,
+  more: readonly Uint8Array[] = [],
+): Promise<Result<Alive, SaveError>> {
+  const founder: Member = { node: minting.node, machine: minting.machine, levels: LEVELS, votes: true }
+  const commands = [packCommand({ type: 'rename', name }), ...more].map((bytes, before): Body => {
+    return { type: 'command', command: { header: { session, seq: before + 1, settled: before }, bytes } }
+  })
+  const bodies: readonly Body[] = [
+    { type: 'configuration', configuration: { voters: [founder], learners: [] } },
+    { type: 'level', level: LEVELS.min },
+    ...commands,
+  ]
+  const entries = bodies.map((body, offset): Entry => ({ index: offset + 1, term: 1, time: minting.at, body }))
+  // The node is the only voter and this record is durable before anybody learns of it, so its entries are committed.
+  return create(disk, minting, { term: 1, votedFor: minting.node, commitIndex: entries.length, entries })
+}

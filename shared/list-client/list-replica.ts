@@ -1,0 +1,250 @@
+/** The replica of a list in one tab. It also tells the page what was applied. */
+import type { PendingCommand } from '../host/proposals.ts'
+import { HostedReplica, type AppliedEntry, type OnDemand, type ReplicaSettings } from '../host/hosted-replica.ts'
+import { CONDITION_LEVEL } from '../limits.ts'
+import {
+  commandId,
+  COMMANDS,
+  forLevel,
+  itemsOf,
+  sessionOf,
+  type Command,
+  type CommandId,
+  type CommandResult,
+  type ItemId,
+} from '../list/commands.ts'
+import { parseResolve, type Conflicts, type Resolve } from '../list/conflicts.ts'
+import { conditionsHold, withoutConditions } from '../list/conditions.ts'
+import type { Item, List } from '../list/list.ts'
+import { ListMachine } from '../list/state-machine.ts'
+import { parseCommand } from '../list/parse.ts'
+import { traceOf } from '../list/was-applied.ts'
+import { parseUnion, UNFINISHED_MAX, type UnionPart } from '../list/union.ts'
+import type { Command as Proposal, Entry, Index } from '../raft/types.ts'
+import type { Batch } from '../replica/checksum.ts'
+import { packCommand, unpackCommand } from '../wire/commands.ts'
+import { wordsOf } from '../list/text-merge.ts'
+
+/** The command that replaces a lost one. */
+export const SKIP: Uint8Array = packCommand({ type: 'skip' })
+
+export interface AppliedCommand {
+  readonly session: string
+  readonly seq: number
+  readonly index: Index
+  readonly command: Command
+  readonly result: CommandResult
+  /** For an edit: the text that it replaced, and the commands whose words the new text does not have. */
+  readonly replaced: { readonly text: string; readonly by: readonly CommandId[] } | null
+}
+
+/** Changes that another copy of the list had and this one did not have were added. */
+export interface United {
+  readonly session: string
+  readonly index: Index
+  /** The command ids that the changes had in the other copy. */
+  readonly changes: readonly CommandId[]
+}
+
+export class ListReplica extends HostedReplica<CommandResult> {
+  override readonly onDemand: OnDemand
+  readonly #applied: ((applied: AppliedCommand) => void) | undefined
+  readonly #united: ((united: United) => void) | undefined
+  /** Unions whose last part has not arrived, by session. */
+  readonly #parts = new Map<string, readonly CommandId[]>()
+  readonly #unpack: typeof unpackCommand
+  readonly #machine: ListMachine
+  readonly #edits = new RecentEdits()
+
+  /** `applied` is called for every command after it was applied, whoever submitted it. */
+  constructor(settings: ReplicaSettings, applied?: (applied: AppliedCommand) => void, united?: (united: United) => void) {
+    const unpack = once(unpackCommand)
+    const machine = new ListMachine(unpack)
+    super(machine, settings)
+    this.#unpack = unpack
+    this.#machine = machine
+    this.#applied = applied
+    this.#united = united
+    const isNeededBy = (bytes: Uint8Array, level: number): boolean => this.#unionIn(bytes, level)?.conflicts !== undefined
+    this.onDemand = { eagerLevel: settings.eagerLevel ?? Infinity, levels: settings.levels, isNeededBy }
+  }
+
+  /** The agreed list. Look at it or clone it, but apply nothing to it. */
+  get agreed(): List {
+    return this.#machine.list
+  }
+
+  /** The conflicts that the list has recorded. Only for reading. */
+  get conflicts(): Conflicts {
+    return this.#machine.conflicts
+  }
+
+  /** The parts of unions whose last part has not arrived. */
+  get unfinishedParts(): readonly UnionPart[] {
+    return this.#machine.unfinishedParts
+  }
+
+  override decide({ session, seq, bytes }: PendingCommand): CommandResult {
+    const command = this.readOwn(bytes)
+    return command === null ? { ok: false, reason: 'malformed' } : traceOf(this.agreed, command, commandId(session, seq))
+  }
+
+  override isValid(bytes: Uint8Array): boolean {
+    return this.read(bytes) !== null || this.#unionIn(bytes) !== null || this.readResolve(bytes) !== null
+  }
+
+  /** The list may go on in a cluster that an older build keeps at a lower level. */
+  override reworded(bytes: Uint8Array): Uint8Array | null {
+    const older = this.read(bytes) === null ? this.#downgraded(bytes) : null
+    return older === null ? null : packCommand(older)
+  }
+
+  /** Reads a command of this page. Its tab may have moved here from a cluster at a higher level. */
+  readOwn(bytes: Uint8Array): Command | null {
+    return this.read(bytes) ?? this.#downgraded(bytes)
+  }
+
+  #downgraded(bytes: Uint8Array): Command | null {
+    const unpacked = this.#unpack(bytes)
+    const parsed = unpacked.ok ? parseCommand(unpacked.value, this.levels.max) : null
+    return parsed?.ok === true && COMMANDS[parsed.value.type].since <= this.level ? forLevel(this.level, parsed.value) : null
+  }
+
+  override needsCheck(bytes: Uint8Array): boolean {
+    return this.level < CONDITION_LEVEL && this.readOwn(bytes)?.if !== undefined
+  }
+
+  /** Each condition is checked against the agreed list as the commands before it will leave it. */
+  override checked(proposals: readonly Proposal[]): readonly Proposal[] {
+    const list = this.agreed.clone()
+    return proposals.map(({ header, bytes }) => {
+      const command = this.readOwn(bytes)
+      if (command === null) return { header, bytes }
+      if (!conditionsHold(list.order, command)) return { header, bytes: SKIP }
+      list.apply(this.level, command, { id: commandId(header.session, header.seq) })
+      return { header, bytes: command.if === undefined ? bytes : packCommand(withoutConditions(command)) }
+    })
+  }
+
+  /** The items of a command can be in a copy of the list that is still being added. */
+  override isEarly({ session, bytes }: PendingCommand): boolean {
+    const command = this.readOwn(bytes)
+    return command !== null && itemsOf(command).some((id) => this.#isYetToCome(id, session))
+  }
+
+  #isYetToCome(item: ItemId, by: string): boolean {
+    const [session, seq] = sessionOf(item) ?? [by, 0]
+    return session !== by && this.lastSeq(session) < seq && !this.isExpired(session)
+  }
+
+  /** Reads a command at the level in force. Null if the bytes are none. */
+  read(bytes: Uint8Array): Command | null {
+    const unpacked = this.#unpack(bytes)
+    if (!unpacked.ok) return null
+    const parsed = parseCommand(unpacked.value, this.level)
+    return parsed.ok ? parsed.value : null
+  }
+
+  /** Null if the bytes are no `resolve` command at the level in force. */
+  readResolve(bytes: Uint8Array): Resolve | null {
+    const unpacked = this.#unpack(bytes)
+    return unpacked.ok ? parseResolve(unpacked.value, this.level) : null
+  }
+
+  override apply(entry: Entry, batch?: Batch): AppliedEntry<CommandResult> | null {
+    const before = this.#applied === undefined ? null : this.#itemUnder(entry)
+    const outcome = super.apply(entry, batch)
+    if (outcome === null || entry.body.type !== 'command') return null
+    const { bytes } = entry.body.command
+    const command = this.#applied === undefined || outcome.isRepeated ? null : this.read(bytes)
+    if (command !== null) {
+      const { session, seq, index, result } = outcome
+      const replaced = before === null ? null : this.#replacedIn(before, command, commandId(session, seq))
+      this.#applied?.({ session, seq, index, command, result, replaced })
+    }
+    const union = command === null ? this.#unionIn(bytes) : null
+    if (union !== null && !outcome.isRepeated) this.#tell(union, outcome)
+    return { ...outcome, isUnion: union !== null }
+  }
+
+  #unionIn(bytes: Uint8Array, level = this.level): UnionPart | null {
+    const unpacked = this.#unpack(bytes)
+    return unpacked.ok ? parseUnion(unpacked.value, level) : null
+  }
+
+  #tell({ more, commands }: UnionPart, { session, index, result }: AppliedEntry<CommandResult>): void {
+    const changes = [...(this.#parts.get(session) ?? []), ...commands.map(([id]) => id)]
+    this.#parts.delete(session)
+    if (!result.ok) return
+    if (more) this.#parts.set(session, changes)
+    else if (changes.length > 0) this.#united?.({ session, index, changes: [...new Set(changes)] })
+    for (const oldest of this.#parts.keys()) if (this.#parts.size > UNFINISHED_MAX) this.#parts.delete(oldest)
+  }
+
+  /** The item that an edit is about to change, and the command that set its text. */
+  #itemUnder({ body }: Entry): Before | null {
+    const command = body.type === 'command' ? this.read(body.command.bytes) : null
+    const slot = command?.type === 'edit' ? this.agreed.order.find(command.id) : null
+    return slot === null ? null : { item: slot.item, by: slot.setBy.text }
+  }
+
+  #replacedIn({ item, by }: Before, command: Command, id: CommandId): AppliedCommand['replaced'] {
+    const now = this.agreed.order.find(item.id)?.item ?? item
+    const saw = command.type === 'edit' ? command.revision : item.revision
+    const missing = this.#edits.missingIn(item.id, saw, now.text)
+    if (now !== item) this.#edits.add(item.id, { revision: now.revision, by: id, before: item.text, after: now.text })
+    return { text: item.text, by: missing.length === 0 ? [by] : missing }
+  }
+}
+
+interface Before {
+  readonly item: Item
+  readonly by: CommandId
+}
+
+/**
+ * A command is read three times: to accept it, to apply it and to report it. The bytes are the same object and never change, so the last
+ * result is cached.
+ */
+function once<T>(read: (bytes: Uint8Array) => T): (bytes: Uint8Array) => T {
+  const known = new WeakMap<Uint8Array, T>()
+  return (bytes) => {
+    if (!known.has(bytes)) known.set(bytes, read(bytes))
+    return known.get(bytes)!
+  }
+}
+
+// The newest edits of each item since this tab opened the list. If somebody changes a text without having seen all of them, they tell whose
+// words are gone.
+
+const ITEMS_MAX = 1_000
+const EDITS_MAX = 20
+
+interface RecentEdit {
+  /** The revision that this edit made. */
+  readonly revision: number
+  readonly by: CommandId
+  readonly added: readonly string[]
+}
+
+class RecentEdits {
+  /** The item that was edited last is last. */
+  readonly #edits = new Map<ItemId, readonly RecentEdit[]>()
+
+  add(item: ItemId, { revision, by, before, after }: { revision: number; by: CommandId; before: string; after: string }): void {
+    const had = new Set(wordsOf(before))
+    const added = wordsOf(after).filter((word) => !had.has(word))
+    const edits = [...(this.#edits.get(item) ?? []), { revision, by, added }].slice(-EDITS_MAX)
+    this.#edits.delete(item)
+    this.#edits.set(item, edits)
+    const [oldest] = this.#edits.keys()
+    if (this.#edits.size > ITEMS_MAX) this.#edits.delete(oldest!)
+  }
+
+  /** The edits after `revision` of which `text` has not all words. An edit that only removed words counts as well. */
+  missingIn(item: ItemId, revision: number, text: string): readonly CommandId[] {
+    const there = new Set(wordsOf(text))
+    const later = (this.#edits.get(item) ?? []).filter((edit) => edit.revision > revision)
+    return later.filter(({ added }) => !added.length || !added.every((word) => there.has(word))).map(({ by }) => by)
+  }
+}

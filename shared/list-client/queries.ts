@@ -1,0 +1,233 @@
+/** What a page asks of an open list. The answers are plain facts, so the page knows nothing of the nodes and links behind them. */
+import type { TheirCaret } from '../host/carets.ts'
+import type { Lent } from '../host/state-transfer.ts'
+import { isLed } from '../host/hosted-nodes.ts'
+import type { NodeId, TabId } from '../host/ports.ts'
+import { commandId } from '../list/commands.ts'
+import type { CommandId } from '../list/commands.ts'
+import type { Person } from '../supervisor/ports.ts'
+import { configurationOf } from '../raft/node.ts'
+import { isMember, isQuorum, membersOf } from '../raft/quorum.ts'
+import { matchesOf } from '../raft/replication.ts'
+import type { Index, Member, Millis } from '../raft/types.ts'
+import type { Caret } from '../wire/caret-frame.ts'
+import type { Device } from '../wire/hello.ts'
+import type { Voter } from '../wire/state-transfer.ts'
+import type { NodeReport } from '../wire/report.ts'
+import type { ListLife } from './recovery-strategy.ts'
+
+export type OpenLife = Pick<ListLife, 'replica' | 'proposals' | 'host' | 'status' | 'phase' | 'hadStored' | 'lack' | 'give'>
+export type Hosting = Pick<OpenLife, 'host'>
+
+interface SomeTab {
+  readonly device: Device | null
+  /** False for guests, which store nothing. */
+  readonly votes: boolean
+  /** The nodes that it hosts, the main one first. */
+  readonly nodes: readonly NodeId[]
+}
+
+interface OwnTab extends SomeTab {
+  /** True if one of its nodes is the leader. */
+  readonly leads: boolean
+}
+
+/** Another tab with a link that is up, as it last introduced itself. */
+interface ConnectedTab extends SomeTab {
+  readonly id: TabId
+  readonly person: Person
+  /** True if it runs in this browser. */
+  readonly isHere: boolean
+  /** True if its nodes belong to the same cluster as those of this tab. */
+  readonly isInCluster: boolean
+  /** What it last said about its nodes. Empty until it said anything. */
+  readonly reports: readonly NodeReport[]
+}
+
+export interface Company {
+  readonly own: OwnTab
+  readonly tabs: readonly ConnectedTab[]
+}
+
+/** This tab and the connected ones. */
+export function companyOf({ host }: Hosting): Company {
+  const { options, hosted, routes, reports, cluster } = host
+  const own = {
+    device: options.device ?? null,
+    votes: options.votes,
+    nodes: hosted.map(({ id }) => id),
+    leads: hosted.some(({ role }) => role.name === 'leader'),
+  }
+  const tabs = routes.peers.map(({ tab: id, hello }) => ({
+    id,
+    person: hello.person,
+    device: hello.device ?? null,
+    votes: hello.votes,
+    nodes: hello.hosted.map(({ node }) => node),
+    isHere: hello.machine === options.machine,
+    isInCluster: hello.cluster === cluster,
+    reports: reports.of(id),
+  }))
+  return { own, tabs }
+}
+
+/** A member of the configuration in force. */
+export interface ListMember {
+  readonly node: NodeId
+  /** True if it belongs to this browser. */
+  readonly isHere: boolean
+  /** Its person, as told by the tab that lent this list. Null if none told. */
+  readonly told: Person | null
+}
+
+/** Empty if this tab has no copy. */
+export function membersIn({ host }: Hosting): readonly ListMember[] {
+  const { main, options, borrowing } = host
+  if (main === null) return []
+  const toldOf = (member: NodeId): Person | null => borrowing.voters.find(({ node }) => node === member)?.person ?? null
+  return membersOf(configurationOf(main)).map(({ node, machine }) => ({
+    node,
+    isHere: machine === options.machine,
+    told: toldOf(node),
+  }))
+}
+
+/** The members from this log time on. */
+export interface Membership {
+  readonly members: readonly Member[]
+  readonly time: Millis
+}
+
+/** How far the log of a node was read. */
+export interface LogMark {
+  readonly node: NodeId
+  readonly index: Index
+}
+
+export interface Memberships {
+  readonly changes: readonly Membership[]
+  /** This is another log than that of the mark, so the changes are from its beginning. */
+  readonly isAnew: boolean
+  readonly mark: LogMark | null
+}
+
+/** The committed changes of the members after a mark, and the next mark. */
+export function membershipsAfter({ host: { main } }: Hosting, mark: LogMark | null): Memberships {
+  if (main === null) return { changes: [], isAnew: false, mark }
+  const { id: node, log, snapshot, commitIndex } = main
+  const read = mark?.node === node ? mark.index : 0
+  const changes: Membership[] = []
+  const placed = snapshot?.configuration
+  if (placed !== undefined && placed.index > read && placed.index <= log.base.index)
+    changes.push({ members: membersOf(placed.configuration), time: log.base.time })
+  for (const { body, time } of log.slice(read + 1, commitIndex))
+    if (body.type === 'configuration') changes.push({ members: membersOf(body.configuration), time })
+  return { changes, isAnew: mark?.node !== node, mark: { node, index: Math.max(read, commitIndex) } }
+}
+
+/** This tab's own copy of the list. */
+export interface CopyProgress {
+  readonly isLed: boolean
+  /** False until the others have admitted this tab. */
+  readonly isMember: boolean
+  /** The highest commit index that is known of other nodes: those of other tabs, and further ones of this tab. */
+  readonly committedElsewhere: Index
+}
+
+/** Null if this tab has no copy. */
+export function ownCopy({ host }: Hosting): CopyProgress | null {
+  const { main, hosted, routes, reports } = host
+  if (main === null) return null
+  const others = [...routes.peers.flatMap(({ tab }) => reports.of(tab)), ...hosted.filter(({ id }) => id !== main.id)]
+  return {
+    isLed: isLed(main),
+    isMember: isMember(configurationOf(main), main.id),
+    committedElsewhere: Math.max(0, ...others.map(({ commitIndex }) => commitIndex)),
+  }
+}
+
+/** True for the node whose log the page shows. */
+export function isMain({ host }: Hosting, node: NodeId): boolean {
+  return host.main?.id === node
+}
+
+/** True if this tab has a copy and knows no leader now. */
+export function isElecting({ host }: Hosting): boolean {
+  return host.main !== null && !isLed(host.main)
+}
+
+/** True if the cluster rests because nobody uses the list. */
+export function isResting({ host }: Hosting): boolean {
+  return host.resting.isResting
+}
+
+/** True if the others use commands that only a newer build knows. Asks the cluster to which this tab is moving, if it is. */
+export function isBehind({ host }: Hosting): boolean {
+  const { stop } = host.options.replica
+  return stop?.type === 'level' || stop?.type === 'unknown-command'
+}
+
+/** True if the others can agree without what is stored here. They can then give a new node the whole list. */
+export function canOthersAgree({ host }: Hosting): boolean {
+  const { routes, reports, hosted } = host
+  const [here] = hosted
+  if (here !== undefined) return isQuorum(configurationOf(here), (voter) => routes.tabOf(voter) !== null)
+  return routes.peers.some(({ tab }) => reports.of(tab).some(({ role }) => role === 'leader'))
+}
+
+/** Tells the others this user's new name. */
+export function callMe({ host }: Hosting, me: Person): void {
+  host.call(me)
+}
+
+/** Tells the others where somebody types in this tab. Null: nowhere. */
+export function moveCaret({ host }: Hosting, caret: Caret | null): void {
+  host.carets.move(caret)
+}
+
+/** Where people type in other tabs. Of several in one item, whoever came first is first. */
+export function theirCarets({ host }: Hosting): readonly TheirCaret[] {
+  return host.carets.all
+}
+
+/** What a tab up to protocol 6 lent, and the voters that it knew. This ends with protocol 6. */
+export function lentTo({ host }: Hosting): { readonly lent: Lent | null; readonly voters: readonly Voter[] } {
+  return host.borrowing
+}
+
+/** When the newest change was made that is agreed here, by the clock of its device, in ms since 1970. Null if unknown. */
+export function lastChangeIn({ replica }: Pick<OpenLife, 'replica'>): number | null {
+  const minutes = replica.agreed.past?.lastAt ?? null
+  return minutes === null ? null : minutes * 60_000
+}
+
+/** Those of these nodes that no connected tab hosts. */
+export function missingOf<T extends { readonly node: NodeId }>({ host }: Hosting, nodes: readonly T[]): readonly T[] {
+  return nodes.filter(({ node }) => host.routes.tabOf(node) === null)
+}
+
+/** In how many voters' tabs the log is stored, as far as this tab knows. */
+export interface StoredIn {
+  readonly voters: number
+  /** For each voter whose progress is known, the index up to which it has stored the log. Never too high. */
+  readonly upTo: readonly Index[]
+  /** The log index of each command that is not committed yet. */
+  places(this: void): ReadonlyMap<CommandId, Index>
+}
+
+/** Null if this tab has no copy. */
+export function storedIn({ host }: Hosting): StoredIn | null {
+  const { main } = host
+  if (main === null) return null
+  return {
+    voters: configurationOf(main).voters.length,
+    upTo: matchesOf(main).map(([, match]) => match),
+    places() {
+      const places = new Map<CommandId, Index>()
+      for (const { index, body } of main.log.slice(main.commitIndex + 1)) {
+        if (body.type === 'command') places.set(commandId(body.command.header.session, body.command.header.seq), index)
+      }
+      return places
+    },
+  }
+}

@@ -1,0 +1,82 @@
+/** What `Life` and `Lives` have to know about lists: their state machine, and how the copies of two clusters are compared and united. */
+import { commonLevel } from '../host/applier.ts'
+import type { Millis } from '../host/ports.ts'
+import type { KeptSession } from '../host/proposals.ts'
+import type { ReplicaSettings } from '../host/hosted-replica.ts'
+import type { Bringing, Kind } from '../recovery/strategy.ts'
+import type { Life } from '../supervisor/supervisor.ts'
+import type { Watch } from '../supervisor/options.ts'
+import type { CommandResult } from '../list/commands.ts'
+import { sessionOf } from '../list/commands.ts'
+import type { UnionPart } from '../list/union.ts'
+import { packCommand } from '../wire/commands.ts'
+import { wordsOf } from './command-labels.ts'
+import { noteConflicts } from './conflicts.ts'
+import { ListReplica, SKIP, type AppliedCommand, type United } from './list-replica.ts'
+import { unionOf } from './union-plan.ts'
+import { unseen } from './diff.ts'
+
+export type ListLife = Life<CommandResult, ListReplica>
+
+/** Events for the page, besides the general notice that something changed. */
+export interface ListWatch extends Watch<CommandResult> {
+  /** Every command in the log, in order. */
+  readonly applied?: (applied: AppliedCommand) => void
+  readonly united?: ((united: United) => void) | undefined
+}
+
+/**
+ * G9: a member of the old cluster may have the same copy, and knows more about its conflicts. So it goes first, if it comes soon. Guests
+ * wait, too, because they forget the conflicts when their page closes. Nobody waits if the list records the conflicts.
+ */
+const MEMBERS_FIRST_MS: Millis = 10_000
+
+export function listKind(replication: ReplicaSettings, watch: ListWatch): Kind<CommandResult, ListReplica> {
+  return {
+    empty: () => new ListReplica(replication),
+    content(news) {
+      const applied = (command: AppliedCommand): unknown => news.isNew(command) && watch.applied?.(command)
+      const united = (copies: United): unknown => news.isBehind || watch.united?.(copies)
+      const replica = new ListReplica(replication, applied, united)
+      return { ...watch, replica, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, wordsOf }
+    },
+    raising,
+    hasAll: (now, { replica }) => unseen(replica, now, 0).commands.length === 0,
+    bring,
+  }
+}
+
+/** The level of the list once a union with conflicts has been proposed (C32). */
+export function reachableLevel({ host: { main }, replica }: Pick<ListLife, 'host' | 'replica'>): number {
+  return main === null ? replica.level : Math.max(replica.level, commonLevel(main, replica.levels))
+}
+
+/** A union without contents. */
+function raising(time: Millis): Uint8Array {
+  const union: UnionPart = { type: 'union', at: 0, more: false, time, sessions: [], forgottenAt: null, commands: [] }
+  return packCommand(union)
+}
+
+async function bring({
+  node,
+  replica: old,
+  isSecondHand,
+  options,
+  life,
+  enteredAt,
+  newSession,
+}: Bringing<CommandResult, ListReplica>): Promise<readonly KeptSession[] | null> {
+  const { clock, registry, room } = options
+  const { replica, proposals, host } = life
+  const person = await registry.person()
+  const { commands, retakes, unrecorded: conflicts, conflicting } = unionOf(old, replica, 0, isSecondHand, person.id, reachableLevel(life))
+  if (commands.length === 0) for (const { use } of retakes) for (const take of use) void life.submit(packCommand(take))
+  if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null
+  // Whoever compares the same copy later must find out that these were refused.
+  if (isSecondHand) for (const id of conflicting) proposals.keepResult(...sessionOf(id)!)
+  // Store the conflicts before anything of the copy is in the list. Afterwards nobody could find them any more.
+  await noteConflicts(registry, room, node, { cluster: host.cluster, lastIndex: old.lastApplied, conflicts, isIn: commands.length === 0 })
+  if (commands.length === 0) return []
+  const kept = commands.map((command, at) => ({ seq: at + 1, command }))
+  return [{ session: await newSession(), settled: 0, last: commands.length, commands: kept }]
+}

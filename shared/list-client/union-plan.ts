@@ -1,0 +1,168 @@
+/** Turns what an old copy has and the list never saw into commands that add it (see list/union.ts). */
+import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL } from '../limits.ts'
+import { sessionOf } from '../list/commands.ts'
+import type { CommandId, CommandResult } from '../list/commands.ts'
+import type { Conflict, Conflicts, RecordedConflict } from '../list/conflicts.ts'
+import type { Named, UnionPart } from '../list/union.ts'
+import { isOf } from '../replica/session-name.ts'
+import type { SessionRow, SessionTable } from '../replica/sessions.ts'
+import { packCommand } from '../wire/commands.ts'
+import { planConflicts, recordOf } from './conflict-plan.ts'
+import { lostTakes } from './conflicts.ts'
+import { unseen, type State } from './diff.ts'
+
+interface CopiedState extends State {
+  readonly table: SessionTable
+  readonly conflicts: Conflicts
+}
+
+export interface UnionPlan {
+  /** To be submitted in this order, in one session. Empty if the list has seen everything. */
+  readonly commands: readonly Uint8Array[]
+  /** All that the comparison found. */
+  readonly conflicts: readonly Conflict[]
+  /** Those of them that the person decides by taking the items again. See `lostTakes`. */
+  readonly retakes: readonly Conflict[]
+  /** The conflicts, found now or recorded in the old copy, that the list cannot record. Whoever reconciles has to store them. */
+  readonly unrecorded: readonly Conflict[]
+  /** The commands that lost in conflicts that were found now and are not recorded. */
+  readonly conflicting: ReadonlySet<CommandId>
+}
+
+/** The other fields of a part take a few dozen bytes. */
+const PART_BYTES = LIMITS.entryBytes - 256
+/** The most results of one session in one part. A page that was away for long may have hundreds. */
+const RESULTS_MAX = 50
+
+/**
+ * `shared`: see `unseen`. `person`: who reconciles. Where the list cannot record a conflict, the losing commands of everybody else count as
+ * refused, so that their authors find the conflict when they compare their own copies. With `leavesConflicts`, the person's own do, too.
+ * `level`: to which the list would rise to record conflicts.
+ */
+export function unionOf(
+  old: CopiedState,
+  now: CopiedState,
+  shared: number,
+  leavesConflicts = false,
+  person?: string,
+  level = now.level,
+): UnionPlan {
+  const { commands: untimed, conflicts, causes } = unseen(old, now, shared)
+  const commands =
+    now.level < PAST_LEVEL ? untimed : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
+
+  const retakes = person === undefined ? [] : lostTakes(conflicts, now.agreed, person)
+  const found = new Map([...causes].flatMap(([one, by]) => (retakes.includes(one) ? [] : [[one, recordOf(one, by)] as const])))
+  const carried = old.conflicts.snapshot()
+  const { changes, unrecorded } = planConflicts(
+    { ...carried, open: [...carried.open, ...found.values()] },
+    { level, agreed: now.agreed, conflicts: now.conflicts },
+  )
+  const left = [...found].flatMap(([one, { id }]) => (unrecorded.has(id) ? one : []))
+  const conflicting = new Set([...left, ...retakes].flatMap((one) => causes.get(one)!))
+  const plan = { conflicts, retakes, unrecorded: [...carried.open.filter(({ id }) => unrecorded.has(id)), ...left], conflicting }
+
+  const { sessions, forgottenAt } = old.table
+  const news = sessions.filter(([session, last]) => last > now.lastSeq(session) && !now.isExpired(session))
+  const isLeft = ([session]: SessionRow): boolean => leavesConflicts || (person !== undefined && !isOf(person, session))
+  const rows = news.map((row) => (isLeft(row) ? refusing(row, conflicting, now) : row)).flatMap(slices)
+  const contents = [...rows, ...commands, ...changes.open, ...changes.closed]
+  // Sessions that were created in the old copy's time may still have commands under way.
+  const isBehind = now.time < Math.floor(old.time)
+  if (contents.length === 0 && !isBehind) return { ...plan, commands: [] }
+  // These only go along. The list forgets closed conflicts, so it may never have all of them.
+  const isUnknown = (id: string): boolean => now.level >= CONFLICT_LEVEL && now.conflicts.find(id) === null && !now.conflicts.isClosed(id)
+  return { ...plan, commands: packUnion([...carried.closed.filter(isUnknown), ...contents], Math.floor(old.time), forgottenAt) }
+}
+
+/** A session, a command, a conflict to record, or the id of a conflict to close. */
+type Content = SessionRow | Named | RecordedConflict | string
+
+/** The parts of a union, at least one. */
+export function packUnion(contents: readonly Content[], time: number, forgottenAt: number | null = null): readonly Uint8Array[] {
+  return divided(contents).map(({ sessions, commands, open, closed }, at, parts) => {
+    const conflicts = open.length + closed.length > 0 && { conflicts: { open, closed } }
+    const part: UnionPart = { type: 'union', time, forgottenAt, at, more: at < parts.length - 1, sessions, commands, ...conflicts }
+    return packCommand(part)
+  })
+}
+
+/** Puts before an edit those that led to it in the old copy, so that the item's history has their texts here, too. */
+function withEarlierTexts({ id, command }: Named, { agreed }: CopiedState, now: CopiedState): readonly Named[] {
+  const edits = command.type === 'edit' ? (agreed.past?.of(command.id) ?? []).filter(({ was }) => was !== null) : []
+  if (command.type !== 'edit' || command.back === undefined || edits.at(-1)?.by !== id) return [{ id, command }]
+  const { id: item, revision, back } = command
+  const earlier: Named[] = []
+  let { from } = back
+  for (const [at, { by }] of edits.slice(0, -1).entries()) {
+    const [session, seq] = sessionOf(by)!
+    if (now.lastSeq(session) >= seq || now.isExpired(session)) continue
+    earlier.push({ id: by, command: { type: 'edit', id: item, revision, text: edits[at + 1]!.was!, back: { from, to: by } } })
+    from = by
+  }
+  return [...earlier, { id, command: { ...command, back: { from, to: back.to } } }]
+}
+
+/** Says when the command was given, if the old copy knows it. */
+function withTime({ id, command }: Named, { agreed }: CopiedState): Named {
+  const at = agreed.past?.timeOf(id, 'id' in command ? command.id : id) ?? null
+  return at === null ? { id, command } : { id, command: { ...command, at } }
+}
+
+const APPLIED: CommandResult = { ok: true, id: null, revision: null, overwrote: false }
+const REFUSED: CommandResult = { ok: false, reason: 'skipped' }
+
+/**
+ * Results that the client has confirmed are no longer known, and nobody will ask for them. The row begins where the results of the new state
+ * end, or earlier. Otherwise it would replace those, and with them what was refused before.
+ */
+function refusing(row: SessionRow, refused: ReadonlySet<CommandId>, now: CopiedState): SessionRow {
+  const [session, last, settled, usedAt, results] = row
+  const seqs = [...refused].flatMap((id) => {
+    const [of, seq] = sessionOf(id) ?? ['', 0]
+    return of === session ? seq : []
+  })
+  if (seqs.length === 0) return row
+  const from = Math.min(settled, Math.max(Math.min(...seqs) - 1, now.lastSeq(session)))
+  const all = [...Array.from({ length: settled - from }, () => APPLIED), ...results]
+  return [session, last, from, usedAt, all.map((result, at) => (seqs.includes(from + at + 1) ? REFUSED : result))]
+}
+
+/** Divides the results of a long session into several rows. */
+function slices([session, last, settled, usedAt, results]: SessionRow): readonly SessionRow[] {
+  if (results.length <= RESULTS_MAX) return [[session, last, settled, usedAt, results]]
+  const end = settled + RESULTS_MAX
+  const rest = slices([session, last, end, usedAt, results.slice(RESULTS_MAX)])
+  return [[session, end, settled, usedAt, results.slice(0, RESULTS_MAX)], ...rest]
+}
+
+interface PartContents {
+  readonly sessions: SessionRow[]
+  readonly commands: UnionPart['commands'][number][]
+  readonly open: RecordedConflict[]
+  readonly closed: string[]
+  bytes: number
+}
+
+/** As few parts as possible. A session occurs only once in each part. */
+function divided(all: readonly Content[]): readonly PartContents[] {
+  const empty = (): PartContents => ({ sessions: [], commands: [], open: [], closed: [], bytes: 0 })
+  const parts = [empty()]
+  for (const one of all) {
+    const bytes = packCommand(one).length
+    const last = parts.at(-1)!
+    const isRepeated = isRow(one) && last.sessions.at(-1)?.[0] === one[0]
+    if (isRepeated || (last.bytes > 0 && last.bytes + bytes > PART_BYTES)) parts.push(empty())
+    const part = parts.at(-1)!
+    part.bytes += bytes
+    if (typeof one === 'string') part.closed.push(one)
+    else if (isRow(one)) part.sessions.push(one)
+    else if ('command' in one) part.commands.push([one.id, one.command])
+    else part.open.push(one)
+  }
+  return parts
+}
+
+function isRow(content: Content): content is SessionRow {
+  return Array.isArray(content)
+}

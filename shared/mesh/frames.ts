@@ -1,0 +1,217 @@
+/**
+ * The frames on a data channel, at most 16 KiB each. Their `whole` and `part` carry larger frames with messages of Raft, which
+ * `shared/wire/envelope.ts` reads. Pure: any bytes give a frame or a typed refusal.
+ *
+ * One byte of type, then: ask, answer, tell: a HELLO · ping: nothing · whole: a message · part: u32 message number, u16 index, u16 count,
+ * a piece · refuse: a reason in UTF-8 · bye: a last message, perhaps empty · carry: see `carry.ts`.
+ */
+import type { Result, TabId } from '../host/ports.ts'
+import { LIMITS } from '../limits.ts'
+import { decodeUtf8, encodeUtf8 } from './utf8.ts'
+
+export type ChannelFrame =
+  /** Our HELLO, with a request for theirs. The answer proves that frames arrive. */
+  | { readonly type: 'ask'; readonly hello: Uint8Array }
+  | { readonly type: 'answer'; readonly hello: Uint8Array }
+  /** Our HELLO has changed. */
+  | { readonly type: 'tell'; readonly hello: Uint8Array }
+  | { readonly type: 'ping' }
+  | { readonly type: 'whole'; readonly message: Uint8Array }
+  | FramePart
+  | { readonly type: 'refuse'; readonly reason: string }
+  | { readonly type: 'bye'; readonly message: Uint8Array }
+  /** To or from a third tab. Older builds ignore it. */
+  | Carry
+
+export interface FramePart {
+  readonly type: 'part'
+  readonly number: number
+  readonly index: number
+  readonly count: number
+  readonly piece: Uint8Array
+}
+
+export type FrameRefusal =
+  | 'not-binary'
+  | 'empty'
+  | 'too-long'
+  | 'unknown-type'
+  | 'bad-ping'
+  | 'bad-hello'
+  | 'bad-part'
+  | 'bad-reason'
+  | 'bad-bye'
+  | 'bad-carry'
+
+const CODES = { ask: 1, answer: 2, tell: 3, ping: 4, whole: 5, part: 6, refuse: 7, bye: 8, carry: 9 } as const
+const TYPES = new Map<number, ChannelFrame['type']>(Object.entries(CODES).map(([type, code]) => [code, type as ChannelFrame['type']]))
+
+const PART_HEADER = 9
+/** The most parts of a message. Some channels take only frames of half the length. */
+const PARTS_MAX = Math.ceil(LIMITS.messageBytes / (LIMITS.frameBytes / 2))
+const REASON_BYTES = 1024
+const NOTHING = new Uint8Array(0)
+
+export function encodeFrame(frame: ChannelFrame): Uint8Array {
+  if (frame.type === 'part') return encodePart(frame)
+  const body = bodyOf(frame)
+  const bytes = new Uint8Array(1 + body.byteLength)
+  bytes[0] = CODES[frame.type]
+  bytes.set(body, 1)
+  return bytes
+}
+
+function bodyOf(frame: Exclude<ChannelFrame, FramePart>): Uint8Array {
+  switch (frame.type) {
+    case 'ask':
+    case 'answer':
+    case 'tell':
+      return frame.hello
+    case 'ping':
+      return NOTHING
+    case 'whole':
+    case 'bye':
+      return frame.message
+    case 'refuse':
+      return encodeUtf8(frame.reason).subarray(0, REASON_BYTES)
+    case 'carry':
+      return encodeCarry(frame)
+  }
+}
+
+function encodePart({ number, index, count, piece }: FramePart): Uint8Array {
+  const bytes = new Uint8Array(PART_HEADER + piece.byteLength)
+  const view = new DataView(bytes.buffer)
+  view.setUint8(0, CODES.part)
+  view.setUint32(1, number)
+  view.setUint16(5, index)
+  view.setUint16(7, count)
+  bytes.set(piece, PART_HEADER)
+  return bytes
+}
+
+/** Pieces of the result are views of `bytes`. */
+export function decodeFrame(bytes: unknown): Result<ChannelFrame, FrameRefusal> {
+  if (!(bytes instanceof Uint8Array)) return refused('not-binary')
+  if (bytes.byteLength === 0) return refused('empty')
+  if (bytes.byteLength > LIMITS.frameBytes) return refused('too-long')
+  const body = bytes.subarray(1)
+  const type = TYPES.get(bytes[0]!)
+  switch (type) {
+    case undefined:
+      return refused('unknown-type')
+    case 'ask':
+    case 'answer':
+    case 'tell':
+      return body.byteLength > LIMITS.helloBytes ? refused('bad-hello') : { ok: true, value: { type, hello: body } }
+    case 'ping':
+      return body.byteLength > 0 ? refused('bad-ping') : { ok: true, value: { type } }
+    case 'whole':
+      return { ok: true, value: { type, message: body } }
+    case 'part':
+      return decodePart(bytes)
+    case 'refuse':
+      return body.byteLength > REASON_BYTES ? refused('bad-reason') : { ok: true, value: { type, reason: decodeUtf8(body) } }
+    case 'bye':
+      return body.byteLength > LIMITS.farewellBytes ? refused('bad-bye') : { ok: true, value: { type, message: body } }
+    case 'carry': {
+      const carry = decodeCarry(body)
+      return carry === null ? refused('bad-carry') : { ok: true, value: carry }
+    }
+  }
+}
+
+function decodePart(bytes: Uint8Array): Result<ChannelFrame, FrameRefusal> {
+  if (bytes.byteLength <= PART_HEADER) return refused('bad-part')
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+  const [number, index, count] = [view.getUint32(1), view.getUint16(5), view.getUint16(7)]
+  if (count < 2 || count > PARTS_MAX || index >= count) return refused('bad-part')
+  return { ok: true, value: { type: 'part', number, index, count, piece: bytes.subarray(PART_HEADER) } }
+}
+
+const refused = (error: FrameRefusal): Result<ChannelFrame, FrameRefusal> => ({ ok: false, error })
+
+/** True if a message fits in one frame. It then never waits behind larger ones. */
+export const fitsFrame = (message: Uint8Array, frameBytes: number): boolean => message.byteLength < frameBytes
+
+export const partCount = (message: Uint8Array, frameBytes: number): number => Math.ceil(message.byteLength / (frameBytes - PART_HEADER))
+
+export function partOf(message: Uint8Array, number: number, index: number, frameBytes: number): FramePart {
+  const pieceBytes = frameBytes - PART_HEADER
+  const piece = message.subarray(index * pieceBytes, (index + 1) * pieceBytes)
+  return { type: 'part', number, index, count: partCount(message, frameBytes), piece }
+}
+
+/** A message that is being assembled. A link transfers one at a time and in order, so anything else is a gap. */
+export interface Assembly {
+  readonly number: number
+  readonly count: number
+  readonly pieces: readonly Uint8Array[]
+  readonly bytes: number
+}
+
+export type Assembled =
+  | { readonly type: 'incomplete'; readonly assembly: Assembly }
+  | { readonly type: 'complete'; readonly message: Uint8Array }
+  /** The part does not continue the message. Both are dropped. */
+  | { readonly type: 'gap' }
+
+/** Memory is limited by messageBytes: only pieces that have arrived are kept, and their bytes are counted. */
+export function assemble(before: Assembly | null, part: FramePart): Assembled {
+  const assembly = part.index === 0 ? { number: part.number, count: part.count, pieces: [], bytes: 0 } : before
+  if (assembly === null || assembly.number !== part.number || assembly.count !== part.count) return { type: 'gap' }
+  if (assembly.pieces.length !== part.index) return { type: 'gap' }
+  const bytes = assembly.bytes + part.piece.byteLength
+  if (bytes > LIMITS.messageBytes) return { type: 'gap' }
+  const pieces = [...assembly.pieces, part.piece]
+  if (pieces.length < part.count) return { type: 'incomplete', assembly: { ...assembly, pieces, bytes } }
+  return { type: 'complete', message: concat(pieces, bytes) }
+}
+
+function concat(pieces: readonly Uint8Array[], length: number): Uint8Array {
+  const whole = new Uint8Array(length)
+  let at = 0
+  for (const piece of pieces) {
+    whole.set(piece, at)
+    at += piece.byteLength
+  }
+  return whole
+}
+
+// The frame with which a third tab carries pieces between two tabs without a link: a byte for the step, a byte for the length of the
+// other tab's id, the id in ASCII, then the piece.
+
+/**
+ * `ask`: do you reach that tab? `can` and `cannot` are the answers; `cannot` also answers a piece that cannot be delivered. `to`: a piece
+ * for that tab. `from`: a piece from that tab. Only `to` is passed on, as `from`, so a piece never makes more than two hops.
+ */
+const STEPS = ['ask', 'can', 'cannot', 'to', 'from'] as const
+
+export interface Carry {
+  readonly type: 'carry'
+  readonly step: (typeof STEPS)[number]
+  readonly tab: TabId
+  readonly piece: Uint8Array
+}
+
+const HEADER = 2
+const TAB = /^[A-Za-z0-9_-]{1,64}$/
+
+function encodeCarry({ step, tab, piece }: Carry): Uint8Array {
+  const name = new TextEncoder().encode(tab)
+  const bytes = new Uint8Array(HEADER + name.byteLength + piece.byteLength)
+  bytes[0] = STEPS.indexOf(step)
+  bytes[1] = name.byteLength
+  bytes.set(name, HEADER)
+  bytes.set(piece, HEADER + name.byteLength)
+  return bytes
+}
+
+/** The piece is a view of `bytes`. */
+function decodeCarry(bytes: Uint8Array): Carry | null {
+  const [code = STEPS.length, length = 0] = bytes
+  const step = STEPS[code]
+  const end = HEADER + length
+  const tab = new TextDecoder().decode(bytes.subarray(HEADER, end))
+  return step === undefined || bytes.byteLength < end || !TAB.test(tab) ? null : { type: 'carry', step, tab, piece: bytes.subarray(end) }
+}

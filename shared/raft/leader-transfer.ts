@@ -1,0 +1,31 @@
+/** Leadership transfer (dissertation 3.10). */
+import { configurationOf, paced } from './node.ts'
+import { isVoter } from './quorum.ts'
+import { send } from './step-context.ts'
+import type { Turn } from './step-context.ts'
+import type { NodeId } from './types.ts'
+
+/**
+ * Begins to hand over; proposals are refused meanwhile. A different target replaces the first. The same target, this node and nodes that
+ * do not vote are ignored.
+ */
+export function beginTransfer({ node, moment }: Turn, to: NodeId): void {
+  const { role } = node
+  if (role.name !== 'leader' || to === node.id || role.transfer?.to === to || !isVoter(configurationOf(node), to)) return
+  node.role = { ...role, transfer: { to, until: moment.now + paced(node, node.settings.electionMax), asked: false } }
+}
+
+/** Sends TimeoutNow once the target's log is complete. Gives up after an election timeout, or if the target is no longer a voter. */
+export function pursueTransfer(turn: Turn): void {
+  const { node, moment } = turn
+  const { role } = node
+  if (role.name !== 'leader' || role.transfer === null) return
+  const { to, until, asked } = role.transfer
+  if (moment.now >= until || !isVoter(configurationOf(node), to)) {
+    node.role = { ...role, transfer: null }
+    return
+  }
+  if (asked || role.progress.get(to)?.matchIndex !== node.log.lastIndex) return
+  send(turn, { type: 'TimeoutNow', to, term: node.currentTerm, from: node.id })
+  node.role = { ...role, transfer: { ...role.transfer, asked: true } }
+}

@@ -1,0 +1,72 @@
+/** What to save is computed by comparing the node with the last save, so that no rule can forget to persist something (S1). */
+import { assert } from '../assert.ts'
+import type { Turn } from './step-context.ts'
+import type { Compaction, Entry, Index, NodeId, SaveNumber, Term } from './types.ts'
+
+export interface Save {
+  readonly number: SaveNumber
+  readonly term: Term
+  readonly votedFor: NodeId | null
+  /** A hint for the next start. No message waits for it. */
+  readonly commitIndex: Index
+  /** `entries` replace the log from this index on. */
+  readonly from: Index
+  readonly entries: readonly Entry[]
+  /** Set if there is a new snapshot. `entries` then hold the whole log after its base, and all earlier records may be deleted. */
+  readonly compaction: Compaction | null
+}
+
+/** True if term, vote or log differ from the newest save issued. */
+function isOwed({ node }: Turn): boolean {
+  const { issued } = node.saves
+  return node.currentTerm !== issued.term || node.votedFor !== issued.votedFor || node.log !== issued.log
+}
+
+/**
+ * The save after which everything that the node has taken in is durable. Null if it already is. A repeated AppendEntries or RequestVote
+ * changes nothing, but its answer must still wait for a save in flight.
+ */
+export function waitsFor(turn: Turn): SaveNumber | null {
+  const { issued, inFlight } = turn.node.saves
+  if (isOwed(turn)) return issued.number + 1
+  return inFlight?.number ?? null
+}
+
+/** Issues a save if none is in flight. Otherwise the changes wait and go together into the next one (group commit). */
+export function saveOwed(turn: Turn): Save | null {
+  const { node } = turn
+  const { issued, inFlight, durable } = node.saves
+  if (inFlight !== null || !isOwed(turn)) return null
+  const number = issued.number + 1
+  const { currentTerm: term, votedFor, log, commitIndex, snapshot } = node
+  const differs = log.divergence(issued.log)
+  const compaction = snapshot === null || snapshot === issued.snapshot ? null : { snapshot, base: log.base }
+  const from = compaction === null ? differs : log.base.index + 1
+  node.saves = {
+    issued: { number, term, votedFor, log, snapshot },
+    inFlight: { number, term, votedFor, lastIndex: log.lastIndex },
+    durable: { ...durable, lastIndex: Math.min(durable.lastIndex, differs - 1) },
+  }
+  return { number, term, votedFor, commitIndex, from, entries: log.slice(from), compaction }
+}
+
+/** Notes what save `number` made durable. Later changes are not covered by it. */
+export function saveDone({ node }: Turn, number: SaveNumber): void {
+  const { inFlight } = node.saves
+  assert(inFlight?.number === number, 'saves finish in order, each once')
+  const { term, votedFor, lastIndex } = inFlight
+  node.saves = { ...node.saves, inFlight: null, durable: { term, votedFor, lastIndex } }
+}
+
+/**
+ * Entries that were cut off are no longer durable, even if a save in flight contains them: an entry with the same index and term may come
+ * back (Figure 8).
+ */
+export function forgetDurable({ node }: Turn, lastIndex: Index): void {
+  const { inFlight, durable } = node.saves
+  node.saves = {
+    ...node.saves,
+    inFlight: inFlight && { ...inFlight, lastIndex: Math.min(inFlight.lastIndex, lastIndex) },
+    durable: { ...durable, lastIndex: Math.min(durable.lastIndex, lastIndex) },
+  }
+}

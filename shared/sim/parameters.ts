@@ -1,0 +1,227 @@
+/** The kind of world that a seed produces. It is chosen once for each run, so that runs differ more than the moments within one run. */
+import type { Millis } from '../host/ports.ts'
+import { SETTINGS } from '../host/settings.ts'
+import { LIMITS, SESSIONS, TIMES } from '../limits.ts'
+import type { Settings } from '../raft/node.ts'
+import type { SessionLimits } from '../replica/sessions.ts'
+import type { Dice } from './prng.ts'
+
+export interface NetworkProfile {
+  /** The latency between two machines, without jitter. */
+  readonly delayMax: Millis
+  /** Half a millisecond if left out. */
+  readonly delayMin?: Millis
+  /** If false, the signaling server does not report closed tabs. */
+  readonly tellsWhoLeft?: boolean
+  readonly handshake: readonly [Millis, Millis]
+  /** Probabilities for each frame. */
+  readonly loss: number
+  readonly duplicate: number
+  readonly reorder: number
+  readonly reorderMax: Millis
+  readonly spike: number
+  readonly spikeMax: Millis
+  /** The probability that a farewell frame is lost. */
+  readonly farewellLoss: number
+  /** The probability that only the first frames of a farewell leave the page. */
+  readonly farewellCut: number
+}
+
+export interface DiskProfile {
+  readonly saveMin: Millis
+  readonly saveMax: Millis
+  /** The probability that a write takes up to `slowMax`. */
+  readonly slow: number
+  readonly slowMax: Millis
+  /** The probability that a write fails for lack of room, or is aborted. */
+  readonly failure: number
+  /** What happens to writes that a crash interrupts: lost, landed in time, or landed late. */
+  readonly lost: number
+  readonly late: number
+}
+
+export interface ClockProfile {
+  /** The largest deviation of a machine's clock rate. */
+  readonly drift: number
+  /** `performance.now()` is rounded down to a multiple of this. */
+  readonly rounding: Millis
+}
+
+export interface Profile {
+  readonly settings: Settings
+  readonly network: NetworkProfile
+  readonly disk: DiskProfile
+  readonly clock: ClockProfile
+  readonly machinesMax: number
+  /** Pages of one machine. */
+  readonly pagesMax: number
+  /** How many tabs open directly after the first. */
+  readonly arrivals: number
+  /** The time without faults at the beginning. */
+  readonly quiet: Millis
+  /** How long the faults last. */
+  readonly chaos: Millis
+  /** Faults happen only to leaders, and batches are small. This produces the cases of Figures 7 and 8. */
+  readonly isAtLeaders: boolean
+  /** The mean time between two faults. */
+  readonly faultEvery: Millis
+  readonly commandEvery: Millis
+  /** How many entries lie between two checksums. */
+  readonly checksumEvery: number
+  /** A run takes seconds, so sessions expire in it only if few are remembered, or for a short time. */
+  readonly sessions: SessionLimits
+  /** See `ReplicaSettings`. Without it, a list rises to the newest level at once. */
+  readonly eagerLevel?: number
+  /** When pages begin to load a build with a newer level. Infinity: never. */
+  readonly newBuildAt: Millis
+  /** The share of pages that still load the old build. */
+  readonly oldBuilds: number
+  /** A snapshot is taken after this many bytes of log. */
+  readonly snapshotAfter: number
+  /** The cluster comes to rest after this time without use. */
+  readonly restAfter: Millis
+  /** How often a profile moves to another browser. */
+  readonly moves: number
+  /** How often a profile goes on in two browsers. After that, no cluster can guarantee safety (see copies.ts). */
+  readonly copies: number
+  /** Timers of half of the pages fire only at multiples of this. 0: all are on time. */
+  readonly lag: Millis
+}
+
+/** The limits of the page, one build, and profiles that stay where they are. */
+export const ORDINARY = {
+  checksumEvery: LIMITS.checksumEvery,
+  sessions: SESSIONS,
+  newBuildAt: Infinity,
+  oldBuilds: 0,
+  snapshotAfter: LIMITS.logBytesBeforeSnapshot,
+  restAfter: Infinity,
+  moves: 0,
+  copies: 0,
+  lag: 0,
+} satisfies Partial<Profile>
+
+/** More than a heartbeat late about half of the time, but less than an election timeout. */
+const LAG: Millis = 120
+
+/** Gives round trips of half a second and more, longer than any election timeout of the settings. */
+export const FAR: Millis = 250
+
+/** The small windows are filled by a few edits, and then grow. */
+export const WINDOWS = [200, 1_000, LIMITS.windowMin] as const
+
+export function drawProfile(dice: Dice): Profile {
+  const machinesMax = dice.pick([1, 2, 3, 3, 4])
+  const isAtLeaders = dice.chance(0.25)
+  const settings = drawSettings(dice, 0.25, 0.8)
+  const drawn: Profile = {
+    settings: isAtLeaders ? { ...settings, appendBytes: dice.pick([1, 200]), appendsInFlight: dice.pick([1, 2]) } : settings,
+    isAtLeaders,
+    network: drawNetwork(dice),
+    disk: drawDisk(dice),
+    clock: { drift: dice.pick([0, 0.0001, 0.02]), rounding: dice.pick([0, 0.1, 1]) },
+    machinesMax,
+    pagesMax: dice.pick(machinesMax > 2 ? [1, 2, 2, 3] : [2, 3, 4]),
+    arrivals: isAtLeaders ? dice.pick([2, 4, 4, 5]) : dice.pick([1, 2, 2, 3, 4, 5]),
+    quiet: isAtLeaders ? 5_000 : dice.pick([0, 3_000, 3_000, 5_000]),
+    chaos: dice.between(2_000, 8_000),
+    faultEvery: dice.pick([60, 200, 400, 800]),
+    commandEvery: dice.pick([20, 60, 150]),
+    ...ORDINARY,
+  }
+  // Newer settings are drawn last, so that old seeds still produce the same worlds.
+  const farewellCut = dice.pick([0, 0, 0.3, 1])
+  const [moves, copies] = [dice.pick([0, 0, 0, 1]), dice.chance(0.03) ? 1 : 0]
+  const checksumEvery = dice.pick([10, 60, LIMITS.checksumEvery, LIMITS.checksumEvery])
+  const later: Profile = {
+    ...drawn,
+    network: { ...drawn.network, farewellCut },
+    moves,
+    copies,
+    checksumEvery,
+    newBuildAt: dice.pick([0, drawn.quiet / 2, Infinity, Infinity]),
+    oldBuilds: dice.pick([0, 0.3]),
+    ...drawSnapshots(dice, drawn.settings),
+    sessions: drawSessions(dice),
+  }
+  const isFar = dice.pick([false, false, false, true])
+  const lag = dice.pick([0, 0, 0, LAG])
+  const narrow = { ...later, settings: { ...later.settings, windowMin: dice.pick(WINDOWS) } }
+  const restAfter = dice.pick([Infinity, 10_000, 300, 50])
+  return { ...(isFar ? asFar(narrow) : narrow), lag, restAfter }
+}
+
+/**
+ * Adjusts settings that cannot work at such latencies. In small chunks a snapshot would be outdated before it arrives. Single entries
+ * would never catch up with new ones. Without stickiness, a node that is being removed would depose every leader before its entries are
+ * on a majority.
+ */
+function asFar({ network, settings, ...rest }: Profile): Profile {
+  const { chunkBytes, appendBytes, windowMin } = LIMITS
+  return { ...rest, network: { ...network, delayMax: FAR }, settings: { ...settings, chunkBytes, appendBytes, windowMin, preVote: true } }
+}
+
+/** Limits so small that sessions of open tabs are forgotten. */
+function drawSessions(dice: Dice): SessionLimits {
+  return {
+    ...SESSIONS,
+    count: dice.pick([1, 3, SESSIONS.count, SESSIONS.count]),
+    idle: dice.pick([1_000, 3_000, SESSIONS.idle, SESSIONS.idle]),
+  }
+}
+
+/** Most worlds take small snapshots often. A quarter of them take none. */
+function drawSnapshots(dice: Dice, settings: Settings): Pick<Profile, 'settings' | 'snapshotAfter'> {
+  const snapshotAfter = dice.pick([1, 300, 1_500, LIMITS.logBytesBeforeSnapshot])
+  const [chunkBytes, logTail] = [dice.pick([200, 1_000, LIMITS.chunkBytes]), dice.pick([0, 2, 10])]
+  return { snapshotAfter, settings: { ...settings, chunkBytes, logTail } }
+}
+
+/**
+ * Small batches and short timeouts exercise rules that otherwise rarely matter. `squeezed` and `preVote` are the probabilities of short
+ * timeouts and of pre-vote.
+ */
+export function drawSettings(dice: Dice, squeezed: number, preVote: number): Settings {
+  const isSqueezed = dice.chance(squeezed)
+  return {
+    ...SETTINGS,
+    electionMax: isSqueezed ? TIMES.electionMin + dice.pick([1, 5, 30]) : TIMES.electionMax,
+    checkQuorum: isSqueezed ? 2 * TIMES.electionMax : TIMES.checkQuorum,
+    preVote: dice.chance(preVote),
+    appendBytes: dice.pick([1, 200, 2_000, LIMITS.appendBytes]),
+    appendsInFlight: dice.pick([1, 2, LIMITS.appendsInFlight]),
+    uncommittedMax: dice.pick([4, 50, LIMITS.proposalsInFlight]),
+  }
+}
+
+function drawNetwork(dice: Dice): NetworkProfile {
+  return {
+    delayMax: dice.pick([2, 10, 40]),
+    handshake: dice.pick([
+      [20, 60],
+      [100, 400],
+      [300, 1_200],
+    ] as const),
+    loss: dice.pick([0, 0, 0.01, 0.1]),
+    duplicate: dice.pick([0, 0, 0.02, 0.2]),
+    reorder: dice.pick([0, 0, 0.02, 0.2]),
+    reorderMax: dice.pick([20, 300]),
+    spike: dice.pick([0, 0.01, 0.05]),
+    spikeMax: dice.pick([20, 200, 600]),
+    farewellLoss: dice.pick([0, 0.2, 0.5, 1]),
+    farewellCut: 0,
+  }
+}
+
+function drawDisk(dice: Dice): DiskProfile {
+  const saveMin = dice.pick([0.3, 1, 4])
+  return {
+    saveMin,
+    saveMax: saveMin * dice.pick([2, 5, 20]),
+    slow: dice.pick([0, 0, 0.01, 0.05]),
+    slowMax: dice.pick([100, 600]),
+    failure: dice.pick([0, 0, 0, 0.002]),
+    lost: 0.5,
+    late: 0.25,
+  }
+}

@@ -1,0 +1,108 @@
+/** Storage that is wiped or rolled back. A cluster survives that as long as a majority of the voters keep theirs. */
+import type { NodeId } from '../host/ports.ts'
+import { configurationOf } from '../raft/node.ts'
+import type { RaftNode } from '../raft/node.ts'
+import { isQuorum, NO_CONFIGURATION } from '../raft/quorum.ts'
+import { LEVELS } from '../limits.ts'
+import type { Configuration } from '../raft/types.ts'
+import { decodeRecord } from '../wire/journal-record.ts'
+import type { Laws } from './safety-checker.ts'
+import type { SimMachine } from './machine.ts'
+import type { Oracle } from './oracle.ts'
+import type { SimPage } from './page.ts'
+import type { World } from './simulation.ts'
+
+interface Watched {
+  readonly world: World
+  readonly laws: Laws
+  readonly oracle: Oracle
+  readonly machines: readonly SimMachine[]
+}
+
+export class Losses {
+  readonly #watched: Watched
+  /** Nodes that were rolled back. They never run again. */
+  readonly #rolledBack = new Set<NodeId>()
+  readonly #corrupt = new Set<SimPage>()
+
+  constructor(watched: Watched) {
+    this.#watched = watched
+  }
+
+  has(node: NodeId): boolean {
+    return this.#rolledBack.has(node)
+  }
+
+  /** True if the list in this page's memory was changed by a fault. Its log is still valid. */
+  isCorrupt(page: SimPage): boolean {
+    return this.#corrupt.has(page)
+  }
+
+  /** Changes the list in the page's memory but not its log. What the page shows is not checked from then on. */
+  corrupt(page: SimPage): void {
+    if (page.life === null) return
+    const { world } = this.#watched
+    world.trace(page.name, 'is corrupt')
+    world.suspend(['equal lists', 'a read shows what is committed'])
+    this.#corrupt.add(page)
+    page.life.replica.agreed.apply(LEVELS.min, { type: 'add', after: null, text: 'corrupt' }, { id: 'corrupt.1' })
+  }
+
+  /** True if the disks of these browsers hold a majority of the voters in every configuration that may be in force among them. */
+  areEnough(machines: readonly SimMachine[], without: NodeId | null = null): boolean {
+    const { laws } = this.#watched
+    const all = machines.flatMap(({ storage }) => [...storage.journals.keys()])
+    const stored = new Set(all.filter((node) => node !== without && !this.#rolledBack.has(node)))
+    if (laws.configuration.voters.length === 0) return false // No page has shown the new list yet.
+    const onDisk = [...stored].map((node) => laws.journals.of(node)?.configurations.at(-1)?.configuration ?? NO_CONFIGURATION)
+    return [laws.configuration, ...onDisk].every((inForce) => isMajority(inForce, stored))
+  }
+
+  /** Deletes everything that this browser stored. Returns false, and does nothing, if that would end the list. */
+  wipe(machine: SimMachine): boolean {
+    const others = this.#watched.machines.filter((other) => other !== machine)
+    if (!this.areEnough(others) || !this.suit(this.#watched.machines, others)) return false
+    this.#watched.oracle.wiped([...machine.storage.sessions.keys()])
+    machine.wipe()
+    return true
+  }
+
+  /** Restores a journal to before its last start, which the registry remembers. Returns false if there is none. */
+  rollBack(machine: SimMachine): boolean {
+    const { machines } = this.#watched
+    for (const [node, records] of machine.storage.journals) {
+      const last = lastStart(records)
+      const remembered = machine.storage.nodes.get(node)?.incarnation ?? 0
+      if (last === null || this.has(node) || remembered < last.incarnation) continue
+      if (!this.areEnough(machines, node) || !this.suit(machines, machines, node)) continue
+      for (const number of records.keys()) if (number >= last.number) records.delete(number)
+      this.#rolledBack.add(node)
+      return true
+    }
+    return false
+  }
+
+  /**
+   * True if the nodes in the running browsers can go on with these disks. A change that is on few disks may still need a node that is
+   * lost. In that case all wait until its disk is back.
+   */
+  suit(running: readonly SimMachine[], disks: readonly SimMachine[], without: NodeId | null = null): boolean {
+    const stored = new Set(disks.flatMap(({ storage }) => [...storage.journals.keys()]).filter((node) => node !== without))
+    const living = running.flatMap(({ pages }) => pages.flatMap(({ nodes }): readonly RaftNode[] => nodes))
+    return living.every((node) => isMajority(configurationOf(node), stored))
+  }
+}
+
+function isMajority(configuration: Configuration, stored: ReadonlySet<NodeId>): boolean {
+  return configuration.voters.length === 0 || isQuorum(configuration, (node) => stored.has(node))
+}
+
+/** Null if no record would be left before it. */
+function lastStart(records: ReadonlyMap<number, Uint8Array>): { readonly number: number; readonly incarnation: number } | null {
+  const numbers = [...records.keys()].sort((a, b) => a - b)
+  for (const number of numbers.slice(1).toReversed()) {
+    const read = decodeRecord(number, records.get(number)!)
+    if (read.ok && read.value.kind === 'start') return { number, incarnation: read.value.incarnation }
+  }
+  return null
+}

@@ -1,0 +1,186 @@
+/** Opens nodes of this machine that no tab hosts (K1, K2). */
+import type { Host } from '../host/host.ts'
+import type { Millis, NodeId } from '../host/ports.ts'
+import { configurationOf, configurationsIn } from '../raft/node.ts'
+import { membersOf, NO_CONFIGURATION } from '../raft/quorum.ts'
+import type { ClusterId } from '../wire/envelope.ts'
+import type { Damage } from '../wire/journal-replay.ts'
+import { reopen } from '../host/node-start.ts'
+import type { Alive } from '../host/node-start.ts'
+import { candidates, compareLogs, isAllHere, nodesToAdopt, type AdoptionScene, type Shortage } from './adoption.ts'
+import { nodeLock } from './held-locks.ts'
+import type { HeldLocks } from './held-locks.ts'
+import { lastOf } from './stored-log.ts'
+import { nodesThatAre } from './node-state.ts'
+import type { LifeOptions, WhyStopped } from './options.ts'
+import type { NodeRecord } from './ports.ts'
+import { termsToSkip } from './term-skip.ts'
+
+/** How long a reloaded page waits until the old document has released its node. */
+export const RELOAD_MS = 2_000
+
+export interface OpenedOrphans {
+  /** The nodes that were opened, the one with the newest log first. */
+  readonly alive: readonly Alive[]
+  /** A journal is damaged or the disk does not answer. No other node may take its place. */
+  readonly trouble: WhyStopped | null
+}
+
+/** `first` is enough to show the list. `more` is opened in the background. */
+interface AtStart {
+  readonly first: OpenedOrphans
+  readonly more: (() => Promise<OpenedOrphans>) | null
+}
+
+interface Needed extends Omit<AdoptionScene, 'held' | 'stored'> {
+  /** The cluster of the nodes hosted here. Null if there are none. */
+  readonly cluster: ClusterId | null
+}
+
+const NONE: OpenedOrphans = { alive: [], trouble: null }
+
+export class Orphans {
+  readonly #options: LifeOptions
+  readonly #held: HeldLocks
+  readonly #cluster: () => ClusterId | null
+
+  /** `cluster`: the cluster of this tab, or null while it is unknown. */
+  constructor(options: LifeOptions, held: HeldLocks, cluster: () => ClusterId | null = () => null) {
+    this.#options = options
+    this.#held = held
+    this.#cluster = cluster
+  }
+
+  /**
+   * Opens the best orphan, and one that is known to be newer. If no other machine has voters, also those that are needed for a majority and
+   * whose locks are free.
+   */
+  async openAtStart(machine: string, stored: readonly NodeRecord[]): Promise<AtStart> {
+    const { room, remembered } = this.#options
+    const mine = remembered.get(room)
+    const usable = this.#usable(stored)
+    const first = await this.#openFirst(candidates(usable, mine), mine)
+    const [alive] = first.alive
+    const configuration = alive && configurationsIn(alive.saved.entries, alive.saved.compaction?.snapshot).at(-1)?.configuration
+    if (alive === undefined || configuration === undefined) return { first, more: null }
+    const newer = usable.filter((record) => compareLogs(record, lastOf(alive.saved)) > 0)
+    if (!isAllHere(configuration, machine)) {
+      const newest = await this.#openFirst(candidates(newer, null), null)
+      const alsoAlive = await this.#onlyOf(alive.saved.cluster, newest.alive, stored)
+      return { first: { ...newest, alive: byLog([alive, ...alsoAlive]) }, more: null }
+    }
+    const hosted = [alive.saved.node]
+    const { cluster } = alive.saved
+    const calm = { cluster, votersByAny: [], membersByAny: [], newest: lastOf(alive.saved), isUrgent: false, trustsHeld: true }
+    const more = (): Promise<OpenedOrphans> => this.openNeeded({ configuration, hosted, linked: [], ...calm })
+    if (newer.length === 0) return { first, more }
+    // Do not show a copy that is known to be old.
+    const others = await more()
+    return { first: { ...others, alive: byLog([alive, ...others.alive]) }, more: null }
+  }
+
+  /** Opens voters with free locks, as many as are needed for a majority beside connected nodes and held locks. */
+  async openNeeded(needed: Needed): Promise<OpenedOrphans> {
+    const { registry, room, locks } = this.#options
+    if (locks === null) return NONE
+    const [held, all] = await Promise.all([locks.held(), registry.nodes(room)])
+    const stored = this.#usable(all)
+    const records = nodesToAdopt({ ...needed, held, stored }).map((node) => stored.find((one) => one.node === node)!)
+    const opened = await Promise.all(records.map((record) => this.#open(record, 0)))
+    const started = opened.flatMap(({ alive }) => alive)
+    const alive = needed.cluster === null ? started : await this.#onlyOf(needed.cluster, started, stored)
+    return { alive, trouble: opened.findLast(({ trouble }) => trouble !== null)?.trouble ?? null }
+  }
+
+  /** Nodes of two clusters never run in one tab. */
+  async #onlyOf(cluster: ClusterId, started: readonly Alive[], stored: readonly NodeRecord[]): Promise<readonly Alive[]> {
+    for (const one of started) if (one.saved.cluster !== cluster) await this.#putBack(one, stored)
+    return started.filter(({ saved }) => saved.cluster === cluster)
+  }
+
+  /** An older build stored this node and did not say in which cluster it is. */
+  async #putBack({ journal, saved: { node, cluster, incarnation } }: Alive, stored: readonly NodeRecord[]): Promise<void> {
+    journal.close()
+    // The next page opens the cluster of this tab.
+    await this.#options.registry.putNode({ ...stored.find((one) => one.node === node)!, incarnation, cluster, epoch: -1 })
+    this.#held.release(nodeLock(node))
+  }
+
+  /** If the list went on in another cluster, the journal of an unplaced node is read first (see old-copies.ts). */
+  #usable(stored: readonly NodeRecord[]): readonly NodeRecord[] {
+    const { cluster } = this.#options
+    const here = cluster ?? this.#cluster() ?? undefined
+    return nodesThatAre(cluster === undefined ? ['usable', 'unplaced'] : ['usable'], stored, here)
+  }
+
+  async #openFirst(records: readonly NodeRecord[], mine: NodeId | null): Promise<OpenedOrphans> {
+    for (const record of records) {
+      const opened = await this.#open(record, record.node === mine ? RELOAD_MS : 0)
+      if (opened.alive.length > 0 || opened.trouble !== null) return opened
+    }
+    return NONE
+  }
+
+  /** Takes the lock, then opens the journal. Returns nothing if another tab runs the node or if it is retired. */
+  async #open(record: NodeRecord, patience: Millis): Promise<OpenedOrphans> {
+    const { disk, registry, locks, mintId, recovery } = this.#options
+    const { node } = record
+    if (!(await this.#held.take(nodeLock(node), 0))) {
+      // If a document answers, it hosts the node, and this tab is a duplicate. If none does, the lock belongs to the document that this
+      // page replaces.
+      if (patience === 0 || locks === null || (await locks.ask(node))) return NONE
+      if (!(await this.#held.take(nodeLock(node), patience))) return NONE
+    }
+    const opened = await reopen(disk, node, mintId(), record.incarnation, (saved) =>
+      recovery === undefined ? 0 : termsToSkip(saved, this.#options),
+    )
+    if (opened.ok) return { alive: [opened.value], trouble: null }
+    this.#held.release(nodeLock(node))
+    const { error } = opened
+    switch (error.type) {
+      case 'missing':
+        await registry.removeNode(node)
+        return NONE
+      case 'refused':
+        return this.#retire(record, error.error)
+      case 'collision':
+      case 'full':
+      case 'lost':
+      case 'aborted':
+        return { alive: [], trouble: { why: 'storage', error } }
+    }
+  }
+
+  /** The node never runs again. Its journal is kept, so that its contents can be saved elsewhere. A rolled-back one can still be read. */
+  async #retire(record: NodeRecord, damage: Damage): Promise<OpenedOrphans> {
+    const isCopied = damage.type === 'rolled-back' || record.isCopied
+    await this.#options.registry.putNode({ ...record, lastTerm: 0, lastIndex: 0, retired: true, isCopied })
+    return { alive: [], trouble: damage.type === 'retired' ? null : { why: 'damaged', node: record.node, damage } }
+  }
+}
+
+/** The newest log first. */
+function byLog(nodes: readonly Alive[]): readonly Alive[] {
+  return nodes.toSorted((a, b) => compareLogs(lastOf(b.saved), lastOf(a.saved)))
+}
+
+/** What has to be known to choose nodes, from the nodes hosted here. */
+export function neededBy({ cluster, hosted, routes }: Host, { isUrgent, trustsHeld }: Shortage): Needed {
+  // The main node may be new, and know less than a node that was opened later.
+  const newest = hosted.toSorted((a, b) => compareLogs(b.log, a.log))[0]
+  // A change that is not committed may be rolled back, so removed voters may still be needed.
+  const configurations = hosted.flatMap((node) => node.configurations.map((placed) => placed.configuration))
+  const configuration = newest === undefined ? NO_CONFIGURATION : configurationOf(newest)
+  const linked = configuration.voters.map(({ node }) => node).filter((node) => routes.tabOf(node) !== null)
+  return {
+    cluster: hosted.length === 0 ? null : cluster,
+    configuration,
+    hosted: hosted.map(({ id }) => id),
+    linked,
+    votersByAny: configurations.flatMap(({ voters }) => voters.map(({ node }) => node)),
+    membersByAny: configurations.flatMap((some) => membersOf(some).map(({ node }) => node)),
+    newest: newest?.log ?? null,
+    isUrgent,
+    trustsHeld,
+  }
+}

@@ -1,0 +1,65 @@
+/** The log of a node that this tab hosted, or that is stored here, and the state that it gives. */
+import type { Disk, NodeId, Result } from '../host/ports.ts'
+import { BEGINNING } from '../raft/log.ts'
+import { configurationsIn } from '../raft/node.ts'
+import type { RaftNode } from '../raft/node.ts'
+import { NO_CONFIGURATION } from '../raft/quorum.ts'
+import type { Configuration, Entry, Snapshot } from '../raft/types.ts'
+import { replay } from '../wire/journal-replay.ts'
+import type { Damage, Replayed } from '../wire/journal-replay.ts'
+import type { HostedReplica } from '../host/hosted-replica.ts'
+
+/** The log of a node: a snapshot, and entries that may begin before the snapshot's end. */
+export interface KeptLog {
+  readonly snapshot: Pick<Snapshot, 'bytes'> | null
+  readonly entries: readonly Entry[]
+}
+
+export function logOf({ snapshot, log }: RaftNode): KeptLog {
+  return { snapshot, entries: log.slice(log.base.index + 1) }
+}
+
+/** Reads a journal without changing it: `begin` refuses, so nothing is written. */
+export async function readJournal(disk: Disk, node: NodeId): Promise<Result<Replayed, Damage | 'missing' | 'unanswered'>> {
+  const read = await disk.open(node, (records): Result<never, Result<Replayed, Damage>> => ({ ok: false, error: replay(records) }))
+  if (read.ok || read.error.type !== 'refused')
+    return { ok: false, error: !read.ok && read.error.type === 'missing' ? 'missing' : 'unanswered' }
+  return read.error.error
+}
+
+export function storedLog({ compaction, entries }: Replayed): KeptLog {
+  return { snapshot: compaction?.snapshot ?? null, entries }
+}
+
+export function lastOf({ entries, compaction }: Replayed): { readonly lastTerm: number; readonly lastIndex: number } {
+  const { index: lastIndex, term: lastTerm } = entries.at(-1) ?? compaction?.base ?? BEGINNING
+  return { lastTerm, lastIndex }
+}
+
+/** The newest configuration that a stored log has. */
+export function configurationIn({ entries, compaction }: Replayed): Configuration {
+  return configurationsIn(entries, compaction?.snapshot).at(-1)?.configuration ?? NO_CONFIGURATION
+}
+
+/** Only what is known to be committed, to be shown as agreed. */
+export function agreedLog(replayed: Replayed): KeptLog {
+  const { snapshot, entries } = storedLog(replayed)
+  return { snapshot, entries: entries.filter(({ index }) => index <= replayed.commitIndex) }
+}
+
+/**
+ * The state machine after this log, including its last entries: this browser may not know that they are committed, but others may have seen
+ * them agreed. Null if this build cannot apply the log, because a newer build wrote it. `empty` has applied nothing yet.
+ */
+export function afterLog<M extends HostedReplica<unknown>>(empty: M, { snapshot, entries }: KeptLog): M | null {
+  if (snapshot !== null && !empty.restore(snapshot.bytes)) return null
+  const left = entries.filter(({ index }) => index > empty.lastApplied)
+  const batch = { first: left[0]?.index ?? 0, last: left.at(-1)?.index ?? 0 }
+  for (const entry of left) if (empty.stop === null) empty.apply(withoutChecksum(entry), batch)
+  return empty.stop === null ? empty : null
+}
+
+/** A diverged log fails its leader's checksums, and is the very log that has to be reconciled. */
+function withoutChecksum(entry: Entry): Entry {
+  return entry.body.type === 'checksum' ? { ...entry, body: { type: 'noop' } } : entry
+}

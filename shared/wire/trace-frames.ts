@@ -1,0 +1,190 @@
+/**
+ * Frames for cluster panels: a tab asks to watch, the others send what happens to their nodes, and on practice lists the panel sends
+ * faults. They are for display; no decision depends on them.
+ */
+import { LIMITS } from '../limits.ts'
+import type { Millis } from '../raft/types.ts'
+import type { Event, Portrait } from '../trace/types.ts'
+import {
+  bool,
+  checked,
+  cluster,
+  group,
+  id,
+  list,
+  millis,
+  oneOf,
+  packed,
+  text,
+  uint,
+  upTo,
+  always,
+  one,
+  orNull,
+  row,
+  type Format,
+  type Of,
+  type Row,
+} from './codec.ts'
+import { refuse, fields, list as readList, oneOf as readChoice } from './fields.ts'
+import { framed } from './frame-kinds.ts'
+import { CELLS_MAX } from '../trace/node-view.ts'
+import { MESSAGE_TYPES } from './messages.ts'
+
+const EVENTS_MAX = 2_000
+const WORDS = list(id, 1_000)
+const SLOW_MAX: Millis = 10_000
+
+const WATCH = group('', {
+  cluster,
+  /** A new number each time that a panel opens, because it then needs the whole state first. */
+  looking: uint,
+})
+/** Repeated for as long as the panel is open. */
+export type WatchRequest = Of<typeof WATCH>
+
+const FAULTS = {
+  /** All frames to and from these tabs are lost. */
+  cut: list(id, LIMITS.roomTabs),
+  paused: bool,
+  /** The delay of every frame from this tab. */
+  slow: checked(millis, (slow) => {
+    if (slow > SLOW_MAX) refuse('slow', `more than ${SLOW_MAX}`)
+  }),
+  /** The percentage of frames from this tab that are lost. */
+  lose: upTo(100),
+}
+/** The faults of a tab in a practice list. They replace its earlier ones. */
+export type TabFaults = Row<typeof FAULTS>
+
+/** `by`: the person whose panel causes the faults. */
+const FAULTS_FRAME = group('', { cluster, by: text(LIMITS.listName), ...FAULTS })
+export type FaultsFrame = Of<typeof FAULTS_FRAME>
+
+const SEEN_HEAD = group('', {
+  cluster,
+  /**
+   * `now`: everything since the last frame. `merged`: there was too much, so only the current state of each node. `past`: an earlier
+   * election.
+   */
+  of: oneOf(['now', 'merged', 'past']),
+  /** Everything up to this moment is included. */
+  until: millis,
+})
+/** What happened to the nodes of a tab, by its own clock. */
+export type SeenEvents = Of<typeof SEEN_HEAD> & { readonly events: readonly Event[] }
+
+/** The head, the ids that occur, and the events. Deeds are not sent: the tab that carried them out knows them. */
+const SEEN: Format<SeenEvents> = {
+  size: SEEN_HEAD.size + 2,
+  like: { is: 'own' },
+  put(to, seen) {
+    const words = new IdTable([])
+    const told = seen.events.filter((event) => event.is !== 'deed')
+    const events = packed(list(eventFormat(words), EVENTS_MAX), told)
+    SEEN_HEAD.put(to, seen)
+    to.push(words.all, ...events)
+  },
+  take(from, at, name) {
+    const head = SEEN_HEAD.take(from, at, name)
+    const words = new IdTable(WORDS.take(from, at + SEEN_HEAD.size, 'words'))
+    return { ...head, events: list(eventFormat(words), EVENTS_MAX).take(from, at + SEEN_HEAD.size + 1, 'events') }
+  },
+}
+
+export const { encode: encodeWatch, decode: decodeWatch } = framed('watch', LIMITS.frameBytes, WATCH)
+export const { encode: encodeSeen, decode: decodeSeen } = framed('seen', LIMITS.frameBytes, SEEN)
+export const { encode: encodeFaults, decode: decodeFaults } = framed('faults', LIMITS.frameBytes, FAULTS_FRAME)
+
+// The events of a recording as arrays. A frame has a table of all ids, and the events refer to it.
+
+type SeenEvent = Exclude<Event, { readonly is: 'deed' }>
+
+const EVENTS = ['turn', 'asked', 'gone'] as const
+const NOTES_MAX = 1_000
+/** The length of a message's key, and of an edit's name. */
+const NAME_MAX = 80
+const CELL_TEXT_MAX = 80
+
+/** The table of ids in a frame. */
+class IdTable {
+  readonly all: string[]
+  readonly #places = new Map<string, number>()
+
+  constructor(all: readonly string[]) {
+    this.all = [...all]
+  }
+
+  place(word: string): number {
+    const known = this.#places.get(word)
+    if (known !== undefined) return known
+    this.#places.set(word, this.all.length)
+    return this.all.push(word) - 1
+  }
+}
+
+/** Events whose ids are in this table. Packing adds them to it. */
+function eventFormat(words: IdTable): Format<SeenEvent> {
+  const word = one<string>(
+    { is: 'own' },
+    (place) => (typeof place === 'number' ? words.all[place] : undefined) ?? refuse('word', 'not in the table'),
+    (id) => words.place(id),
+  )
+  const note = group('note.', {
+    type: oneOf(MESSAGE_TYPES),
+    from: word,
+    to: word,
+    term: uint,
+    key: text(NAME_MAX),
+    entries: uint,
+    /** Not an answer, negative, positive. */
+    yes: oneOf([null, false, true]),
+  })
+  const notes = list(row('note', note), NOTES_MAX)
+  const head = { at: millis, node: word }
+  const kinds = {
+    turn: group('event.', { is: always('turn'), ...head, heard: notes, said: notes, now: changes(word) }),
+    asked: group('event.', { is: always('asked'), ...head, edit: text(NAME_MAX), text: text(CELL_TEXT_MAX) }),
+    gone: group('event.', { is: always('gone'), ...head }),
+  } satisfies { readonly [K in SeenEvent['is']]: Format<Extract<SeenEvent, { readonly is: K }>> }
+  const read = (value: unknown): SeenEvent => {
+    const of = kinds[readChoice(Array.isArray(value) ? value[0] : null, 'event', EVENTS)]
+    return of.take(fields(value, 'event', 1 + of.size), 1, 'event')
+  }
+  return one({ is: 'own' }, read, (event) => packed<SeenEvent>(kinds[event.is], event, EVENTS.indexOf(event.is)))
+}
+
+/** What changed of a portrait: position and value in turn. */
+function changes(word: Format<string>): Format<Partial<Portrait>> {
+  const cell = group('cell.', {
+    term: uint,
+    kind: oneOf(['noop', 'configuration', 'command', 'level', 'checksum']),
+    edit: orNull(text(NAME_MAX)),
+    text: text(CELL_TEXT_MAX),
+  })
+  const nodes = list(word, LIMITS.membersMax)
+  const parts = Object.entries({
+    role: oneOf(['follower', 'pre-candidate', 'candidate', 'leader']),
+    term: uint,
+    votedFor: orNull(word),
+    leader: orNull(word),
+    votes: nodes,
+    deadline: orNull(millis),
+    log: row('log', group('log.', { first: uint, cells: list(row('cell', cell), CELLS_MAX) })),
+    commitIndex: uint,
+    voters: nodes,
+  } satisfies { readonly [K in keyof Portrait]: Format<Portrait[K]> }) as readonly [keyof Portrait, Format<unknown>][]
+  const read = (value: unknown): Partial<Portrait> => {
+    const pairs = readList(value, 'now', 2 * parts.length)
+    const now: Partial<Record<keyof Portrait, unknown>> = {}
+    for (let k = 0; k < pairs.length; k += 2) {
+      const [part, of] = readChoice(pairs[k], 'now', parts)
+      if (part in now) refuse('now', 'names a part twice')
+      now[part] = of.take(pairs, k + 1, part)
+    }
+    return now as Partial<Portrait>
+  }
+  const pack = (now: Partial<Portrait>): readonly unknown[] =>
+    parts.flatMap(([part, of], place) => (now[part] === undefined ? [] : packed(of, now[part], place)))
+  return one({ is: 'own' }, read, pack)
+}

@@ -1,0 +1,244 @@
+/** The rules of ARCHITECTURE.md as functions that find violations in a tree of files. */
+import { posix } from 'node:path'
+import { readSource, type Import, type Source, type Tree } from './source.ts'
+
+interface Place {
+  /** Our files and folders that it may import, besides itself. */
+  readonly ours: readonly string[]
+  /** Packages that it may import. */
+  readonly packages: readonly string[]
+}
+
+const BELOW_HOST = ['shared/raft', 'shared/replica', 'shared/autopilot', 'shared/trace', 'shared/wire', 'shared/limits.ts']
+const UP_TO_HOST = [...BELOW_HOST, 'shared/host']
+const UP_TO_SUPERVISOR = [...UP_TO_HOST, 'shared/supervisor']
+const BELOW_UI = ['client/view.ts', 'client/flags.ts', 'client/i18n', 'client/storage/web-storage.ts']
+
+/** Which folder may import which. A file belongs to the longest matching path. Every file must match one. */
+const PLACES: Readonly<Record<string, Place>> = {
+  'shared/limits.ts': { ours: [], packages: [] },
+  'shared/signaling.ts': { ours: ['shared/limits.ts'], packages: [] },
+  'shared/assert.ts': { ours: [], packages: [] },
+  'shared/token-bucket.ts': { ours: [], packages: [] },
+  'shared/raft': { ours: ['shared/assert.ts'], packages: [] },
+  'shared/replica': { ours: ['shared/assert.ts'], packages: [] },
+  'shared/list': { ours: ['shared/assert.ts', 'shared/replica/state-machine.ts', 'shared/limits.ts'], packages: [] },
+  'shared/autopilot': { ours: ['shared/raft', 'shared/limits.ts'], packages: [] },
+  'shared/trace': { ours: ['shared/raft'], packages: [] },
+  'shared/wire': {
+    ours: ['shared/assert.ts', 'shared/raft', 'shared/trace', 'shared/limits.ts'],
+    packages: ['@msgpack/msgpack', '@noble/hashes', '@scure/base'],
+  },
+  'shared/host': { ours: BELOW_HOST, packages: [] },
+  'shared/supervisor': { ours: UP_TO_HOST, packages: [] },
+  'shared/recovery': { ours: UP_TO_SUPERVISOR, packages: [] },
+  'shared/keeper': { ours: [...UP_TO_SUPERVISOR, 'shared/signaling.ts'], packages: [] },
+  'shared/list-client': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/list'], packages: [] },
+  'shared/room': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery'], packages: [] },
+  'shared/mesh': { ours: ['shared/host/ports.ts', 'shared/wire', 'shared/limits.ts', 'shared/signaling.ts'], packages: ['@noble/ciphers'] },
+  'shared/adapters': {
+    ours: [...UP_TO_SUPERVISOR, 'shared/mesh', 'shared/signaling.ts', 'shared/token-bucket.ts'],
+    packages: ['socket.io-client'],
+  },
+  'shared/sim': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/keeper', 'shared/list', 'shared/list-client'], packages: [] },
+  'server/signaling': {
+    ours: ['shared', 'server/log.ts', 'server/ip-address.ts', 'server/tcp-limits.ts'],
+    packages: ['node:', 'socket.io', 'ioredis', '@socket.io/redis-adapter', 'rate-limiter-flexible'],
+  },
+  'server/http': {
+    ours: ['server/signaling', 'server/problems.ts', 'server/tcp-limits.ts'],
+    packages: ['node:', 'selfsigned', 'prom-client'],
+  },
+  'server/keeper': {
+    ours: ['shared', 'server/signaling', 'server/log.ts', 'server/problems.ts', 'server/shutdown.ts', 'server/settings.ts'],
+    packages: ['node:', 'classic-level'],
+  },
+  // Entry points and settings, which may import the three folders above.
+  server: { ours: ['shared'], packages: ['node:'] },
+  'client/view.ts': { ours: [], packages: [] },
+  'client/flags.ts': { ours: ['client/view.ts'], packages: [] },
+  'client/network': { ours: ['shared'], packages: ['simple-peer'] },
+  'client/storage': { ours: ['shared', 'client/flags.ts'], packages: ['idb'] },
+  'client/tab': { ours: ['shared', 'client/network', 'client/storage'], packages: [] },
+  'client/i18n': { ours: ['client/view.ts', 'client/storage/web-storage.ts'], packages: [] },
+  'client/text': { ours: ['client/view.ts', 'client/i18n'], packages: [] },
+  'client/import': { ours: ['client/view.ts', 'client/i18n', 'client/text'], packages: ['papaparse', 'fflate', 'read-excel-file'] },
+  'client/state': {
+    ours: [
+      'shared/list-client',
+      'shared/list',
+      'shared/supervisor',
+      'shared/host/ports.ts',
+      'shared/host/proposals.ts',
+      'shared/host/state-transfer.ts',
+      'shared/host/status.ts',
+      'shared/host/transition.ts',
+      'shared/raft/quorum.ts',
+      'shared/raft/types.ts',
+      'shared/replica/session-name.ts',
+      'shared/wire/share-link.ts',
+      'shared/wire/share-link-parser.ts',
+      'shared/wire/report.ts',
+      'shared/limits.ts',
+      'client/tab',
+      ...BELOW_UI,
+    ],
+    packages: ['svelte'],
+  },
+  'client/ui': { ours: [...BELOW_UI, 'client/text', 'client/import'], packages: ['svelte', 'qrcode-generator'] },
+  // `main.ts` passes it to the page, which loads it on demand.
+  'client/visualizer': { ours: ['shared', 'client/tab', 'client/ui', ...BELOW_UI], packages: ['svelte', 'valibot'] },
+  'client/service-worker.ts': { ours: [], packages: [] },
+  'client/main.ts': { ours: ['shared', 'client'], packages: ['svelte'] },
+  library: { ours: ['shared', 'server', 'client/tab', 'client/network'], packages: ['node:'] },
+}
+
+/** Every other package may be used by only one file, so that it can be replaced there. */
+const PACKAGES_OF_MANY_FILES: ReadonlySet<string> = new Set(['svelte', 'node:', '@noble/hashes'])
+
+const CLOCKS = ['Date', 'performance', 'setTimeout', 'setInterval', 'queueMicrotask', 'setImmediate']
+const DICE = ['Math', 'Math.random', 'crypto']
+const WAYS_AROUND = ['globalThis', 'console', 'eval']
+/** `life.host`, and taken from it by name. */
+const NODES = ['host', '.host']
+const WAITING = ['async', 'await', 'Promise']
+/** Functions whose results may differ between browsers, and therefore between replicas. */
+const LOCAL_TEXT = [
+  'Intl',
+  '.localeCompare',
+  '.normalize',
+  '.toLowerCase',
+  '.toUpperCase',
+  '.toLocaleString',
+  '.toLocaleLowerCase',
+  '.toLocaleUpperCase',
+]
+
+/** Code that must behave the same in every simulation run. `shared/adapters` is exempt, because it implements the ports. */
+const DETERMINISTIC = [
+  'shared',
+  'client/visualizer/playback',
+  ...['simulation', 'find-seed', 'scenarios', 'scenario-steps', 'scenario-progress'].map((name) => `client/visualizer/practice/${name}.ts`),
+]
+
+/** Words that are not allowed in a folder. */
+const UNKNOWN_WORDS: readonly { readonly under: string; readonly words: readonly string[]; readonly why: string }[] = [
+  ...DETERMINISTIC.map((under) => ({
+    under,
+    words: [...CLOCKS, ...DICE, ...WAYS_AROUND],
+    why: 'time, randomness and I/O come through ports',
+  })),
+  { under: 'shared/raft', words: WAITING, why: 'the core is synchronous' },
+  { under: 'shared/replica', words: [...WAITING, ...LOCAL_TEXT], why: 'replicas must not differ' },
+  { under: 'shared/list', words: [...WAITING, ...LOCAL_TEXT], why: 'replicas must not differ' },
+  { under: 'client/state', words: NODES, why: 'shared/list-client/queries.ts tells what the page needs of the nodes' },
+  ...['shared', 'server', 'client', 'library'].map((under) => ({ under, words: ['export default'], why: 'exports have names' })),
+]
+
+/** For source files. It catches a file that has collected several jobs; never split a file only to meet it. */
+const LINES_MAX = 700
+/** Files that may be longer, each with the reason. */
+const LONGER: Readonly<Record<string, string>> = Object.fromEntries(
+  ['ar', 'de', 'en', 'es', 'fr', 'ja'].flatMap((code) =>
+    ['client/i18n', 'client/visualizer/i18n'].map((folder) => [`${folder}/${code}.ts`, 'a dictionary is looked up, not read']),
+  ),
+)
+
+/** `client/ui` imports nothing of ours, so it has its own view of the first ones. The last two are public names of the package. */
+const SHARED_NAMES = 'Caret Item ItemId ListView Millis Obstacle Person TabId Command CommandContext'.split(' ')
+const CODE = /\.(ts|mjs|svelte)$/
+const HOUSE = ['shared', 'server', 'client', 'library']
+
+/** Describes all violations. Empty if there are none. */
+export function findViolations(tree: Tree): readonly string[] {
+  const sources = [...tree]
+    .filter(([path]) => CODE.test(path) && HOUSE.some((folder) => isUnder(path, folder)))
+    .map(([path, text]) => readSource(path, text))
+  return [
+    ...sources.flatMap(strangers),
+    ...sources.flatMap(unknownWords),
+    ...sharedPackages(sources),
+    ...cycles(sources),
+    ...namesakes(tree),
+    ...[...tree].flatMap(longFiles),
+  ]
+}
+
+/** Imports that the table does not allow. */
+function strangers({ path, imports }: Source): readonly string[] {
+  const name = placeOf(path)
+  if (name === null) return [`${path}: has no place in the table of imports`]
+  const { ours, packages } = PLACES[name]!
+  return imports
+    .filter(({ target }) =>
+      'package' in target ? !packages.includes(target.package) : ![name, ...ours].some((allowed) => isUnder(target.file, allowed)),
+    )
+    .map(({ line, target }) => `${path}:${line}: ${name} may not import ${'package' in target ? target.package : target.file}`)
+}
+
+/** Packages that more than one file uses. */
+function sharedPackages(sources: readonly Source[]): readonly string[] {
+  const users = new Map<string, Set<string>>()
+  for (const { from, target } of sources.flatMap(({ imports }) => imports)) {
+    if (!('package' in target) || PACKAGES_OF_MANY_FILES.has(target.package)) continue
+    users.set(target.package, (users.get(target.package) ?? new Set()).add(from))
+  }
+  return [...users]
+    .filter(([, files]) => files.size > 1)
+    .map(([name, files]) => `${[...files].join(', ')}: only one file may import ${name}`)
+}
+
+/** Files that import each other, one line for each cycle. */
+function cycles(sources: readonly Source[]): readonly string[] {
+  const edges = new Map(sources.map(({ path, imports }) => [path, imports.flatMap(fileOf)]))
+  const done = new Set<string>()
+  const found: string[] = []
+  const walk = (path: string, way: readonly string[]): void => {
+    const at = way.indexOf(path)
+    if (at >= 0) found.push(`${[...way.slice(at), path].join(' -> ')}: a cycle of imports`)
+    if (at >= 0 || done.has(path)) return
+    for (const next of edges.get(path) ?? []) walk(next, [...way, path])
+    done.add(path)
+  }
+  for (const path of edges.keys()) walk(path, [])
+  return found
+}
+
+const fileOf = ({ target }: Import): readonly string[] => ('file' in target ? [target.file] : [])
+
+function unknownWords({ path, words }: Source): readonly string[] {
+  // Declarations describe code of others.
+  if (path.endsWith('.d.ts') || isUnder(path, 'shared/adapters')) return []
+  const rules = UNKNOWN_WORDS.filter(({ under }) => isUnder(path, under))
+  return words.flatMap(({ word, line }) =>
+    rules.filter((rule) => rule.words.includes(word)).map(({ why }) => `${path}:${line()}: ${word} is not a word here: ${why}`),
+  )
+}
+
+/** Exported types with one name. */
+function namesakes(tree: Tree): readonly string[] {
+  const first = new Map<string, string>()
+  const house = [...tree].filter(([path]) => HOUSE.some((folder) => isUnder(path, folder)))
+  return house.flatMap(([path, text]) =>
+    [...text.matchAll(/(?<=^export (?:abstract )?(?:interface|type|class) )\w+/gm)].flatMap(([name]) => {
+      if (first.has(name) && !SHARED_NAMES.includes(name)) return [`${path}: ${first.get(name)} exports a ${name}, too`]
+      first.set(name, path)
+      return []
+    }),
+  )
+}
+
+function longFiles([path, text]: readonly [string, string]): readonly string[] {
+  // Only the script and markup of a component count. Stylesheets may be long.
+  const code = path.endsWith('.svelte') ? text.replace(/<style>[^]*<\/style>\n?/, '') : text
+  const lines = code.split('\n').length - (code.endsWith('\n') ? 1 : 0)
+  const isSource = CODE.test(path) && !isUnder(path, 'tests')
+  return isSource && lines > LINES_MAX && LONGER[path] === undefined ? [`${path}: ${lines} lines, more than ${LINES_MAX}`] : []
+}
+
+function placeOf(path: string): string | null {
+  const fitting = Object.keys(PLACES).filter((place) => isUnder(path, place))
+  return fitting.toSorted((a, b) => b.length - a.length)[0] ?? null
+}
+
+const isUnder = (path: string, folder: string): boolean => path === folder || path.startsWith(`${folder}${posix.sep}`)

@@ -1,0 +1,76 @@
+/** Commands of a closing page, which IndexedDB may drop, are there for the next page. */
+import { IDBFactory } from 'fake-indexeddb'
+import 'fake-indexeddb/auto'
+import { expect, test } from 'vitest'
+import { LastWords } from '../../client/storage/unload-outbox.ts'
+import { OriginDatabase } from '../../client/storage/origin-database.ts'
+import { DatabaseOutbox } from '../../client/storage/outbox.ts'
+import { DatabaseRegistry } from '../../client/storage/registry.ts'
+
+/** Like localStorage: the keys are enumerable properties, and nothing else is. */
+function storage(): Storage {
+  const methods = {
+    getItem: (key: string) => Reflect.get(kept, key) ?? null,
+    setItem: (key: string, value: string) => void Reflect.set(kept, key, value),
+    removeItem: (key: string) => void Reflect.deleteProperty(kept, key),
+  }
+  const kept = Object.create(methods) as Storage
+  return kept
+}
+
+/** Pages of one browser. Its database stores nothing that is requested after `dies`. */
+function browser() {
+  const [factory, kept] = [new IDBFactory(), storage()]
+  const open = () => {
+    const page = new EventTarget()
+    const database = new OriginDatabase(factory, undefined, new LastWords(page, kept))
+    return { page, outbox: new DatabaseOutbox(database), registry: new DatabaseRegistry(database), database }
+  }
+  return { open, kept }
+}
+
+/** The page closes. Requests to its database never end from now on. */
+function goAway({ page, database }: ReturnType<ReturnType<typeof browser>['open']>): void {
+  database.write = () => new Promise(() => {})
+  page.dispatchEvent(new Event('pagehide'))
+}
+
+const bytes = Uint8Array.of(0, 7, 128, 255)
+
+test('commands of the last moments join those that are stored, until they are settled', async () => {
+  const { open, kept } = browser()
+  const first = open()
+  await first.outbox.put('room', 'a', 1, Uint8Array.of(1))
+  first.database.write = () => new Promise(() => {})
+  void first.outbox.put('room', 'a', 2, bytes)
+  Reflect.deleteProperty(first.database, 'write')
+  goAway(first)
+  void first.outbox.put('room', 'a', 3, bytes)
+  void first.outbox.put('other', 'a', 1, bytes)
+
+  const next = open()
+  const commands = [
+    { seq: 1, command: Uint8Array.of(1) },
+    { seq: 2, command: bytes },
+    { seq: 3, command: bytes },
+  ]
+  expect(await next.outbox.sessions('room')).toEqual([{ session: 'a', settled: 0, last: 3, commands }])
+  await next.outbox.settle('room', 'a', 2)
+  expect(await next.outbox.sessions('room')).toEqual([{ session: 'a', settled: 2, last: 3, commands: commands.slice(2) }])
+  await next.outbox.drop('room', 'a')
+  expect(await next.outbox.sessions('room')).toEqual([])
+  await next.registry.forgetList('other')
+  expect(Object.keys(kept)).toEqual([])
+})
+
+test('a page that lives leaves nothing there, also one that comes back from a cache', async () => {
+  const { open, kept } = browser()
+  const { page, outbox } = open()
+  await outbox.put('room', 'a', 1, bytes)
+  page.dispatchEvent(new Event('pagehide'))
+  const put = outbox.put('room', 'a', 2, bytes)
+  expect(Object.keys(kept)).toHaveLength(1)
+  page.dispatchEvent(new Event('pageshow'))
+  await put
+  expect(Object.keys(kept)).toEqual([])
+})

@@ -1,0 +1,74 @@
+/** One list by http on this computer and by https from another, with the page in a folder. */
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { ownCertificate } from '../../server/http/certificate.ts'
+import { startServer } from '../../server/server.ts'
+import { startChromium } from '../support/browser.ts'
+import { goOn } from '../support/force-new-cluster.ts'
+import { builtPage, type Site } from '../support/site.ts'
+import { Stage } from '../support/environment.ts'
+import type { Scene } from '../support/environment.ts'
+
+async function serve(): Promise<Site> {
+  const folder = await mkdtemp(join(tmpdir(), 'flotilla-'))
+  const https = { port: 0, ...(await ownCertificate(folder, ['localhost'])) }
+  const server = await startServer({ port: 0, https, stun: 0, dist: await builtPage(), publicUrl: 'http://localhost/lists/' })
+  const close = async (): Promise<void> => {
+    await server.close()
+    await rm(folder, { recursive: true })
+  }
+  return { url: `http://localhost:${server.port}/lists/`, close }
+}
+
+/** Under this name the server is a stranger on plain http, which browsers do not trust. */
+const ELSEWHERE = 'flotilla.test'
+const args = ['--ignore-certificate-errors', `--host-resolver-rules=MAP ${ELSEWHERE} 127.0.0.1`]
+const stage = new Stage(serve, () => startChromium({ args }))
+afterAll(() => stage.close())
+
+async function alsoByHttps(scene: Scene): Promise<void> {
+  const port = /<meta name="secure" content="(\d+)"/.exec(await (await fetch(scene.url)).text())![1]
+  scene.alsoAt(`https://${ELSEWHERE}:${port}`)
+}
+
+test('a page in a folder asks for nothing outside it, and a guest who goes on by https votes and keeps the list', () =>
+  stage.play(async (scene) => {
+    const first = await scene.found('A', 'A1', 'Ways in')
+    const guest = await scene.open('B', 'B2', first.link.replace('localhost', ELSEWHERE))
+    await scene.until('the guest has joined', async () => {
+      const { id, members } = (await first.status())!
+      return members.some(({ node }) => node !== id)
+    })
+    await alsoByHttps(scene)
+    const slip = guest.slip('This page forgets the list when you close it')
+    await slip.getByRole('button', { name: 'Open by https' }).click()
+    await slip.waitFor({ state: 'detached' })
+    await scene.seated([first, guest])
+    await guest.add('By https')
+    expect(await scene.agree()).toEqual(['By https'])
+    const paths = first.requests.filter((url) => !/^(?:data|blob):/.test(url)).map((url) => new URL(url).pathname)
+    expect(paths.filter((path) => !path.startsWith('/lists/'))).toEqual([])
+  }))
+
+test('G4: a guest who alone still has the list opens it by https beside its tab, and goes on there', () =>
+  stage.play(async (scene) => {
+    const first = await scene.found('A', 'A1', 'Last copy')
+    const guest = await scene.open('B', 'B2', first.link.replace('localhost', ELSEWHERE))
+    await first.add('Tent')
+    await scene.agree()
+    await first.close()
+    await alsoByHttps(scene)
+    const opened = guest.context.waitForEvent('page')
+    await guest.slip('Waiting for').getByRole('button', { name: 'Open by https' }).click()
+    const beside = scene.adopt(await opened, 'by https')
+    await goOn(beside)
+    await scene.until('both may edit', async () => (await scene.statuses([guest, beside])).every(({ leader }) => leader !== null))
+    await guest.add('Stove')
+    await beside.add('Rope')
+    expect((await scene.agree()).toSorted()).toEqual(['Rope', 'Stove', 'Tent'])
+    await guest.close()
+    await beside.reload()
+    await scene.until('the list is stored there', async () => (await beside.items()).length === 3)
+  }))

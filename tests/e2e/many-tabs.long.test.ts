@@ -1,0 +1,68 @@
+/** The picture of a large room: boats and names lie apart from each other, and inside the picture. */
+import type { Page } from 'playwright-core'
+import { afterAll, expect, test } from 'vitest'
+import { writeRecording } from '../../client/visualizer/playback/recording-file.ts'
+import { drawn, pictureOf } from '../visualizer/fixture.ts'
+import { Stage } from '../support/environment.ts'
+
+const stage = new Stage()
+afterAll(() => stage.close())
+
+const NAMES = ['Ana', 'Vermilion', 'Donaudampfschifffahrtskapitän', 'Chi']
+const WINDOWS = [
+  [{ width: 1280, height: 800 }, '100%'],
+  [{ width: 390, height: 844 }, '100%'],
+  [{ width: 360, height: 740 }, '200%'],
+] as const
+
+/** The fourth leads. `cutOff`: so many are behind a partition. */
+function recordingOf(count: number, cutOff: number): Buffer {
+  const ids = Array.from({ length: count }, (_, nth) => `n${nth}`)
+  const crew = ids.map((node, nth) => ({ node, person: `${nth % NAMES.length}`, name: NAMES[nth % NAMES.length]! }))
+  const nodes = ids.map((id) => drawn(id, { role: id === 'n3' ? 'leader' : 'follower', leader: 'n3', voters: ids.slice(0, 5) }))
+  const faults = cutOff === 0 ? [] : [{ do: 'cut', some: ids.slice(0, -cutOff), others: ids.slice(-cutOff) } as const]
+  return Buffer.from(writeRecording({ version: 1, crew, from: pictureOf({ nodes, faults }), events: [] }))
+}
+
+/** Who is named, and what covers something else or is outside. */
+const lookAt = (page: Page) =>
+  page.getByRole('region', { name: 'Mesh' }).evaluate((mesh) => {
+    const room = mesh.getBoundingClientRect()
+    const boats = [...mesh.querySelectorAll<HTMLElement>('[data-node]')]
+    const named = boats.filter((boat) => boat.querySelector('b')!.checkVisibility({ visibilityProperty: true }))
+    const names = named.map((boat) => boat.querySelector('b')!.parentElement!.getBoundingClientRect())
+    const buoys = boats.map((boat) => boat.getBoundingClientRect())
+    const meet = (a: DOMRect, b: DOMRect) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom
+    const isOut = ({ left, top, right, bottom }: DOMRect) =>
+      left < room.left || top < room.top || right > room.right || bottom > room.bottom
+    const wrong = [
+      ...names.filter((name) => isOut(name) || names.some((other) => other !== name && meet(name, other))),
+      ...buoys.filter((a) => isOut(a) || buoys.some((b) => a !== b && Math.hypot(a.x - b.x, a.y - b.y) < a.width)),
+    ]
+    return { boats: boats.length, wrong: wrong.length, namesLeader: named.some(({ dataset }) => dataset['role'] === 'leader') }
+  })
+
+test('13, 40 and 64 boats, whole or cut in two, on a desk and a phone', () =>
+  stage.play(async (scene) => {
+    const { page } = await scene.open('S', 'S1', `${scene.url}#practice`)
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await page.getByRole('button', { name: 'Next' }).waitFor()
+    for (const [count, cutOff] of [
+      [13, 0],
+      [13, 5],
+      [40, 0],
+      [40, 1],
+      [64, 0],
+    ] as const) {
+      const name = `${count}-${cutOff}.json`
+      await page.locator('input[type=file]').setInputFiles({ name, mimeType: 'application/json', buffer: recordingOf(count, cutOff) })
+      await page.getByRole('heading', { name }).waitFor()
+      for (const [size, letters] of WINDOWS) {
+        await page.setViewportSize(size)
+        await page.evaluate((letters) => (document.documentElement.style.fontSize = letters), letters)
+        // Sizes are measured in one frame and used in the next.
+        for (let frames = 0; frames < 4; frames++) await page.evaluate(() => new Promise(requestAnimationFrame))
+        expect.soft(await lookAt(page), `${name} in ${size.width} px`).toEqual({ boats: count, wrong: 0, namesLeader: true })
+      }
+    }
+  }))

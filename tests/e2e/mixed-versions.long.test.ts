@@ -1,0 +1,133 @@
+/** Tabs of the released build and of this one share a list, or the older page asks to be reloaded. */
+import { afterAll, expect, test } from 'vitest'
+import { goOn } from '../support/force-new-cluster.ts'
+import { killMachine } from '../support/kill.ts'
+import { releasedPage } from '../support/released-page.ts'
+import { BUILDS } from '../support/released.ts'
+import { Stage } from '../support/environment.ts'
+
+const stage = new Stage()
+/** If the page came from no network, Chromium asks for its identity, and the tab begins with polling. */
+const UNKNOWN_PAGE = /LOCAL_NETWORK_ACCESS_CHECKS/
+afterAll(() => stage.close())
+
+test('N12: an older page is asked to reload by whoever cannot trust it, and has its list when it did', () =>
+  stage.play(async (scene) => {
+    scene.expectTrouble(UNKNOWN_PAGE)
+    const { context } = await stage.machine('older')
+    await releasedPage(context)
+    const older = await scene.found('older', 'Older', 'From before')
+    await older.add('Tent')
+    const newcomer = await scene.open('A', 'Newcomer', older.link)
+    await newcomer.page.getByRole('heading', { name: 'Somebody is here with an older page' }).waitFor()
+    await older.slip('This tab is too old for the others').waitFor()
+    await context.unrouteAll()
+    await older.slip('Reload to join them').getByRole('button', { name: 'Reload' }).click()
+    await scene.seated([older, newcomer])
+    await newcomer.add('Stove')
+    expect(await scene.agree()).toEqual(['Tent', 'Stove'])
+  }))
+
+test('N12: members of both builds go on together, whichever reloads first', () =>
+  stage.play(async (scene) => {
+    scene.expectTrouble(UNKNOWN_PAGE)
+    const [first, second] = [(await stage.machine('first')).context, (await stage.machine('second')).context]
+    for (const context of [first, second]) await releasedPage(context)
+    const a = await scene.found('first', 'A', 'Both ages')
+    const b = await scene.open('second', 'B', a.link)
+    await scene.seated([a, b])
+    await first.unrouteAll()
+    await a.reload()
+    await scene.seated([a, b])
+    await a.add('by the newer')
+    await scene.agree()
+    await b.add('by the older')
+    expect(await scene.agree()).toEqual(['by the newer', 'by the older'])
+    await second.unrouteAll()
+    await b.reload()
+    await scene.seated([a, b])
+    expect(await scene.agree()).toHaveLength(2)
+  }))
+
+test('C12, N12: a list that an older page has, too, has no takes until that page is reloaded', () =>
+  stage.play(async (scene) => {
+    scene.expectTrouble(UNKNOWN_PAGE)
+    const { context } = await stage.machine('before-takes')
+    await releasedPage(context, 'd7a43f6')
+    const older = await scene.found('before-takes', 'Older', 'Who brings what')
+    await older.add('Tent')
+    const newer = await scene.open('newer', 'Newer', older.link)
+    await scene.seated([older, newer])
+    await newer.edit('Tent', 'Big tent')
+    await older.add('Stove')
+    expect(await scene.agree()).toEqual(['Big tent', 'Stove'])
+    const hand = newer.page.getByRole('button', { name: 'I’m on it: Big tent' })
+    expect(await hand.count()).toBe(0)
+    await context.unrouteAll()
+    await older.reload()
+    await hand.waitFor({ state: 'attached' })
+    await newer.press('Big tent', 't')
+    await older
+      .row('Big tent')
+      .getByText(/ is on it$/)
+      .waitFor()
+    expect(await scene.agree()).toHaveLength(2)
+  }))
+
+test('C31: beside a page of 17beb1e, Delete done from an offline tab spares what that page changed', () =>
+  stage.play(async (scene) => {
+    scene.expectTrouble(UNKNOWN_PAGE)
+    await releasedPage((await stage.machine('before-conditions')).context, '17beb1e')
+    const older = await scene.found('before-conditions', 'Older', 'Shopping')
+    for (const text of ['Milk', 'Eggs', 'Coffee']) {
+      await older.add(text)
+      await older.check(text)
+    }
+    const newer = await scene.open('newer', 'Newer', older.link)
+    await scene.seated([older, newer])
+    await scene.agree()
+    await newer.cut([older])
+    await newer.page.getByRole('button', { name: /^Delete 3 done/ }).click()
+    await older.check('Milk')
+    await older.edit('Eggs', 'Six eggs')
+    await scene.agree([older])
+    await newer.heal()
+    await newer.page.locator('.toast', { hasText: /Left 2 items alone.*Milk.*Six eggs/ }).waitFor()
+    expect(await scene.agree()).toEqual(['Milk', 'Six eggs'])
+  }))
+
+test.each(BUILDS)('G5, G7: a lost browser with the page of %s comes back, and what only it had comes in', (build) =>
+  stage.play(async (scene) => {
+    scene.expectTrouble(UNKNOWN_PAGE)
+    const [first, second] = [(await stage.machine('lost')).context, (await stage.machine('left')).context]
+    for (const context of [first, second]) await releasedPage(context, build)
+    const lost = await scene.found('lost', 'Lost', 'Left behind')
+    const left = await scene.open('left', 'Left', lost.link)
+    await scene.seated([lost, left])
+    await lost.add('Tent')
+    await scene.agree()
+    await left.close()
+    await lost.add('Stove')
+    await scene.agree([lost])
+    await killMachine(await stage.machine('lost'))
+
+    await second.unrouteAll()
+    const again = await scene.open('left', 'Again', left.link)
+    await again.add('Rope')
+    await goOn(again)
+    await scene.agree([again])
+
+    const { context } = await stage.restart('lost')
+    await releasedPage(context, build)
+    const back = await scene.open('lost', 'Back', left.link)
+    // Builds before protocol 6 cannot follow a list to another cluster, so they ask their user to reload.
+    if (build !== 'c2ae9ae' && build !== '17beb1e') {
+      const reload = back.slip('Reload to join them').getByRole('button', { name: 'Reload' })
+      await scene.until('it is asked to reload', () => reload.isVisible())
+      await context.unrouteAll()
+      await reload.click()
+    }
+    await scene.until('everything came in', async () => (await again.items()).length === 3)
+    expect([...(await scene.agree([again, back]))].toSorted()).toEqual(['Rope', 'Stove', 'Tent'])
+  }),
+)

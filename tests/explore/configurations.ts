@@ -1,0 +1,11 @@
+/** All small worlds. */
+import { AUTOPILOT } from './configurations/autopilot.ts'
+import { FIGURE_8 } from './configurations/figure-8.ts'
+import { GOING_ON } from './configurations/recovery.ts'
+import { LEAVING } from './configurations/leaving.ts'
+import { REST } from './configurations/idle.ts'
+import { TAKEOVER } from './configurations/takeover.ts'
+import { VOTES } from './configurations/votes.ts'
+import type { World } from './state.ts'
+
+export const WORLDS: readonly World[] = [...VOTES, ...FIGURE_8, ...LEAVING, ...AUTOPILOT, ...GOING_ON, ...TAKEOVER, ...REST]

@@ -1,0 +1,136 @@
+/** A host whose links the test controls. */
+import { PROTOCOL } from '../../shared/limits.ts'
+import { Host } from '../../shared/host/host.ts'
+import type { HostedReplica } from '../../shared/host/hosted-replica.ts'
+import type { Journal, NodeId, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
+import { Proposals } from '../../shared/host/proposals.ts'
+import type { Transition } from '../../shared/host/transition.ts'
+import type { Message } from '../../shared/raft/messages.ts'
+import type { Entry } from '../../shared/raft/types.ts'
+import { encodeFrame } from '../../shared/wire/envelope.ts'
+import { encodeHello } from '../../shared/wire/hello.ts'
+import type { Hello, HostedNode } from '../../shared/wire/hello.ts'
+import { encodeRecord } from '../../shared/wire/journal-record.ts'
+import type { RecordContent } from '../../shared/wire/journal-record.ts'
+import { replay } from '../../shared/wire/journal-replay.ts'
+import type { Replayed } from '../../shared/wire/journal-replay.ts'
+import { NOTHING_AGREED } from './agreed.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+import { ROOMY } from '../support/settings.ts'
+
+export const CLUSTER = '0'.repeat(32)
+export const OTHER = '1'.repeat(32)
+const LEVELS = { min: 1, max: 1 }
+const SETTINGS = { ...ROOMY, logTail: 0 }
+const OK = { ok: true, value: null } as const
+export const JOURNAL: Journal = { append: () => Promise.resolve(OK), compact: () => Promise.resolve(OK), close: () => {} }
+
+/** The first start of a node that nobody has admitted yet. */
+export function newcomer(node: NodeId): Replayed {
+  return born(node, { term: 0, votedFor: null, commitIndex: 0, entries: [] })
+}
+
+/** The first start of a node that is one of three voters. */
+export function voter(node: NodeId): Replayed {
+  const voters = ['n1', 'n2', 'n3'].map((id) => ({ node: id, machine: id, levels: LEVELS, votes: true }))
+  const first: Entry = { index: 1, term: 1, time: 0, body: { type: 'configuration', configuration: { voters, learners: [] } } }
+  return born(node, { term: 1, votedFor: 'n1', commitIndex: 1, entries: [first] })
+}
+
+function born(
+  node: NodeId,
+  has: Pick<Extract<RecordContent, { kind: 'birth' }>, 'term' | 'votedFor' | 'commitIndex' | 'entries'>,
+): Replayed {
+  const identity = { node, machine: 'm', cluster: CLUSTER, nonce: 'mine', createdAt: 0 }
+  const bytes = encodeRecord(1, { kind: 'birth', incarnation: 1, ...identity, ...has })
+  const read = replay([{ number: 1, bytes }])
+  if (!read.ok) throw new Error('a birth that cannot be read')
+  return read.value
+}
+
+export class Scene {
+  readonly clock = new MemoryClock()
+  readonly applied: number[] = []
+  readonly refused: string[] = []
+  readonly stopped: string[] = []
+  /** All frames that were sent. */
+  readonly sent: Uint8Array[] = []
+  readonly transitions: Transition[] = []
+  /** The snapshot that the state machine returns. */
+  snapshot: Uint8Array | null = null
+  readonly replica = {
+    ...NOTHING_AGREED,
+    lastApplied: 0,
+    level: 1,
+    levels: LEVELS,
+    checksum: null,
+    stop: null as HostedReplica<unknown>['stop'],
+    isValid: () => true,
+    isEarly: () => false,
+    snapshot: () => this.snapshot,
+    restore: () => false,
+    apply: ({ index }: Entry) => {
+      this.applied.push(index)
+      this.replica.lastApplied = index
+      return null
+    },
+  }
+  readonly host: Host
+  listener!: TransportListener
+
+  constructor(...nodes: readonly NodeId[]) {
+    const transport: Transport = {
+      setHello: () => {},
+      send: (_, frame) => this.sent.push(frame),
+      farewell: () => {},
+      refuse: (tab, reason) => this.refused.push(`${tab}: ${reason}`),
+      listen: (listener) => {
+        this.listener = listener
+      },
+      cut: () => {},
+      heal: () => {},
+      close: () => {},
+    }
+    const proposals = new Proposals<unknown>('s', { put: () => {}, settle: () => {}, drop: () => {} }, Uint8Array.of(0))
+    const replica = this.replica as unknown as HostedReplica<unknown> // It has all that a host uses.
+    const who = { tab: 't1', machine: 'm', person: { id: 'p', name: 'Ada' }, build: 'test', votes: true }
+    this.host = new Host(
+      null,
+      { ...who, settings: SETTINGS, clock: this.clock, transport, replica, proposals, snapshotAfter: 1 },
+      {
+        changed: () => {},
+        foundCluster: () => {},
+        removed: () => {},
+        stopped: (node, { why }) => this.stopped.push(`${node}: ${why}`),
+        transition: (transition) => this.transitions.push(transition),
+      },
+    )
+    for (const node of nodes) this.host.add(voter(node), JOURNAL)
+  }
+
+  meet(tab: TabId, cluster: string | null, ...hosted: readonly HostedNode[]): void {
+    this.say(tab, { cluster, hosted })
+  }
+
+  say(tab: TabId, said: Pick<Hello, 'cluster' | 'hosted' | 'led'> & Partial<Pick<Hello, 'protocol'>>): void {
+    const who = { tab, machine: tab, person: { id: tab, name: tab }, build: 'test', votes: true }
+    this.listener.up(tab, encodeHello({ protocol: PROTOCOL, levels: LEVELS, late: false, ...who, ...said }))
+  }
+
+  async hear(tab: TabId, message: Message, cluster = CLUSTER): Promise<void> {
+    this.listener.message(tab, encodeFrame(cluster, [message]))
+    await this.pass(0)
+  }
+
+  async pass(ms: number): Promise<void> {
+    for (let k = 0; k < 20; k++) await new Promise((resolve) => setImmediate(resolve))
+    await this.clock.pass(ms)
+    for (let k = 0; k < 20; k++) await new Promise((resolve) => setImmediate(resolve))
+  }
+
+  get term(): number | undefined {
+    return this.host.main?.currentTerm
+  }
+}
+
+export const first = (node: NodeId, more: Partial<HostedNode> = {}): HostedNode => ({ node, incarnation: 1, nonce: 'theirs', ...more })

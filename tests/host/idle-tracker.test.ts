@@ -1,0 +1,135 @@
+/** Whether anybody uses a tab: what it says to the others, and what it makes of their words. */
+import { expect, test } from 'vitest'
+import type { Hello } from '../../shared/wire/hello.ts'
+import { Resting } from '../../shared/host/idle-tracker.ts'
+import type { PeerTab } from '../../shared/host/routes.ts'
+import { Routes } from '../../shared/host/routes.ts'
+import { Ticks } from '../../shared/host/ticker.ts'
+import type { RaftNode } from '../../shared/raft/node.ts'
+import { draw } from '../support/cluster.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+
+const LEVELS = { min: 1, max: 1 }
+const AFTER = 10_000
+
+/** A tab with one node, and what it did. */
+class Tab {
+  readonly clock = new MemoryClock()
+  readonly routes = new Routes()
+  readonly did: string[] = []
+  node: RaftNode
+  readonly resting: Resting
+
+  constructor(node: string) {
+    this.node = draw(node, ['A', 'B', 'C'])
+    const hosted = (): readonly RaftNode[] => [this.node]
+    const transport = { rest: (tabs: readonly string[]) => this.did.push(`rests with ${tabs.join()}`) }
+    this.resting = new Resting(
+      {
+        get hosted() {
+          return hosted()
+        },
+        routes: this.routes,
+        options: { clock: this.clock, transport: transport as never, restAfter: AFTER },
+        sayAgain: () => void this.did.push(`says ${this.resting.activity}`),
+      },
+      () => this.did.push('rouses'),
+    )
+  }
+
+  hear(tab: string, activity: Hello['activity']): this {
+    const before = this.routes.peer(tab)?.hello
+    const who = { tab, machine: tab, person: { id: tab, name: tab }, build: 'test', votes: true, cluster: null, hosted: [], late: false }
+    this.routes.hello(tab, { protocol: LEVELS, levels: LEVELS, ...who, activity }, 0)
+    this.resting.hear(before, (this.routes.peer(tab) as PeerTab).hello)
+    return this
+  }
+
+  /** A turn of its node. True if the cluster should come to rest. */
+  turn(changes: Partial<RaftNode> = {}): boolean {
+    const before = this.node
+    this.node = { ...before, ...changes }
+    return this.resting.hasTurned(before, this.node)
+  }
+
+  get done(): readonly string[] {
+    return this.did.splice(0)
+  }
+}
+
+test('K8: a tab tells that nobody has used it for ten seconds, and at once that somebody does', async () => {
+  const tab = new Tab('B follower t1 |')
+  await tab.clock.pass(AFTER - 1)
+  expect([tab.resting.activity, ...tab.done]).toEqual(['active'])
+  await tab.clock.pass(1)
+  expect([tab.resting.activity, ...tab.done]).toEqual(['idle', 'says idle'])
+  tab.resting.use()
+  expect(tab.done).toEqual(['rouses', 'says active'])
+  await tab.clock.pass(AFTER / 2)
+  tab.resting.use()
+  await tab.clock.pass(AFTER / 2)
+  expect([tab.resting.activity, ...tab.done]).toEqual(['active'])
+})
+
+test('K8: a leader brings the cluster to rest once nobody used any tab and nothing happened for ten seconds', async () => {
+  const tab = new Tab('A leader t1 |').hear('t2', 'active')
+  await tab.clock.pass(AFTER)
+  expect(tab.turn()).toBe(false)
+  tab.hear('t2', 'idle').hear('old', undefined)
+  expect(tab.turn()).toBe(true)
+  expect(tab.turn()).toBe(false)
+  expect(new Tab('B follower t1 |').turn()).toBe(false)
+  const busy = new Tab('A leader t1 |')
+  await busy.clock.pass(AFTER - 1)
+  busy.turn({ currentTerm: 2 })
+  await busy.clock.pass(AFTER - 1)
+  expect(busy.turn()).toBe(false)
+  await busy.clock.pass(1)
+  expect(busy.turn()).toBe(true)
+})
+
+test('K8: whoever hears that a tab is used, or rests no more, rests no more either', async () => {
+  const tab = new Tab('B follower t1 |').hear('t2', 'idle').hear('t3', 'resting')
+  await tab.clock.pass(AFTER)
+  tab.turn({ rests: true })
+  expect(tab.done).toEqual(['says idle', 'says resting', 'rests with t3'])
+  tab.hear('t2', 'resting')
+  expect(tab.done).toEqual(['rests with t2,t3'])
+  tab.hear('t3', 'idle')
+  expect(tab.done).toEqual(['rouses', 'rests with t2'])
+  tab.hear('t2', 'active')
+  expect(tab.done).toEqual(['rouses', 'rests with '])
+})
+
+test('K8: word of a rest that crossed a touch of this tab is not followed', () => {
+  const tab = new Tab('B follower t1 |')
+  tab.turn({ rests: true })
+  expect([tab.resting.activity, ...tab.done]).toEqual(['active', 'rouses'])
+})
+
+test('K8 E30: a node that has known no leader for ten seconds rests again a second after it woke, and wakes for every tab that appears', async () => {
+  const tab = new Tab('B follower t1 |')
+  await tab.clock.pass(AFTER)
+  expect([tab.turn(), tab.turn({ rests: true }), ...tab.done]).toEqual([true, false, 'says idle', 'says resting'])
+  await tab.clock.pass(20_000)
+  expect(tab.turn({ rests: false })).toBe(true)
+  tab.turn({ rests: true })
+  tab.did.length = 0
+  tab.hear('t2', 'idle')
+  expect(tab.done).toEqual(['rouses'])
+})
+
+test('K8: what a tab does again and again it does rarely at rest, and as ever from the moment that ends', async () => {
+  const clock = new MemoryClock()
+  const ticks = new Ticks(clock)
+  const calls: number[] = []
+  const end = ticks.every(250, () => calls.push(clock.now()))
+  await clock.pass(500)
+  ticks.rest(true)
+  await clock.pass(12_250)
+  ticks.rest(false)
+  await clock.pass(500)
+  end()
+  await clock.pass(10_000)
+  expect(calls).toEqual([250, 500, 750, 5_000, 10_000, 13_000, 13_250])
+})

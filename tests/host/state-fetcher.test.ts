@@ -1,0 +1,166 @@
+/** I9: what a tab that was never admitted borrows while there is no leader: from whom, when again, and what happens to invalid bytes. */
+import { expect, test } from 'vitest'
+import { LIMITS, PROTOCOL } from '../../shared/limits.ts'
+import { hashOf } from '../../shared/raft/hash.ts'
+import { decodeBorrow, encodeLend, type Lend } from '../../shared/wire/state-transfer.ts'
+import { encodeReport } from '../../shared/wire/report.ts'
+import { CLUSTER, first, JOURNAL, newcomer, OTHER, Scene } from './fixture.ts'
+
+const VOTER = { node: 'v', machine: 'm', levels: { min: 1, max: 1 }, votes: true }
+const COVERED = { term: 3, time: 0, configuration: { index: 1, configuration: { voters: [VOTER], learners: [] } } }
+const STATE = Uint8Array.of(1, 2, 3)
+/** The last one whose tabs lend only what can be shown. */
+const FOR_DISPLAY = { min: 1, max: 6 }
+
+/** A tab whose node was never admitted, and others whose knowledge the test sets. */
+class Borrower {
+  readonly scene = new Scene()
+
+  constructor() {
+    this.scene.replica.restore = () => true
+    this.scene.host.add(newcomer('n1'), JOURNAL)
+  }
+
+  static async waiting(): Promise<Borrower> {
+    const borrower = new Borrower()
+    borrower.asks()
+    await borrower.scene.pass(1_000)
+    return borrower
+  }
+
+  meets(tab: string, commitIndex: number, protocol: Readonly<Record<'min' | 'max', number>> = PROTOCOL): this {
+    this.scene.say(tab, { cluster: CLUSTER, hosted: [first(`node-${tab}`)], protocol })
+    return this.hears(tab, commitIndex)
+  }
+
+  hears(tab: string, commitIndex: number): this {
+    const nodes = [{ node: `node-${tab}`, role: 'follower' as const, term: 1, leader: null, logLength: commitIndex, commitIndex }]
+    this.scene.listener.message(tab, encodeReport({ cluster: CLUSTER, nodes }))
+    return this
+  }
+
+  asks() {
+    const before = this.scene.sent.length
+    this.scene.host.borrowing.look()
+    return this.asked(before)
+  }
+
+  asked(since: number) {
+    return this.scene.sent.slice(since).flatMap((frame) => {
+      const read = decodeBorrow(frame)
+      return read.ok ? [{ index: read.value.index, offset: read.value.offset, isForDisplay: read.value.isForDisplay }] : []
+    })
+  }
+
+  async isLent(tab: string, index: number, state: Uint8Array, more: Partial<Lend> = {}): Promise<void> {
+    const lend = { cluster: CLUSTER, index, size: state.length, hash: hashOf(state), offset: 0, bytes: state, voters: [], covered: COVERED }
+    this.scene.listener.message(tab, encodeLend({ ...lend, ...more }))
+    await this.scene.pass(0)
+  }
+
+  /** What the node has, as the core sees it. */
+  get has() {
+    const { log, commitIndex, currentTerm, snapshot } = this.scene.host.main!
+    return { last: log.lastIndex, commitIndex, currentTerm, bytes: snapshot?.bytes ?? null }
+  }
+
+  get counts() {
+    return this.scene.host.traffic.counts
+  }
+}
+
+const NEWEST = { index: 0, offset: 0, isForDisplay: false }
+
+test('the tab with the newest state is asked once nobody has led for a second, and again once there is a newer one', async () => {
+  const borrower = new Borrower().meets('old', 4).meets('new', 9)
+  expect(borrower.asks()).toEqual([])
+  await borrower.scene.pass(1_000)
+  expect(borrower.asks()).toEqual([NEWEST])
+  await borrower.isLent('old', 4, STATE)
+  expect(borrower.has).toMatchObject({ last: 0, bytes: null })
+  await borrower.isLent('new', 9, STATE)
+  expect(borrower.has).toEqual({ last: 9, commitIndex: 9, currentTerm: 3, bytes: STATE })
+
+  await borrower.scene.pass(1_000)
+  expect(borrower.asks()).toEqual([])
+  borrower.hears('old', 12)
+  expect(borrower.asks()).toEqual([NEWEST])
+  await borrower.isLent('old', 12, STATE)
+  expect(borrower.has).toMatchObject({ last: 12 })
+})
+
+test('an older state never replaces a newer one', async () => {
+  const borrower = (await Borrower.waiting()).meets('b', 9)
+  borrower.asks()
+  await borrower.isLent('b', 9, STATE)
+  await borrower.scene.pass(1_000)
+  borrower.hears('b', 12).asks()
+  await borrower.isLent('b', 5, STATE)
+  expect(borrower.has).toMatchObject({ last: 9, commitIndex: 9 })
+})
+
+test('a tab with a leader, and a member without one, borrow nothing', async () => {
+  const member = new Scene('n1')
+  member.meet('t2', CLUSTER, first('n2'))
+  const nodes = [{ node: 'n2', role: 'follower' as const, term: 1, leader: null, logLength: 9, commitIndex: 9 }]
+  member.listener.message('t2', encodeReport({ cluster: CLUSTER, nodes }))
+  for (let k = 0; k < 8; k++) {
+    member.host.borrowing.look()
+    await member.pass(250)
+  }
+  expect(member.sent.filter((frame) => decodeBorrow(frame).ok)).toEqual([])
+})
+
+test('a large state comes piece after piece, one under way at a time', async () => {
+  const borrower = (await Borrower.waiting()).meets('b', 5)
+  const state = new Uint8Array(LIMITS.chunkBytes + 10).fill(7)
+  borrower.asks()
+  const before = borrower.scene.sent.length
+  await borrower.isLent('b', 5, state, { bytes: state.subarray(0, LIMITS.chunkBytes) })
+  expect(borrower.asked(before)).toEqual([{ index: 5, offset: LIMITS.chunkBytes, isForDisplay: false }])
+  await borrower.isLent('b', 5, state, { offset: LIMITS.chunkBytes, bytes: state.subarray(LIMITS.chunkBytes) })
+  expect(Buffer.from(borrower.has.bytes!).equals(state)).toBe(true)
+})
+
+test.each([
+  ['a wrong hash', { hash: 1 }, 'lent: hash'],
+  ['a piece that does not follow', { offset: 1, bytes: STATE.subarray(1) }, 'lent: out of order'],
+  ['an empty piece', { bytes: new Uint8Array(0) }, 'lent: out of order'],
+  ['another cluster', { cluster: OTHER }, 'lent: another cluster'],
+] as const)('%s is refused with a word, and the next lender is asked', async (_, wrong, why) => {
+  const borrower = (await Borrower.waiting()).meets('bad', 9).meets('good', 4)
+  borrower.asks()
+  await borrower.isLent('bad', 9, STATE, wrong)
+  expect(borrower.counts[why]).toBe(1)
+  expect(borrower.asks()).toHaveLength(1)
+  await borrower.isLent('good', 4, STATE)
+  expect(borrower.has).toMatchObject({ last: 4 })
+})
+
+test('bytes that are no frame, and silence, end the same way', async () => {
+  const borrower = (await Borrower.waiting()).meets('odd', 8).meets('silent', 7).meets('good', 4)
+  borrower.asks()
+  borrower.scene.listener.message('odd', Uint8Array.of(3, 0xc1))
+  borrower.asks()
+  expect(borrower.asks()).toEqual([])
+  await borrower.scene.pass(2_000)
+  expect(borrower.asks()).toHaveLength(1)
+  await borrower.isLent('good', 4, STATE)
+  expect(borrower.has).toMatchObject({ last: 4 })
+  expect(borrower.counts).toMatchObject({ 'lent: malformed': 1, 'lent: no answer': 1 })
+})
+
+test('a tab of protocol 6 is asked only while no other has the list, and what it lends is shown, not stored', async () => {
+  const borrower = (await Borrower.waiting()).meets('released', 9, FOR_DISPLAY)
+  expect(borrower.asks()).toEqual([{ ...NEWEST, isForDisplay: true }])
+  await borrower.isLent('released', 9, STATE, { covered: null })
+  expect(borrower.scene.host.borrowing.lent).toEqual({ index: 9, from: 'released', bytes: STATE })
+  expect(borrower.has).toMatchObject({ last: 0, bytes: null })
+  await borrower.scene.pass(1_000)
+  borrower.hears('released', 12).meets('today', 4)
+  expect(borrower.asks()).toEqual([NEWEST])
+  await borrower.isLent('today', 4, STATE)
+  expect(borrower.has).toMatchObject({ last: 4 })
+  await borrower.scene.pass(1_000)
+  expect(borrower.asks()).toEqual([])
+})

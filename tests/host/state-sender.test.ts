@@ -1,0 +1,78 @@
+/** Lending a list to a tab that has no leader: what it is given, and how much. */
+import { expect, test } from 'vitest'
+import { decodeLend, encodeBorrow } from '../../shared/wire/state-transfer.ts'
+import { CLUSTER, Scene, first } from './fixture.ts'
+
+const STATE = Uint8Array.of(1, 2, 3)
+const BORROW = { cluster: CLUSTER, index: 0, offset: 0, isForDisplay: false }
+
+function lender(): Scene {
+  const scene = new Scene('n1')
+  scene.meet('t2', CLUSTER, first('n2'))
+  scene.snapshot = STATE
+  scene.replica.lastApplied = 1
+  return scene
+}
+
+const lentBy = (scene: Scene, borrow = BORROW) => {
+  const before = scene.sent.length
+  scene.listener.message('t2', encodeBorrow(borrow))
+  return scene.sent.slice(before).map((frame) => decodeLend(frame))
+}
+
+test('a tab with the list lends what it has applied, what that covers, and the names of the voters', () => {
+  const voters = [
+    { node: 'n1', person: null },
+    { node: 'n2', person: { name: 't2' } },
+    { node: 'n3', person: null },
+  ]
+  const covered = {
+    term: 1,
+    time: 0,
+    configuration: { index: 1, configuration: { voters: [{ node: 'n1' }, { node: 'n2' }, { node: 'n3' }] } },
+  }
+  expect(lentBy(lender())).toMatchObject([{ ok: true, value: { index: 1, size: 3, bytes: STATE, voters, covered } }])
+})
+
+test('entries that may never be committed are not lent', async () => {
+  const scene = lender()
+  const noop = { index: 2, term: 2, time: 0, body: { type: 'noop' } } as const
+  const append = { prevLogIndex: 1, prevLogTerm: 1, entries: [noop], leaderCommit: 1, matches: [], sentAt: 0, pace: 0, quiet: false }
+  await scene.hear('t2', { type: 'AppendEntries', from: 'n2', to: 'n1', term: 2, ...append })
+  expect(scene.host.main!.log.lastIndex).toBe(2)
+  expect(lentBy(scene)).toMatchObject([{ ok: true, value: { index: 1, covered: { term: 1 } } }])
+})
+
+test('a tab up to protocol 6 is lent the same without what it covers', () => {
+  expect(lentBy(lender(), { ...BORROW, isForDisplay: true })).toMatchObject([
+    { ok: true, value: { index: 1, bytes: STATE, covered: null } },
+  ])
+})
+
+test('one tab gets a limited number of pieces a second', () => {
+  const scene = lender()
+  const lent = Array.from({ length: 100 }, () => lentBy(scene)).flat()
+  expect(lent.length).toBeGreaterThan(1)
+  expect(lent.length).toBeLessThan(100)
+})
+
+test('a tab without a state lends nothing', () => {
+  const scene = new Scene('n1')
+  scene.meet('t2', CLUSTER, first('n2'))
+  expect(lentBy(scene)).toEqual([])
+  expect(scene.host.traffic.counts).toMatchObject({ 'lent: nothing to lend': 1 })
+})
+
+test('C13: a tab whose build cannot read the list is refused where nobody leads, and otherwise left to the leader', async () => {
+  const ask = (scene: Scene) => {
+    scene.replica.level = 2
+    scene.meet('t4', CLUSTER, first('n4'))
+    scene.listener.message('t4', encodeBorrow(BORROW))
+    return scene.refused
+  }
+  expect(ask(lender())).toEqual(['t4: protocol'])
+  const led = lender()
+  const append = { prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 1, matches: [], sentAt: 0, pace: 0, quiet: false }
+  await led.hear('t2', { type: 'AppendEntries', from: 'n2', to: 'n1', term: 2, ...append })
+  expect(ask(led)).toEqual([])
+})

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { filesIn } from '../../client/import/folders.ts'
+
+/** As browsers give them: a hundred entries at a time, then none. */
+function folder(fullPath: string, entries: readonly FileSystemEntry[]): FileSystemEntry {
+  const batches = Array.from({ length: Math.ceil(entries.length / 100) }, (_, at) => entries.slice(at * 100, at * 100 + 100))
+  const readEntries = (give: (some: readonly FileSystemEntry[]) => void): void => give(batches.shift() ?? [])
+  return { isDirectory: true, isFile: false, fullPath, createReader: () => ({ readEntries }) } as unknown as FileSystemEntry
+}
+
+function file(fullPath: string): FileSystemEntry {
+  const name = fullPath.replace(/.*\//, '')
+  return {
+    isDirectory: false,
+    isFile: true,
+    fullPath,
+    file: (give: (one: File) => void) => give(new File([''], name)),
+  } as unknown as FileSystemEntry
+}
+
+test('a dropped folder gives its files that may have lists, however many and however deep', async () => {
+  const notes = Array.from({ length: 250 }, (_, at) => file(`/Takeout/Keep/${at}.json`))
+  const keep = folder('/Takeout/Keep', [...notes, file('/Takeout/Keep/photo.jpg'), file('/Takeout/Keep/Labels.txt')])
+  const names = (await filesIn([folder('/Takeout', [keep, file('/Takeout/archive_browser.html')]), file('/list')])).map(({ name }) => name)
+  expect(names).toHaveLength(251)
+  expect(names.slice(-2)).toEqual(['249.json', 'list'])
+})

@@ -1,0 +1,14 @@
+import { contentOf, listsIn } from '../../client/import/parse.ts'
+
+/** What the preview shows of the likely column: "(…)" is left out at first, and "<…>" is a format in which no list was found. */
+export function shown(text: string, name = 'list.csv'): string {
+  const content = contentOf(name, text)
+  if (content.is === 'unknown') return `<${content.format}>`
+  const lines = content.is === 'lines' ? content.lines : content.table.linesOf(content.table.likely)
+  return lines.map((line) => (line.heading ? `(${line.text})` : `${line.done ? '✓' : ''}${line.text}`)).join(' | ')
+}
+
+/** The new lists from a file, each as "name: items". */
+export function asNewLists(text: string, name: string): readonly string[] {
+  return listsIn(name, text).map((list) => `${list.name}: ${list.items.map((item) => `${item.done ? '✓' : ''}${item.text}`).join(' | ')}`)
+}

@@ -1,0 +1,66 @@
+/** Text files in which programs keep their tasks. */
+import { describe, expect, test } from 'vitest'
+import { asNewLists, shown } from './preview.ts'
+
+describe('todo.txt', () => {
+  const tasks = [
+    'x 2026-01-02 2026-01-01 Buy milk +home @shop',
+    'x 2026-01-01 (A) Eggs',
+    '(B) 2026-01-01 Ask @kim about +garden tools due:2026-01-03 +home',
+    'Train at 10:30 https://a.example/b',
+  ]
+  const wanted = '✓Buy milk | ✓Eggs | Ask @kim about +garden tools | Train at 10:30 https://a.example/b'
+
+  test('finished tasks are ticked, without dates, priorities and labels, whatever the file is called', () => {
+    expect(shown(`${tasks.join('\r\n')}\r\n`, 'todo.txt')).toBe(wanted)
+    expect(shown(tasks.join('\n'), '')).toBe(wanted)
+    expect(shown('x Rye\n(A) Oats\nRice\n', 'todo.txt')).toBe('✓Rye | Oats | Rice')
+  })
+
+  test('other lists in a file of this name are as they were', () => {
+    expect(shown('- [x] Rye\n- Oats +2 @home\n', 'todo.txt')).toBe('✓Rye | Oats +2 @home')
+    expect(shown('x rays\nOats', 'list.txt')).toBe('x rays | Oats')
+  })
+})
+
+describe('Org', () => {
+  const text = `#+TITLE: Trip
+#+STARTUP: overview
+* Packing [1/3]
+** TODO [#A] Tent :camp:ana:
+   SCHEDULED: <2026-01-02 Fri>
+   It is in the cellar.
+** DONE [[https://a.example/b][Rope]]
+   CLOSED: [2026-01-01 Thu 10:00]
+   :PROPERTIES:
+   :ID: 123
+   :END:
+** CANCELLED Kite
+* Food
+# for two days
+- [X] Rye
+  - [ ] dark
+- [-] Oats
+`
+
+  test('tasks have their ticks, headings between them stay, and what is about a task is left out', () => {
+    expect(asNewLists(text, 'trip.org')).toEqual(['Trip: Tent | ✓Rope (https://a.example/b) | Food | ✓Rye | dark | Oats'])
+    expect(shown(text, 'trip.org')).toBe(
+      '(Trip) | (Packing) | Tent | (It is in the cellar.) | ✓Rope (https://a.example/b) | Food | ✓Rye | dark | Oats',
+    )
+    expect(asNewLists('* TODO Rye\n* DONE Oats\n', '')).toEqual(['List: Rye | ✓Oats'])
+  })
+
+  test('headings with tasks are lists, and headings alone are items', () => {
+    expect(asNewLists('* Food\n** TODO Rye\n* Tools\n** DONE Nails\n', 'a.org')).toEqual(['Food: Rye', 'Tools: ✓Nails'])
+    expect(shown('* Rye\n* Oats\n', 'a.org')).toBe('Rye | Oats')
+  })
+})
+
+test('Logseq: tasks in Markdown, without their properties', () => {
+  expect(shown('- TODO Rye\n- DONE Oats\n  collapsed:: true\n- LATER Rice\n', 'a.md')).toBe('Rye | ✓Oats | Rice')
+})
+
+test('a plain list in YAML is a list', () => {
+  expect(shown('- Rye\n- Oats: 2\n', 'a.yaml')).toBe('Rye | Oats: 2')
+})

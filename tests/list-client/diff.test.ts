@@ -1,0 +1,134 @@
+import fc from '../support/fast-check.ts'
+import { describe, expect, test } from 'vitest'
+import { unseen } from '../../shared/list-client/diff.ts'
+import type { Conflict } from '../../shared/list-client/diff.ts'
+import type { Command } from '../../shared/list/commands.ts'
+import { BEFORE, Copy, deeds, perform, SINCE } from './two-states.ts'
+import type { Deed, Fact, Facts } from './two-states.ts'
+
+/** One list until the two separate. Pages that go on with the new one begin new sessions. */
+function part(before: readonly Deed[], there: readonly Deed[], here: readonly Deed[]): Record<'base' | 'old' | 'now', Copy> {
+  const base = new Copy()
+  base.do('first', { type: 'rename', name: 'Camping' })
+  for (const one of before) perform(base, one, BEFORE)
+  const [old, now] = [base.clone(), base.clone()]
+  for (const one of there) perform(old, one, BEFORE)
+  for (const one of here) perform(now, one, SINCE)
+  return { base, old, now }
+}
+
+/** By itself, or its item as a whole. */
+function isListed(conflicts: readonly Conflict[], { id, what }: Fact): boolean {
+  const isAbout = (command: Command): boolean => id === null || ('id' in command && command.id === id)
+  return conflicts.some((one) => (one.what === what || (id !== null && one.what === 'presence')) && one.use.some(isAbout))
+}
+
+interface Outcome {
+  readonly base: Facts
+  readonly old: Facts
+  readonly now: Facts
+  readonly united: Facts
+  readonly conflicts: readonly Conflict[]
+}
+
+/** What must happen to a value of the old state, judged by its value when the two separated. The comparison does not know that value. */
+function problemWith(name: string, fact: Fact, { base, old, now, united, conflicts }: Outcome): string | null {
+  const [first, there, here, is] = [base, old, now, united].map((facts) => facts.get(name)?.value ?? false)
+  const isShown = (facts: Facts): boolean => fact.id === null || facts.get(`${fact.id} presence`)?.value === true
+  if (fact.what !== 'presence' && !(isShown(old) && isShown(united))) return null
+  if (there === first && is !== here) return 'the old state changed nothing, and something changed'
+  if (there === first || there === here) return null
+  // Whoever gave an item back has nothing to lose, and one that was given back here can be taken.
+  if (fact.what === 'holder' && there === false) return null
+  if (fact.what === 'holder' && here === false) return is === there ? null : 'a take met nobody and is gone'
+  if (here !== first && is !== here) return 'what is newer gave way'
+  return is === there || isListed(conflicts, fact) ? null : 'what was agreed is gone and not listed'
+}
+
+/** Describes what went wrong when the old state was added. */
+function problemsOf({ base, old, now }: ReturnType<typeof part>): readonly unknown[] {
+  const found = unseen(old, now, 0)
+  const united = now.clone()
+  const refused = united.unite(old, found)
+  const again = unseen(old, united, 0).commands
+  const outcome = { base: base.facts, old: old.facts, now: now.facts, united: united.facts, conflicts: found.conflicts }
+  const problems = [...old.facts].map(([name, fact]) => [name, problemWith(name, fact, outcome)]).filter(([, problem]) => problem !== null)
+  const lost = [...now.facts].filter(([name, { value }]) => !old.facts.has(name) && united.facts.get(name)?.value !== value)
+  return [...refused, ...again, ...problems, ...lost]
+}
+
+const SMALL = [
+  ...(['add', 'rename', 'undo'] as const).map((what): Deed => ({ what, who: 0, item: 0, other: 0 })),
+  ...(['edit', 'check', 'move', 'take', 'delete', 'restore'] as const).flatMap((what) =>
+    [0, 1].map((item): Deed => ({ what, who: 0, item, other: 2 })),
+  ),
+]
+
+describe('edits that an old state has and the new one never had', () => {
+  test('comes in once or is listed, and nothing that is newer gives way', () => {
+    fc.assert(
+      fc.property(deeds(8), deeds(6), deeds(6), (before, there, here) => {
+        expect(problemsOf(part(before, there, here))).toEqual([])
+      }),
+      { seed: 19, numRuns: 2_000 },
+    )
+  })
+
+  test('comes in or is listed after any three things that may happen, on either side', () => {
+    const beginning = SMALL.filter(({ what }) => what === 'add').flatMap((add) => [add, add])
+    const upToOne = [[], ...SMALL.map((one) => [one])]
+    const upToTwo = [...upToOne, ...SMALL.flatMap((one) => SMALL.map((other) => [one, other]))]
+    const ways = upToTwo.flatMap((there) => upToTwo.map((here) => ({ there, here })))
+    const problems = ways
+      .filter(({ there, here }) => there.length + here.length < 4)
+      .map(({ there, here }) => ({ there, here, found: problemsOf(part(beginning, there, here)) }))
+      .filter(({ found }) => found.length > 0)
+    expect(problems.slice(0, 3)).toEqual([])
+  })
+
+  test('is all that there is where nobody went on with the new one: the same items in the same order', () => {
+    fc.assert(
+      fc.property(deeds(8), deeds(8), (before, there) => {
+        const { old, now } = part(before, there, [])
+        const found = unseen(old, now, 0)
+        now.unite(old, found)
+        expect(now.picture).toBe(old.picture)
+        expect(found.conflicts).toEqual([])
+      }),
+      { seed: 19, numRuns: 2_000 },
+    )
+  })
+
+  test('comes in from two old copies, whichever is first', () => {
+    fc.assert(
+      fc.property(deeds(6), deeds(4), deeds(4), deeds(4), fc.boolean(), (before, there, later, here, isOlderFirst) => {
+        const { old: older, now } = part(before, there, here)
+        const newer = older.clone()
+        for (const one of later) perform(newer, one, BEFORE)
+        const listed = (isOlderFirst ? [older, newer] : [newer, older]).flatMap((copy) => {
+          const found = unseen(copy, now, 0)
+          expect(now.unite(copy, found)).toEqual([])
+          return found.conflicts
+        })
+        for (const [name, fact] of newer.facts) {
+          const isShown = fact.id === null || newer.facts.get(`${fact.id} presence`)?.value === true
+          if (here.length === 0 && isShown) expect([name, now.facts.get(name)?.value]).toEqual([name, fact.value])
+        }
+        if (here.length === 0) expect(listed).toEqual([])
+      }),
+      { seed: 19, numRuns: 2_000 },
+    )
+  })
+
+  test('is listed where nobody can tell any more who saw what', () => {
+    const add: Deed = { what: 'add', who: 0, item: 0, other: 0 }
+    const { old, now } = part([add], [{ ...add, what: 'edit', who: 1 }], [{ ...add, what: 'edit', who: 2 }])
+    ;[old.time, now.time] = [100, 200]
+    now.forget('ben', 100)
+    const of = (shared: number): readonly string[] => unseen(old, now, shared).conflicts.map(({ what }) => what)
+    expect(of(0)).toEqual(['text'])
+    // Both have everything from before they separated.
+    old.forget('ben', 50)
+    expect([of(50), of(51)]).toEqual([['text'], []])
+  })
+})

@@ -1,0 +1,94 @@
+/** The list in one tab: entries, snapshots, and bytes that are no command. */
+import { expect, test } from 'vitest'
+import { ListReplica } from '../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
+import { LEVELS, PAST_LEVEL, REPLICA } from '../../shared/limits.ts'
+import type { Body, Entry } from '../../shared/raft/types.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
+
+const NO_COMMAND = Uint8Array.of(0xc1)
+const NONSENSE = packCommand({ type: 'check', id: '', done: true })
+const milk = packCommand({ type: 'add', text: 'milk', after: null })
+const level = (to: number): Body => ({ type: 'level', level: to })
+const command = (seq: number, bytes: Uint8Array): Body => ({
+  type: 'command',
+  command: { header: { session: 's', seq, settled: 0 }, bytes },
+})
+
+class Scene {
+  readonly told: AppliedCommand[] = []
+  readonly replica = new ListReplica(REPLICA, (applied) => this.told.push(applied))
+
+  apply(...bodies: readonly Body[]) {
+    const first = this.replica.lastApplied + 1
+    return bodies.map((body, at) => this.replica.apply({ index: first + at, term: 1, time: 0, body } satisfies Entry))
+  }
+
+  get texts(): readonly string[] {
+    return this.replica.agreed.view().items.map(({ text }) => text)
+  }
+}
+
+test('C3 C7: a command is applied once and told once, answered as often as it comes, and other entries say nothing', () => {
+  const scene = new Scene()
+  const answer = { session: 's', seq: 1, result: { ok: true, id: 's.1', revision: 1, overwrote: false } }
+  const answers = scene.apply(level(LEVELS.min), command(1, milk), command(1, milk), { type: 'noop' })
+  expect(answers).toMatchObject([null, answer, answer, null])
+  expect(scene.told).toMatchObject([{ session: 's', seq: 1, index: 2, command: { type: 'add', text: 'milk' }, result: answer.result }])
+  expect(scene.texts).toEqual(['milk'])
+})
+
+test('C21: a command that the level in force does not know loses what is new in it, if it has an older form', () => {
+  const scene = new Scene()
+  scene.apply(level(PAST_LEVEL - 1))
+  const timed = packCommand({ type: 'add', text: 'milk', after: null, at: 29_000_000 })
+  expect(scene.replica.isValid(timed)).toBe(false)
+  expect(scene.replica.reworded(timed)).toEqual(packCommand({ type: 'add', after: null, text: 'milk' }))
+  const take = packCommand({ type: 'take', id: 's.1', taken: true, from: null })
+  expect([milk, take, NONSENSE, NO_COMMAND].map((bytes) => scene.replica.reworded(bytes))).toEqual([null, null, null, null])
+})
+
+test('bytes that are no command are refused, and told to nobody', () => {
+  const scene = new Scene()
+  scene.apply(level(LEVELS.min))
+  for (const bytes of [NO_COMMAND, NONSENSE]) {
+    expect([scene.replica.isValid(bytes), scene.replica.read(bytes)]).toEqual([false, null])
+    expect(scene.replica.decide({ session: 's', seq: 1, bytes, since: 0 })).toEqual({ ok: false, reason: 'malformed' })
+  }
+  expect(scene.apply(command(1, NO_COMMAND))).toMatchObject([{ result: { ok: false } }])
+  expect([scene.told, scene.texts]).toEqual([[], []])
+  expect(scene.replica.isValid(milk)).toBe(true)
+})
+
+test('I2: a snapshot is the list, and nothing of it is told; what is none changes nothing', () => {
+  const [from, to] = [new Scene(), new Scene()]
+  from.apply(level(LEVELS.min), command(1, milk))
+  expect(to.replica.restore(NO_COMMAND)).toBe(false)
+  expect([to.texts, to.replica.lastApplied]).toEqual([[], 0])
+  expect(to.replica.restore(from.replica.snapshot()!)).toBe(true)
+  expect([to.texts, to.replica.lastApplied, to.told]).toEqual([['milk'], 2, []])
+})
+
+test('C11: no snapshot is taken of what a long batch brought unless it agrees with what the leader noted in it', () => {
+  const replica = new ListReplica({ ...REPLICA, checksumEvery: 3 })
+  const bodies: readonly Body[] = [
+    level(LEVELS.min),
+    command(1, milk),
+    command(2, milk),
+    { type: 'checksum', index: 3, hash: new Uint8Array(8) },
+    command(3, milk),
+  ]
+  for (const [at, body] of bodies.entries()) replica.apply({ index: at + 1, term: 1, time: 0, body }, { first: 1, last: bodies.length })
+  expect(replica.stop).toBe(null)
+  expect(replica.snapshot()).toBe(null)
+  expect(replica.stop).toEqual({ type: 'checksum', index: 3 })
+})
+
+test('C13: a tab that met a newer level takes no snapshot, since it has not applied all of its log', () => {
+  const scene = new Scene()
+  scene.apply(level(LEVELS.min))
+  expect(scene.replica.snapshot()).not.toBe(null)
+  scene.apply(level(LEVELS.max + 1))
+  expect(scene.replica.stop).not.toBe(null)
+  expect(scene.replica.snapshot()).toBe(null)
+})

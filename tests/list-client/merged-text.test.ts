@@ -1,0 +1,12 @@
+import fc from '../support/fast-check.ts'
+import { expect, test } from 'vitest'
+import { MergedWords, moves } from './merged-text.ts'
+
+test('G7, G9: agreed words are on the list, in a conflict, or replaced by somebody who saw them, also if an edit was agreed in two clusters', () => {
+  fc.assert(
+    fc.property(moves, (all) => {
+      expect(new MergedWords().run(all)).toEqual([])
+    }),
+    { seed: 19, numRuns: 1_000 },
+  )
+})

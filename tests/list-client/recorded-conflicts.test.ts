@@ -1,0 +1,197 @@
+/** The conflicts that a list records, through snapshots, further reconciliations and its limits. */
+import { expect, test, vi } from 'vitest'
+import { LIMITS, SESSIONS } from '../../shared/limits.ts'
+import type { Command } from '../../shared/list/commands.ts'
+import { shownTo } from '../../shared/list-client/shown-conflicts.ts'
+import type { OpenConflict } from '../../shared/list-client/shown-conflicts.ts'
+import { unionOf } from '../../shared/list-client/union-plan.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
+import { add, Copy } from '../supervisor/replicas.ts'
+
+vi.mock('../../shared/limits.ts', async (original) => {
+  const limits = await original<typeof import('../../shared/limits.ts')>()
+  return { ...limits, LIMITS: { ...limits.LIMITS, conflicts: 12, conflictText: 22_000, tombstones: 4 } }
+})
+
+const [ANN, BEN, CHI] = ['ann00000', 'ben00000', 'chi00000']
+const MILK = 't0_base.1'
+const edit = (text: string, id = MILK): Command => ({ type: 'edit', id, revision: 1, text })
+let sessions = 0
+
+/** Each command has a session of its own. */
+function give(copy: Copy, person: string, command: object): void {
+  expect(copy.commit(`t0_${person}${++sessions}`, 1, packCommand(command))).toMatchObject({ ok: true })
+}
+
+/** Also checks that one union is enough, and that a snapshot has all of it. */
+function reconcile(old: Copy, now: Copy): void {
+  expect(now.unite(old, `t0_keeper00${++sessions}`)).toMatchObject({ ok: true })
+  const snapshot = now.replica.snapshot()
+  now.reload()
+  expect(now.replica.snapshot()).toEqual(snapshot)
+  expect(unionOf(old.replica, now.replica, 0).commands).toEqual([])
+}
+
+function forked(items = 1): { readonly old: Copy; readonly now: Copy } {
+  const old = new Copy()
+  for (let seq = 1; seq <= items; seq++) old.give('t0_base', seq, add('milk'))
+  return { old, now: old.clone() }
+}
+
+/** Ben's texts lose against Ann's. */
+function conflicting(items = 1, text = 'soy milk'): ReturnType<typeof forked> {
+  const { old, now } = forked(items)
+  for (let seq = 1; seq <= items; seq++) {
+    give(old, BEN, edit(text, `t0_base.${seq}`))
+    give(now, ANN, edit('oat milk', `t0_base.${seq}`))
+  }
+  return { old, now }
+}
+
+const shown = ({ replica }: Copy, person: string): readonly OpenConflict[] =>
+  shownTo({ person, present: new Set() }, replica.conflicts.open, replica.agreed)
+
+function decide(copy: Copy, by: string, used = false): void {
+  give(copy, by, { type: 'resolve', conflict: shown(copy, by)[0]!.id, by, used })
+}
+
+test('G13: a conflict stays open until every author of the losing text has dismissed it', () => {
+  const { old, now } = conflicting()
+  give(old, CHI, edit('soy milk, 2 bottles'))
+  reconcile(old, now)
+  decide(now, CHI)
+  expect([ANN, BEN, CHI].map((person) => shown(now, person).length)).toEqual([0, 1, 0])
+  decide(now, BEN)
+  expect(now.replica.conflicts.open).toEqual([])
+})
+
+test('G13: using the losing version closes a conflict for its author, too', () => {
+  const { old, now } = conflicting()
+  reconcile(old, now)
+  decide(now, ANN, true)
+  expect(now.replica.conflicts.open).toEqual([])
+})
+
+test('G13: conflicts and decisions are carried through further reconciliations, and an older copy does not reopen them', () => {
+  const { old, now } = conflicting()
+  const [third, fourth] = [now.clone(), now.clone()]
+  reconcile(old, now)
+  const older = now.clone()
+  reconcile(now, third)
+  expect(shown(third, BEN)).toMatchObject([{ isOwn: true, use: [{ text: 'soy milk' }] }])
+  decide(now, ANN)
+  reconcile(now, third)
+  expect([shown(third, CHI).length, shown(third, BEN).length]).toEqual([0, 1])
+  decide(now, BEN)
+  for (const copy of [third, fourth]) {
+    reconcile(now, copy)
+    copy.unite(older, `t0_keeper00${++sessions}`)
+    expect(copy.replica.conflicts.open).toEqual([])
+  }
+})
+
+test('G13: a losing text is still offered after somebody else has deleted its item, and after the item is forgotten', () => {
+  const { old, now } = conflicting()
+  reconcile(old, now)
+  give(now, ANN, { type: 'delete', id: MILK })
+  expect(shown(now, BEN)).toMatchObject([{ use: [{ type: 'restore' }, { type: 'edit', text: 'soy milk' }] }])
+  addAndDelete(now, LIMITS.tombstones)
+  expect(shown(now, BEN)).toMatchObject([{ use: [{ type: 'add', text: 'soy milk' }] }])
+})
+
+test('G13: a losing take is still offered after the winner has given the item back', () => {
+  const { old, now } = forked()
+  const take = { type: 'take', id: MILK, taken: true, from: null }
+  give(old, BEN, take)
+  give(now, ANN, take)
+  reconcile(old, now)
+  give(now, ANN, { ...take, taken: false, from: now.replica.agreed.order.find(MILK)!.item.holder })
+  expect(shown(now, BEN)).toMatchObject([{ use: [take] }])
+})
+
+test.each([
+  ['number', 14, 'soy milk', 12],
+  ['text', 12, 'あ'.repeat(2_000), 11],
+])('G13: conflicts beyond the limit of their %s are left for their author to find', (_, items, text, recorded) => {
+  const { old, now } = conflicting(items, text)
+  const union = unionOf(old.replica, now.replica, 0, false, CHI)
+  expect(now.unite(old, 't0_tab', union)).toMatchObject({ ok: true })
+  expect([shown(now, BEN).length, union.unrecorded.length]).toEqual([recorded, items - recorded])
+  expect(unionOf(old.replica, now.replica, 0, false, BEN)).toMatchObject({ commands: [], unrecorded: union.unrecorded })
+})
+
+test('G13: a full list refuses more conflicts, and makes space by closing one that somebody has dismissed', () => {
+  const { old, now } = conflicting(LIMITS.conflicts)
+  const other = old.clone()
+  give(other, CHI, edit('rice milk'))
+  const late = unionOf(other.replica, now.replica, 0)
+  reconcile(old, now)
+  expect(now.unite(other, 't0_late', late)).toEqual({ ok: false, reason: 'changed' })
+  decide(now, ANN)
+  reconcile(other, now)
+  expect(now.replica.conflicts.open).toHaveLength(LIMITS.conflicts)
+  expect(shown(now, CHI).filter(({ isOwn }) => isOwn)).toMatchObject([{ use: [{ text: 'rice milk' }] }])
+})
+
+test('G13: a list at level 4 accepts neither conflicts nor decisions, so whoever reconciles stores those of the old copy', () => {
+  const { old, now } = conflicting()
+  const [withConflicts] = unionOf(old.replica, now.replica, 0).commands
+  reconcile(old, now)
+  const older = new Copy(SESSIONS, 1_000, 4)
+  const resolve = packCommand({ type: 'resolve', conflict: 'any', by: BEN, used: false })
+  expect([withConflicts!, resolve].map((bytes) => older.replica.isValid(bytes))).toEqual([false, false])
+  expect(unionOf(now.replica, older.replica, 0).unrecorded).toMatchObject([{ authors: [BEN] }])
+  reconcile(now, older)
+  expect(older.replica.conflicts.isEmpty).toBe(true)
+})
+
+function addAndDelete(copy: Copy, count: number, session = `t0_${CHI}${++sessions}`): void {
+  for (let seq = 1; seq < 2 * count; seq += 2) {
+    copy.give(session, seq, add('bought'))
+    copy.give(session, seq + 1, { type: 'delete', id: `${session}.${seq}` })
+  }
+}
+
+/** The old copy has deleted the milk and forgotten it. The list still has it. */
+function forgotten(level: number): ReturnType<typeof forked> {
+  const old = new Copy(SESSIONS, 1_000, level)
+  old.give('t0_base', 1, add('milk'))
+  const now = old.clone()
+  give(old, BEN, { type: 'delete', id: MILK })
+  addAndDelete(old, LIMITS.tombstones, 't0_shopping')
+  return { old, now }
+}
+
+test.each([3, 4, 5])('G7: an item that the old copy deleted and forgot is deleted in a stale list at level %i', (level) => {
+  const { old, now } = forgotten(level)
+  give(now, ANN, add('tea'))
+  expect(unionOf(old.replica, now.replica, 0).conflicts).toEqual([])
+  reconcile(old, now)
+  expect(now.texts).toEqual(['tea'])
+})
+
+test('G9: a forgotten deletion is a conflict if the item is edited before the union is applied', () => {
+  const { old, now } = forgotten(5)
+  const late = unionOf(old.replica, now.replica, 0)
+  give(now, ANN, edit('oat milk'))
+  expect(now.unite(old, 't0_late', late)).toEqual({ ok: false, reason: 'changed' })
+  reconcile(old, now)
+  expect(now.texts).toEqual(['oat milk'])
+  expect(shown(now, BEN)).toMatchObject([{ use: [{ type: 'delete', id: MILK }] }])
+})
+
+test.each<[string, (old: Copy) => void]>([
+  ['has restored another item', (old) => give(old, BEN, { type: 'restore', id: 't0_shopping.1' })],
+  [
+    'has forgotten the session that added the item',
+    (old) => {
+      old.pass(SESSIONS.idle + 1)
+      give(old, BEN, add('tea'))
+    },
+  ],
+])('G9: a forgotten deletion is a conflict if the old copy %s', (_, change) => {
+  const { old, now } = forgotten(5)
+  change(old)
+  reconcile(old, now)
+  expect(shown(now, BEN).map(({ use }) => use)).toContainEqual([{ type: 'delete', id: MILK }])
+})

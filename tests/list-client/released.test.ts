@@ -1,0 +1,78 @@
+/** Data stored by released builds opens completely. */
+import { expect, test } from 'vitest'
+import { ListLives } from '../../shared/list-client/list-client.ts'
+import { storedList } from '../../shared/list-client/stored-list.ts'
+import type { LifeOptions } from '../../shared/supervisor/options.ts'
+import type { ListRecord, NodeRecord } from '../../shared/supervisor/ports.ts'
+import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
+import { overlay } from '../../shared/list/optimistic.ts'
+import { BUILDS, bytesIn, released } from '../support/released.ts'
+import type { Build, Released } from '../support/released.ts'
+import { Machine } from '../supervisor/machine.ts'
+
+/** A browser with the data that this build stored. */
+async function stored(
+  build: Build,
+): Promise<{ readonly machine: Machine; readonly options: LifeOptions; readonly agreed: Released['agreed'] }> {
+  const { agreed, origin, journals } = released(build)
+  const machine = new Machine()
+  const { storage } = machine
+  for (const [node, rows] of Object.entries(journals)) {
+    storage.journals.set(node, new Map(rows.map(([number, value]) => [Number(number), bytesIn(value)])))
+  }
+  for (const [, list] of origin.lists) storage.lists.set((list as unknown as ListRecord).room, list as unknown as ListRecord)
+  for (const [, node] of origin.nodes) storage.nodes.set((node as unknown as NodeRecord).node, node as unknown as NodeRecord)
+  storage.machine = (origin.settings.find(([key]) => key === 'machine')![1] as { readonly id: string }).id
+  const [list] = [...storage.lists.values()]
+  const options = { ...machine.options('t1'), room: list!.room }
+  for (const [key, value] of origin.settled) await options.outbox.settle(...(key as [string, string]), value as number)
+  for (const [key, value] of origin.commands) await options.outbox.put(...(key as [string, string, number]), bytesIn(value))
+  return { machine, options, agreed }
+}
+
+test.each(BUILDS)('a list of build %s has the same items, name and waiting edits, and its node goes on', async (build) => {
+  const { machine, options, agreed } = await stored(build)
+  const life = await ListLives.open(options, () => {})
+  await machine.clock.pass(1_000)
+  expect(life.phase).toEqual({ at: 'here' })
+  expect(life.status.id).toBe(agreed.node)
+  const { name, items } = life.replica.agreed.view()
+  expect(name).toBe(agreed.name)
+  expect(
+    items.map(({ id, text, done, revision, holder }) => ({ id, text, done, revision, ...(holder !== undefined && { holder }) })),
+  ).toEqual(agreed.items)
+  const waiting = life.proposals.pending().map(({ session, seq, bytes }) => ({ ...life.replica.read(bytes), session, seq }))
+  expect(waiting).toEqual(agreed.pending)
+})
+
+test.each(BUILDS)(
+  '%s: it goes on without the other browser, which is lost, with all of it, and the waiting edits are agreed',
+  async (build) => {
+    const { machine, options, agreed } = await stored(build)
+    // A list goes on at the least level at which lists unite, unless it has a higher one.
+    const level = build === 'c2ae9ae' || build === '17beb1e' ? REPLICA.eagerLevel : UNION_LEVEL
+    const replication = { ...REPLICA, levels: { min: 1, max: level } }
+    const list = await ListLives.open({ ...options, replication }, () => {})
+    await machine.clock.pass(1_000)
+    expect(await list.goOn()).toBe(true)
+    await machine.clock.pass(5_000)
+    expect([list.status.role, list.replica.level, list.proposals.count, list.isMoving]).toEqual(['leader', level, 0, false])
+    const { name, items } = list.replica.agreed.view()
+    expect(name).toBe(agreed.name)
+    const texts = items.map(({ text }) => text)
+    expect(texts).toEqual(expect.arrayContaining(agreed.items.map(({ text }) => text)))
+    expect(texts).toHaveLength(agreed.items.length + agreed.pending.filter((command) => command['type'] === 'add').length)
+  },
+)
+
+test.each(BUILDS)('K9: a list of build %s is read as its page shows it, without being opened', async (build) => {
+  const { machine, options, agreed } = await stored(build)
+  const before = JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))
+  const read = await storedList(options, options.room)
+  expect(JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))).toBe(before)
+  const list = await ListLives.open(options, () => {})
+  const pending = list.proposals.pending().map(({ session, seq, bytes }) => ({ session, seq, command: list.replica.readOwn(bytes)! }))
+  const { name, items } = overlay(list.replica.level, list.replica.agreed, pending)
+  expect(read).toMatchObject({ name, items })
+  expect(pending).toHaveLength(agreed.pending.length)
+})

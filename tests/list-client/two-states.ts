@@ -1,0 +1,148 @@
+/** A list that continues in two places, as a sequence of choices, so that a failing run can be reduced, and the union of the two. */
+import fc from '../support/fast-check.ts'
+import type { State, Unseen } from '../../shared/list-client/diff.ts'
+import { commandId } from '../../shared/list/commands.ts'
+import type { Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
+import { List } from '../../shared/list/list.ts'
+import { LEVELS } from '../../shared/limits.ts'
+import { inverse } from '../../shared/list/undo.ts'
+
+export class Copy implements State {
+  agreed = new List()
+  readonly level: number
+  time = 0
+  #seqs = new Map<string, number>()
+  /** For each forgotten session, the log time of its last command. */
+  readonly #forgotten = new Map<string, number>()
+  #undos = new Map<string, Command[]>()
+  #refused = new Map<CommandId, CommandResult>()
+
+  constructor(level: number = LEVELS.max) {
+    this.level = level
+  }
+
+  lastSeq(session: string): number {
+    return this.#seqs.get(session) ?? 0
+  }
+
+  resultOf(session: string, seq: number): CommandResult | null {
+    return this.#refused.get(commandId(session, seq)) ?? null
+  }
+
+  isExpired(session: string): boolean {
+    return this.#forgotten.has(session)
+  }
+
+  usedAt(session: string): number {
+    return this.#forgotten.get(session) ?? this.time
+  }
+
+  forget(session: string, usedAt: number): void {
+    this.#seqs.delete(session)
+    this.#forgotten.set(session, usedAt)
+  }
+
+  clone(): Copy {
+    const copy = new Copy(this.level)
+    copy.agreed = this.agreed.clone()
+    copy.#seqs = new Map(this.#seqs)
+    copy.#refused = new Map(this.#refused)
+    copy.#undos = new Map([...this.#undos].map(([session, undos]) => [session, [...undos]]))
+    return copy
+  }
+
+  do(session: string, command: Command): CommandResult {
+    const id = this.#next(session)
+    const undo = inverse(this.agreed, command, id)
+    const result = this.agreed.apply(this.level, command, { id })
+    if (!result.ok) this.#refused.set(id, result)
+    if (result.ok && undo !== null) this.#undos.set(session, [...(this.#undos.get(session) ?? []), undo])
+    return result
+  }
+
+  undo(session: string): void {
+    const command = this.#undos.get(session)?.pop()
+    if (command !== undefined) this.agreed.apply(this.level, command, { id: this.#next(session) })
+  }
+
+  /** Applies all commands at once and notes them as seen. Returns the refused ones. */
+  unite(other: Copy, { commands }: Unseen): readonly CommandResult[] {
+    const results = commands.map(({ id, command }) => this.agreed.apply(this.level, command, { id }))
+    for (const [session, seq] of other.#seqs) this.#seqs.set(session, Math.max(seq, this.lastSeq(session)))
+    return results.filter(({ ok }) => !ok)
+  }
+
+  /** All values that can change, by name, including those of deleted items. */
+  get facts(): Facts {
+    const facts = new Map<string, Fact>([['name', { id: null, what: 'name', value: this.agreed.name }]])
+    for (let slot = this.agreed.order.first; slot !== null; slot = slot.next) {
+      const { id, text, done, holder = false } = slot.item
+      const values = { text, done, holder, presence: !slot.deleted }
+      for (const what of ['text', 'done', 'holder', 'presence'] as const) facts.set(`${id} ${what}`, { id, what, value: values[what] })
+    }
+    return facts
+  }
+
+  get picture(): string {
+    const { name, items } = this.agreed.view()
+    return `${name}: ${items.map(({ text, done, holder = '' }) => text + (done ? '✓' : '') + holder).join(' ')}`
+  }
+
+  #next(session: string): string {
+    const seq = this.lastSeq(session) + 1
+    this.#seqs.set(session, seq)
+    return commandId(session, seq)
+  }
+}
+
+export interface Fact {
+  readonly id: ItemId | null
+  readonly what: 'name' | 'text' | 'done' | 'holder' | 'presence'
+  readonly value: string | boolean
+}
+
+export type Facts = ReadonlyMap<string, Fact>
+
+/** Somebody changes something that exists. */
+export interface Deed {
+  readonly who: number
+  readonly what: 'add' | 'edit' | 'check' | 'move' | 'take' | 'delete' | 'restore' | 'rename' | 'undo'
+  readonly item: number
+  readonly other: number
+}
+
+export function perform(copy: Copy, { who, what, item, other }: Deed, sessions: readonly string[]): void {
+  const session = sessions[who % sessions.length]!
+  const slots: ItemId[] = []
+  for (let slot = copy.agreed.order.first; slot !== null; slot = slot.next) slots.push(slot.item.id)
+  const id = slots[item % Math.max(slots.length, 1)]
+  const text = `${'abcdefgh'[other % 8]}${session}`
+  if (what === 'undo') return copy.undo(session)
+  if (what === 'rename') return void copy.do(session, { type: 'rename', name: text })
+  if (what === 'add' || id === undefined) return void copy.do(session, { type: 'add', after: id ?? null, text })
+  const after = slots[other % (slots.length + 1)] ?? null
+  const { revision, done, holder = null } = copy.agreed.order.find(id)!.item
+  const commands = {
+    edit: { type: 'edit', id, revision, text },
+    check: { type: 'check', id, done: !done },
+    move: { type: 'move', id, after },
+    // Some press without having seen who has the item.
+    take: { type: 'take', id, taken: other % 3 > 0, from: other < 5 ? holder : null },
+    delete: { type: 'delete', id },
+    restore: { type: 'restore', id },
+  } as const
+  copy.do(session, commands[what])
+}
+
+const KINDS = ['add', 'add', 'edit', 'edit', 'check', 'move', 'take', 'take', 'delete', 'restore', 'rename', 'undo'] as const
+const deed: fc.Arbitrary<Deed> = fc.record({
+  what: fc.constantFrom(...KINDS),
+  who: fc.nat({ max: 2 }),
+  item: fc.nat({ max: 5 }),
+  other: fc.nat({ max: 7 }),
+})
+export const deeds = (maxLength: number): fc.Arbitrary<readonly Deed[]> => fc.array(deed, { maxLength, size: 'max' })
+
+/** The pages before the two separated. Those that go on elsewhere begin new sessions. */
+export const BEFORE = ['ada', 'ben', 'chi']
+export const SINCE = ['ada-2', 'ben-2', 'chi-2']

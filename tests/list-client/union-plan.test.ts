@@ -1,0 +1,241 @@
+import { describe, expect, test } from 'vitest'
+import { ListReplica } from '../../shared/list-client/list-replica.ts'
+import { unionOf } from '../../shared/list-client/union-plan.ts'
+import { LEVELS, LIMITS, SESSIONS } from '../../shared/limits.ts'
+import type { Command } from '../../shared/list/commands.ts'
+import { add, Copy } from '../supervisor/replicas.ts'
+
+const OK = { ok: true, id: null, revision: null, overwrote: false }
+const CHANGED = { ok: false, reason: 'changed' }
+const edit = (id: string, text: string): Command => ({ type: 'edit', id, revision: 1, text })
+
+/** Both have milk. The old copy also has bread, and the page that added it does not know that it is agreed. */
+function parted(sessions = SESSIONS, level: number = LEVELS.max): { old: Copy; now: Copy } {
+  const old = new Copy(sessions, undefined, level)
+  old.give('t0_ada', 1, add('milk'))
+  const now = old.clone()
+  old.give('t0_ada', 2, add('bread', 't0_ada.1'), 1)
+  return { old, now }
+}
+
+describe('what an old copy brings in', () => {
+  test('is there once, though its writer gives it again, and though somebody else brings the same', () => {
+    const { old, now } = parted()
+    const twice = unionOf(old.replica, now.replica, 0)
+    expect(now.unite(old, 't0_first-tab')).toEqual(OK)
+    expect(now.texts).toEqual(['milk', 'bread'])
+    expect(now.unite(old, 't0_second-tab', twice)).toEqual(OK)
+    expect(now.give('t0_ada', 2, add('bread', 't0_ada.1'), 1)).toEqual({ ok: true, id: 't0_ada.2', revision: 1, overwrote: false })
+    expect(now.give('t0_ada', 3, add('salt', 't0_ada.2'))).toMatchObject({ ok: true })
+    expect(now.texts).toEqual(['milk', 'bread', 'salt'])
+    expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
+  })
+
+  test('is compared again where somebody changed the same meanwhile', () => {
+    const { old, now } = parted()
+    old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
+    const late = unionOf(old.replica, now.replica, 0)
+    now.give('t0_ben', 1, edit('t0_ada.1', 'soy milk'))
+    expect(now.unite(old, 't0_tab', late)).toEqual(CHANGED)
+    expect([now.texts, now.replica.lastSeq('t0_ada')]).toEqual([['soy milk'], 1])
+    const again = unionOf(old.replica, now.replica, 0)
+    expect(again.conflicts).toMatchObject([{ what: 'text', use: [{ text: 'oat milk' }] }])
+    expect(now.unite(old, 't0_tab-2', again)).toEqual(OK)
+    expect(now.texts).toEqual(['soy milk', 'bread'])
+  })
+
+  test.each<[string, Command]>([
+    ['edits', edit('t0_ada.1', 'oat milk')],
+    ['ticks', { type: 'check', id: 't0_ada.1', done: true }],
+    ['takes', { type: 'take', id: 't0_ada.1', taken: true, from: null }],
+    ['deletes', { type: 'delete', id: 't0_ada.1' }],
+  ])('deletes nothing that somebody here %s meanwhile: that is listed', (does, command) => {
+    const { old, now } = parted()
+    now.unite(old, 't0_tab')
+    old.give('t0_ada', 3, { type: 'delete', id: 't0_ada.1' })
+    const late = unionOf(old.replica, now.replica, 0)
+    expect(late.conflicts).toEqual([])
+    now.give('t0_ben', 1, command)
+    expect(now.unite(old, 't0_tab-2', late)).toEqual(CHANGED)
+    const again = unionOf(old.replica, now.replica, 0)
+    const deletes = [{ what: 'presence', use: [{ type: 'delete', id: 't0_ada.1' }] }]
+    expect(again.conflicts).toMatchObject(does === 'deletes' ? [] : deletes)
+    expect(now.unite(old, 't0_tab-3', again)).toEqual(OK)
+    expect(now.texts).toHaveLength(does === 'deletes' ? 1 : 2)
+  })
+
+  test('is listed where the same command was refused here and agreed there, though this list is newer', () => {
+    const { old, now } = parted(SESSIONS, 4)
+    now.unite(old, 't0_tab')
+    // The item was deleted only here when the edit came, so that the edit took effect only there.
+    now.give('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
+    old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'), 1)
+    expect(now.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'), 1)).toEqual({ ok: false, reason: 'deleted' })
+    now.give('t0_ben', 2, { type: 'restore', id: 't0_ada.1' })
+    now.give('t0_ben', 3, edit('t0_ada.1', 'soy milk'))
+    expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [{ what: 'text', use: [{ text: 'oat milk' }] }] })
+  })
+
+  test('is found again by whoever compares the same copy after a guest that left its conflicts to others', () => {
+    const { old, now } = parted(SESSIONS, 4)
+    old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
+    old.give('t0_ada', 4, add('salt', 't0_ada.2'))
+    now.give('t0_ben', 1, edit('t0_ada.1', 'soy milk'))
+    const ofGuest = unionOf(old.replica, now.replica, 0, true)
+    expect(now.unite(old, 't0_guest', ofGuest)).toEqual(OK)
+    expect(now.texts).toEqual(['soy milk', 'bread', 'salt'])
+    expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: ofGuest.conflicts })
+    expect(ofGuest.conflicts).toMatchObject([{ what: 'text', use: [{ text: 'oat milk' }] }])
+  })
+
+  test('is listed where one edit was merged with other words here and there', () => {
+    const { old, now } = parted()
+    now.unite(old, 't0_tab')
+    old.give('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'oat milk' })
+    const late = { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'milk, 2 bottles' } as const
+    for (const copy of [old, now]) copy.give('t0_chi', 1, late)
+    expect([old.texts[0], now.texts[0]]).toEqual(['oat milk, 2 bottles', 'milk, 2 bottles'])
+    expect(unionOf(old.replica, now.replica, 0).conflicts).toMatchObject([{ what: 'text', use: [{ text: 'oat milk, 2 bottles' }] }])
+  })
+
+  test.each([
+    ['changed', { type: 'edit', id: 't0_ada.1', revision: 2, was: 'milk, 2 bottles', text: 'milk, 3 bottles' }, 'text'],
+    ['deleted', { type: 'delete', id: 't0_ada.1' }, 'presence'],
+  ] as const)('is listed where the words of an edit agreed in both are %s there, and were merged with others here', (_, later, what) => {
+    const { old, now } = parted()
+    now.unite(old, 't0_tab')
+    now.give('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'oat milk' })
+    const late = { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'milk, 2 bottles' } as const
+    for (const copy of [old, now]) copy.give('t0_chi', 1, late)
+    const before = now.clone()
+    old.give('t0_ada', 3, later)
+    now.unite(old, 't0_tab-2')
+    expect(now.texts[0]).toBe('oat milk, 2 bottles')
+    expect(unionOf(old.replica, before.replica, 0).conflicts).toMatchObject([
+      { what, use: [later.type === 'edit' ? { text: later.text } : later] },
+    ])
+  })
+
+  test('are the last words of an item that both deleted: it is restored with them', () => {
+    const { old, now } = parted()
+    old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
+    old.give('t0_ada', 4, { type: 'check', id: 't0_ada.1', done: true })
+    old.give('t0_ada', 5, { type: 'delete', id: 't0_ada.1' })
+    now.give('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
+    expect(now.unite(old, 't0_tab')).toEqual(OK)
+    expect(now.texts).toEqual(['bread'])
+    expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
+    now.give('t0_ben', 2, { type: 'restore', id: 't0_ada.1' })
+    expect(now.texts).toEqual(['bread', 'oat milk✓'])
+  })
+
+  test('comes in though the list forgets the oldest deleted item with it, after which something new stood', () => {
+    const { old, now } = parted()
+    now.unite(old, 't0_tab')
+    for (let seq = 1; seq <= LIMITS.tombstones; seq++) now.give('t0_chi', seq, add('x'))
+    const other = now.clone()
+    now.give('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
+    for (let seq = 1; seq < LIMITS.tombstones; seq++) now.give('t0_ben', seq + 1, { type: 'delete', id: `t0_chi.${seq}` })
+    other.give('t0_dov', 1, add('salt', 't0_ada.1'))
+    other.give('t0_dov', 2, { type: 'delete', id: 't0_ada.2' })
+    expect(now.unite(other, 't0_tab-2')).toEqual(OK)
+    expect(now.texts).toEqual(['x', 'salt'])
+  })
+
+  test('comes in parts where it is large: all at once with the last, after a reload too', () => {
+    const { old, now } = parted()
+    for (let seq = 3; seq < 700; seq++) old.give('t0_ada', seq, add(`item ${seq}`), 1)
+    const { commands } = unionOf(old.replica, now.replica, 0)
+    expect(commands.length).toBeGreaterThan(5)
+    for (const [at, bytes] of commands.entries()) {
+      expect(bytes.length).toBeLessThanOrEqual(LIMITS.entryBytes)
+      expect(now.texts).toEqual(['milk'])
+      now.commit('t0_tab', at + 1, bytes)
+      now.reload()
+    }
+    expect(now.texts).toEqual(old.texts)
+    // The author of every command can still get its result.
+    expect(now.give('t0_ada', 699, add('item 699'), 1)).toMatchObject({ ok: true, id: 't0_ada.699' })
+  })
+
+  test('is nothing without all of its parts', () => {
+    const { old, now } = parted()
+    for (let seq = 3; seq < 400; seq++) old.give('t0_ada', seq, add(`item ${seq}`))
+    const { commands } = unionOf(old.replica, now.replica, 0)
+    expect(now.commit('t0_late', 1, commands.at(-1)!)).toEqual(CHANGED)
+    expect(now.commit('t0_tab', 1, commands[0]!)).toEqual(OK)
+    for (let other = 0; other < 8; other++) now.commit(`t0_other-${other}`, 1, commands[0]!)
+    for (const [at, bytes] of commands.slice(1).entries()) expect(now.commit('t0_tab', at + 2, bytes)).toEqual(CHANGED)
+    expect([now.texts, now.replica.lastSeq('t0_ada')]).toEqual([['milk'], 1])
+  })
+
+  test('takes log time along: sessions of the other that were born later than this log go on, and none here expires for it', () => {
+    const limits = { ...SESSIONS, idle: 5_000 }
+    const { old, now } = parted(limits)
+    old.pass(9_000)
+    const born = `t${Math.floor(old.replica.time + 8_000).toString(36)}_ben`
+    old.give(born, 1, add('tent'), 0)
+    now.give('t0_chi', 1, add('stove'))
+    expect(now.unite(old, 't0_tab')).toEqual(OK)
+    expect(now.replica.time).toBeGreaterThan(9_000)
+    expect(now.give(born, 1, add('tent'), 0)).toMatchObject({ ok: true, id: `${born}.1` })
+    expect(now.give(born, 2, add('rope'))).toMatchObject({ ok: true })
+    expect([now.replica.isExpired('t0_chi'), now.replica.lastSeq('t0_chi')]).toEqual([false, 1])
+    expect(now.texts.toSorted()).toEqual(['bread', 'milk', 'rope', 'stove', 'tent'])
+  })
+
+  test('is no larger than one entry may be: the rest is listed', () => {
+    const { old, now } = parted()
+    for (let seq = 1; seq < LIMITS.items; seq++) now.give('t0_chi', seq, add('x'))
+    const union = unionOf(old.replica, now.replica, 0)
+    expect(union.conflicts).toMatchObject([{ what: 'presence', use: [{ type: 'add', after: 't0_ada.1', text: 'bread' }] }])
+    expect(now.unite(old, 't0_tab', union)).toEqual(OK)
+    expect(now.replica.agreed.size).toBe(LIMITS.items)
+  })
+
+  test('is listed thing by thing, though two have the same words', () => {
+    const { old, now } = parted()
+    old.give('t0_ada', 3, add('bread', 't0_ada.1'))
+    for (let seq = 1; seq < LIMITS.items; seq++) now.give('t0_chi', seq, add('x'))
+    const ids = unionOf(old.replica, now.replica, 0).conflicts.map(({ id }) => id)
+    expect([ids.length, new Set(ids).size]).toEqual([2, 2])
+  })
+
+  test('C20: keeps the time at which it was done, if the old copy knows it', () => {
+    const { old, now } = parted()
+    old.give('t0_ada', 3, { ...edit('t0_ada.1', 'oat milk'), at: 700 })
+    old.give('t0_ada', 4, { ...add('salt', 't0_ada.2'), at: 710 })
+    old.give('t0_ada', 5, { type: 'check', id: 't0_ada.4', done: true, at: 720 })
+    old.give('t0_ada', 6, { ...edit('t0_ada.4', 'sea salt'), at: 730 })
+    now.give('t0_ben', 1, { ...add('rope'), at: 900 })
+    expect(now.unite(old, 't0_tab')).toEqual(OK)
+    const { past } = now.replica.agreed
+    expect(past!.of('t0_ada.1')).toEqual([{ item: 't0_ada.1', did: 'edited', by: 't0_ada.3', at: 700, was: 'milk' }])
+    expect(past!.of('t0_ada.4')).toEqual([
+      { item: 't0_ada.4', did: 'edited', by: 't0_ada.6', at: 730, was: 'salt' },
+      { item: 't0_ada.4', did: 'finished', by: 't0_ada.5', at: 720, was: null },
+    ])
+    expect(['t0_ada.1', 't0_ada.4', 't0_ben.1'].map((id) => past!.addedAt(id))).toEqual([null, 710, 900])
+  })
+
+  test('C20: leaves the texts in between to the history of the item, in their order', () => {
+    const { old, now } = parted()
+    const texts = ['oat milk', 'soy milk', 'rice milk']
+    for (const id of ['t0_ada.1', 't0_ada.2'])
+      texts.forEach((text, n) => old.give(`t0_${id.at(-1)}${n}`, 1, { ...edit(id, text), at: 700 + 10 * n }))
+    now.give('t0_ben', 1, { type: 'check', id: 't0_ada.1', done: true })
+    expect(now.unite(old, 't0_tab')).toEqual(OK)
+    expect(now.texts).toEqual(['rice milk✓', 'rice milk'])
+    const told = (id: string) => now.replica.agreed.past!.of(id).flatMap(({ at, was }) => (was === null ? [] : `${at} ${was}`))
+    expect(told('t0_ada.1')).toEqual(['700 milk', '710 oat milk', '720 soy milk'])
+    expect(told('t0_ada.2')).toEqual(['700 bread', '710 oat milk', '720 soy milk'])
+    expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
+  })
+
+  test('has no command below level 3', () => {
+    const { old, now } = parted()
+    const [bytes] = unionOf(old.replica, now.replica, 0).commands
+    const young = new ListReplica({ levels: LEVELS, checksumEvery: 1_000, sessions: SESSIONS })
+    expect([now.replica.isValid(bytes!), young.isValid(bytes!)]).toEqual([true, false])
+  })
+})

@@ -1,0 +1,89 @@
+import fc from '../support/fast-check.ts'
+import { describe, expect, test } from 'vitest'
+import type { Command } from '../../shared/list/commands.ts'
+import { List } from '../../shared/list/list.ts'
+import { overlay, visibleBefore } from '../../shared/list/optimistic.ts'
+import type { Pending } from '../../shared/list/optimistic.ts'
+import { snapshot } from '../../shared/list/snapshot.ts'
+import { inverse } from '../../shared/list/undo.ts'
+import { anyCommand } from './arbitrary.ts'
+import { Scene } from './fixture.ts'
+
+function mine(...commands: readonly Command[]): readonly Pending[] {
+  return commands.map((command, at) => ({ session: 'me', seq: at + 1, command }))
+}
+
+function breadAndMilk(): Scene {
+  const scene = new Scene()
+  scene.add('ben', 'bread')
+  scene.add('ben', 'milk')
+  return scene
+}
+
+const texts = (items: readonly { readonly text: string }[]) => items.map((item) => item.text).join(' ')
+
+describe('the list as its user sees it', () => {
+  test('with nothing pending it is the agreed view', () => {
+    const { list } = breadAndMilk()
+    const seen = overlay(4, list, [])
+    expect(seen.items).toBe(list.view().items)
+  })
+
+  test('one’s own commands show at once, on items not yet agreed too, and agreed items keep their identity', () => {
+    const { list } = breadAndMilk()
+    const before = snapshot(list)
+    const seen = overlay(
+      1,
+      list,
+      mine(
+        { type: 'add', after: 'ben.1', text: 'jam' },
+        { type: 'edit', id: 'me.1', revision: 1, text: 'plum jam' },
+        { type: 'check', id: 'ben.2', done: true },
+        { type: 'rename', name: 'Food' },
+      ),
+    )
+    expect(seen.name).toBe('Food')
+    expect(texts(seen.items)).toBe('bread plum jam milk')
+    expect(seen.items[0]).toBe(list.view().items[0])
+    expect(snapshot(list)).toEqual(before)
+  })
+
+  test('a command that would be refused changes nothing, and its item is found where it stood', () => {
+    const scene = breadAndMilk()
+    scene.add('ben', 'jam')
+    scene.do('ben', { type: 'delete', id: 'ben.1' })
+    scene.do('ben', { type: 'delete', id: 'ben.3' })
+    const pending = mine(
+      { type: 'edit', id: 'ben.3', revision: 1, text: 'typed for long' },
+      { type: 'add', after: 'zoe.1', text: 'typed too' },
+      { type: 'skip' },
+    )
+    const seen = overlay(4, scene.list, pending)
+    expect(seen.items).toEqual(scene.list.view().items)
+    expect(visibleBefore(seen.list, 'ben.3')).toBe('ben.2')
+    expect(visibleBefore(seen.list, 'ben.1')).toBe(null)
+    expect(visibleBefore(seen.list, 'zoe.1')).toBe(null)
+  })
+
+  test('a pending command can be undone while it is pending', () => {
+    const { list } = breadAndMilk()
+    const edit: Command = { type: 'edit', id: 'ben.1', revision: 1, text: 'rye' }
+    const undo = inverse(overlay(4, list, []).list, edit, 'me.1')!
+    const seen = overlay(4, list, mine(edit, undo))
+    expect(texts(seen.items)).toBe('bread milk')
+  })
+
+  test('once all is agreed in the same order, the agreed list is what was shown', () => {
+    fc.assert(
+      fc.property(fc.array(anyCommand, { maxLength: 15 }), fc.array(anyCommand, { maxLength: 15 }), (agreed, pending) => {
+        const list = new List()
+        agreed.forEach((command, at) => list.apply(4, command, { id: `ada.${at + 1}` }))
+        const seen = overlay(4, list, mine(...pending))
+        for (const { session, seq, command } of mine(...pending)) list.apply(4, command, { id: `${session}.${seq}` })
+        expect({ name: seen.name, items: seen.items }).toEqual(list.view())
+        // Only the agreed list remembers its past.
+        expect({ ...snapshot(seen.list), past: null }).toEqual({ ...snapshot(list), past: null })
+      }),
+    )
+  })
+})

@@ -1,0 +1,43 @@
+/** What the mesh reports about tabs whose connection to the signaling server was lost. */
+import { expect, test } from 'vitest'
+import { MemoryAir } from '../support/fake-network.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+
+test('E26: a tab that the signaling server loses sight of is named while its link is up, and not when the link is down too', async () => {
+  const clock = new MemoryClock()
+  const air = new MemoryAir(clock)
+  const [a, b] = [air.open('a'), air.open('b')]
+  await clock.pass(100)
+  b.leave()
+  await clock.pass(10)
+  expect(a.told).toEqual(['up b', 'left b'])
+  b.mesh.close()
+  await clock.pass(10)
+  b.arrive()
+  b.leave()
+  expect(a.told).toEqual(['up b', 'left b', 'down b'])
+})
+
+test('N13: a keeper has lost a tab as soon as the signaling server has, and finds it again', async () => {
+  const clock = new MemoryClock()
+  const air = new MemoryAir(clock)
+  const [a, keeper] = [air.open('a'), air.open('00000000')]
+  await clock.pass(500)
+  a.leave()
+  await clock.pass(10)
+  expect(keeper.told).toEqual(['up a', 'left a', 'down a'])
+  a.arrive()
+  await clock.pass(2_000)
+  expect(keeper.told.slice(3)).toEqual(['up a'])
+})
+
+test('N13: whoever refuses a keeper tells it, although a tab may send it only twenty signals a second', async () => {
+  const clock = new MemoryClock()
+  const air = new MemoryAir(clock)
+  const [a, keeper] = [air.open('a'), air.open('00000000')]
+  await clock.pass(500)
+  a.mesh.send('00000000', Uint8Array.of(1))
+  a.mesh.refuse('00000000', 'copied')
+  await clock.pass(10)
+  expect(keeper.told.slice(-2)).toEqual(['down a', 'refused a'])
+})

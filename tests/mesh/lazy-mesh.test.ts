@@ -1,0 +1,77 @@
+/** A mesh whose code is loaded later. */
+import { expect, test } from 'vitest'
+import { LaterMesh } from '../../client/network/lazy-mesh.ts'
+import type { Mesh } from '../../shared/mesh/mesh.ts'
+import type { TransportListener } from '../../shared/host/ports.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+
+/** What the mesh is told, as text. The code is loaded, or fails to load, when the test says so. */
+function scene() {
+  const told: string[] = []
+  const loads: { come(): Promise<void>; fail(): Promise<void> }[] = []
+  const tell =
+    (what: string) =>
+    (...given: readonly unknown[]): void =>
+      void told.push([what, ...given.map(String)].join(' '))
+  const methods = ['setHello', 'listen', 'send', 'cut', 'part', 'heal', 'hurry', 'farewell']
+  const mesh = { reach: 'apart', ...Object.fromEntries(methods.map((name) => [name, tell(name)])) } as unknown as Mesh
+  const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
+  const load = (): Promise<Mesh> =>
+    new Promise((resolve, reject) => {
+      const come = (): Promise<void> => (resolve(mesh), settled())
+      const fail = (): Promise<void> => (reject(new Error('away')), settled())
+      loads.push({ come, fail })
+    })
+  const clock = new MemoryClock()
+  return { told, loads, clock, later: new LaterMesh(load, clock) }
+}
+
+const LISTENER = { toString: () => 'host' } as unknown as TransportListener
+
+test('begins as soon as the code is there, with the newest HELLO and all cuts; what is sent before is lost, as without a link', async () => {
+  const { told, loads, later } = scene()
+  later.setHello(Uint8Array.of(1))
+  later.listen(LISTENER)
+  later.setHello(Uint8Array.of(2))
+  later.cut(['a'])
+  later.heal()
+  later.cut(['b', 'c'])
+  later.part(['d'])
+  later.send('b', Uint8Array.of(3))
+  later.hurry()
+  expect([later.reach, later.links(), later.wayTo('b')]).toEqual(['linked', [], 'straight'])
+  await loads[0]!.come()
+  expect(told).toEqual(['cut a', 'heal', 'cut b,c', 'part d', 'setHello 2', 'listen host'])
+  later.send('b', Uint8Array.of(4))
+  later.hurry()
+  later.close()
+  expect([told.slice(6), later.reach, loads.length]).toEqual([['send b 4 false', 'hurry', 'farewell '], 'apart', 1])
+})
+
+test('code that does not come is asked for again later, or at once if the network may be back', async () => {
+  const { told, loads, clock, later } = scene()
+  later.listen(LISTENER)
+  await loads[0]!.fail()
+  expect(loads.length).toBe(1)
+  await clock.pass(250)
+  expect(loads.length).toBe(2)
+  await loads[1]!.fail()
+  later.hurry()
+  later.hurry()
+  expect(loads.length).toBe(3)
+  await loads[2]!.come()
+  await clock.pass(60_000)
+  expect([told, loads.length]).toEqual([['listen host'], 3])
+})
+
+test('a page that went meets nobody', async () => {
+  const late = scene()
+  late.later.listen(LISTENER)
+  late.later.close()
+  await late.loads[0]!.come()
+  const failing = scene()
+  await failing.loads[0]!.fail()
+  failing.later.close()
+  await failing.clock.pass(60_000)
+  expect([late.told, failing.told, failing.loads.length]).toEqual([[], [], 1])
+})

@@ -1,0 +1,91 @@
+/** Frames over the signaling server, if nothing else reaches the other tab. */
+import fc from '../support/fast-check.ts'
+import { describe, expect, test } from 'vitest'
+import { framesIn, ServerWay } from '../../shared/mesh/server-relay.ts'
+import { LIMITS } from '../../shared/limits.ts'
+import { MemoryAir } from '../support/fake-network.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+
+describe('N10: by way of the signaling server', () => {
+  test('two tabs without any other link are in touch within ten seconds, and directly once they can be', async () => {
+    const clock = new MemoryClock()
+    const air = new MemoryAir(clock)
+    air.isBlocked = true
+    const [a, b] = [air.open('a'), air.open('b')]
+    await clock.pass(10_000)
+    expect([a.told, b.told, a.mesh.reach]).toEqual([['up b'], ['up a'], 'linked'])
+    expect([a.mesh.wayTo('b'), b.mesh.wayTo('a')]).toEqual(['server', 'server'])
+    const large = Uint8Array.from({ length: 100_000 }, (_, at) => at % 251)
+    a.mesh.send('b', large)
+    await clock.pass(3_000)
+    expect(b.told.at(-1)).toBe('a says pattern:100000')
+    air.isBlocked = false
+    await clock.pass(25_000)
+    expect(a.told).toEqual(['up b', 'down b', 'up b'])
+    expect(a.mesh.wayTo('b')).toBe('straight')
+  })
+
+  test('a third tab is better, as soon as there is one', async () => {
+    const clock = new MemoryClock()
+    const air = new MemoryAir(clock)
+    air.part('a', 'b')
+    const [a, b] = [air.open('a'), air.open('b')]
+    await clock.pass(10_000)
+    expect(a.mesh.wayTo('b')).toBe('server')
+    air.open('c')
+    await clock.pass(10_000)
+    expect([a.mesh.wayTo('b'), b.mesh.wayTo('a')]).toEqual([{ over: 'c' }, { over: 'c' }])
+    expect(a.told).toEqual(['up b', 'up c'])
+  })
+
+  test('a dozen tabs that have nothing else wait for their turns, and no link is lost over that', async () => {
+    const clock = new MemoryClock()
+    const air = new MemoryAir(clock)
+    air.isBlocked = true
+    const [leader, ...others] = Array.from({ length: 12 }, (_, at) => air.open(`tab${at}`))
+    const [ask, answer] = [new Uint8Array(216), new Uint8Array(109)]
+    for (let beat = 0; beat < 40 * 20; beat += 1) {
+      for (const other of others) {
+        leader!.mesh.send(other.tab, ask)
+        other.mesh.send(leader!.tab, answer)
+      }
+      await clock.pass(50)
+    }
+    for (const { told } of [leader!, ...others]) expect(told.filter((event) => /^(?:up|down) /.test(event))).toHaveLength(others.length)
+  })
+
+  test.each([100, 15_000])('a tab sends at most ten signals and 64 KiB a second to the server: frames of up to %i bytes', async (most) => {
+    const clock = new MemoryClock()
+    const sent: { readonly at: number; readonly bytes: number }[] = []
+    const way = new ServerWay({
+      now: () => clock.now(),
+      signal: (_, bytes) => sent.push({ at: clock.now(), bytes: bytes.byteLength }),
+      isServed: () => false,
+      isInServer: false,
+    })
+    for (let at = 0; at < 30_000; at += 10) {
+      way.send(`tab${at % 7}`, new Uint8Array((at * 37) % most))
+      way.pass()
+      await clock.pass(10)
+    }
+    expect(sent.length).toBeGreaterThan(100)
+    expect(sent.length).toBeLessThanOrEqual(300)
+    expect(sent.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(31 * 64 * 1024)
+    expect(Math.max(...sent.map(({ bytes }) => bytes))).toBeLessThan(LIMITS.signalBytes)
+  })
+
+  test('frames come out as they went in, and whatever else arrives is none', () => {
+    fc.assert(
+      fc.property(fc.array(fc.uint8Array({ maxLength: 300 }), { minLength: 1, maxLength: 10 }), (frames) => {
+        const signals: Uint8Array[] = []
+        let now = 0
+        const way = new ServerWay({ now: () => now, signal: (_, bytes) => signals.push(bytes), isServed: () => false, isInServer: false })
+        for (const frame of frames) way.send('b', frame)
+        now = 1_000
+        way.pass()
+        expect(signals.flatMap((signal) => framesIn(signal) ?? [])).toEqual(frames)
+      }),
+    )
+    fc.assert(fc.property(fc.uint8Array(), (bytes) => void framesIn(bytes)))
+  })
+})

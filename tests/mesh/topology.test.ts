@@ -1,0 +1,136 @@
+/** N15, N16: which links there are in a large room, and what they cost. In virtual time. */
+import { beforeEach, expect, test } from 'vitest'
+import { LIMITS, TIMES } from '../../shared/limits.ts'
+import { MemoryAir, type AirTab } from '../support/fake-network.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+
+let clock: MemoryClock
+let air: MemoryAir
+
+beforeEach(() => {
+  clock = new MemoryClock()
+  air = new MemoryAir(clock)
+  air.signalsOnly()
+  air.crowd = { others: 3, isSparing: (tab) => !tab.startsWith('old') }
+})
+
+/** Opens a tab for each letter. Capitals vote. The first four are a small room for a while, so they have links already. */
+function room(letters: string): readonly AirTab[] {
+  return Array.from(letters, (letter) => {
+    const tab = air.open(letter)
+    tab.mesh.vote(letter === letter.toUpperCase())
+    return tab
+  })
+}
+
+const links = ({ ends }: AirTab): number => ends.filter((end) => !end.isOver && end.isConnected()).length
+const reached = ({ mesh }: AirTab): number => mesh.links().filter(({ state }) => state === 'up').length
+
+test('N15: those who vote link to everybody, and the others reach each other over them', async () => {
+  const tabs = room('aBcdEfg')
+  await clock.pass(10_000)
+  expect(tabs.map(links)).toEqual([4, 6, 4, 4, 6, 2, 2])
+  expect(tabs.map(reached)).toEqual(tabs.map(() => 6))
+  tabs[0]!.mesh.send('g', new TextEncoder().encode('hi'))
+  await clock.pass(100)
+  expect(tabs[6]!.told).toContain(`a says ${Buffer.from('hi').toString('base64')}`)
+})
+
+test('N15: in a small room every two tabs have a link', async () => {
+  const tabs = room('aBcd')
+  await clock.pass(10_000)
+  expect(tabs.map(links)).toEqual([3, 3, 3, 3])
+})
+
+test('N15: whoever gets a vote links to everybody', async () => {
+  const tabs = room('aBcdef')
+  await clock.pass(10_000)
+  for (const at of [0, 5]) tabs[at]!.mesh.vote(true)
+  await clock.pass(5_000)
+  expect(tabs.map(links)).toEqual([5, 5, 4, 4, 3, 5])
+})
+
+test('N15: after all who voted are gone, the others find each other', async () => {
+  const tabs = room('aBcdEfg')
+  await clock.pass(10_000)
+  const left = tabs.filter(({ tab }) => tab !== 'B' && tab !== 'E')
+  for (const tab of tabs) if (!left.includes(tab)) tab.mesh.close()
+  await clock.pass(20_000)
+  expect(left.map(reached)).toEqual(left.map(() => 4))
+})
+
+test('N15: a newcomer that nobody links to does not wait for ever', async () => {
+  const tabs = room('abcdef')
+  await clock.pass(40_000)
+  expect(tabs.map(reached)).toEqual(tabs.map(() => 5))
+})
+
+test('N15: an older build has a link to everybody', async () => {
+  const tabs = room('aBcde')
+  const old = air.open('old')
+  await clock.pass(10_000)
+  expect(links(old)).toBe(5)
+  expect(tabs.map(links)).toEqual([4, 5, 4, 4, 2])
+})
+
+/** A room with the product's limit, in which the first two vote and all reach each other. */
+async function roomOf(size: number): Promise<readonly AirTab[]> {
+  air.crowd = { ...air.crowd, others: LIMITS.linkedTabs }
+  const tabs = room('ABcdefghijklmnopqrst'.slice(0, size))
+  await clock.pass(60_000)
+  expect(tabs.map(reached)).toEqual(tabs.map(() => size - 1))
+  return tabs
+}
+
+const downs = (tabs: readonly AirTab[]): readonly string[] => tabs.flatMap(({ told }) => told.filter((one) => one.startsWith('down')))
+
+test('N16: twenty idle tabs send fewer frames than six would in a small room, and lose no link', async () => {
+  const tabs = await roomOf(20)
+  const sent = (): number => air.ends.reduce((sum, end) => sum + end.sent, 0)
+  const [before, lost] = [sent(), downs(tabs)]
+  await clock.pass(60_000)
+  expect(sent() - before).toBeLessThan((6 * 5 * 60_000) / TIMES.ping)
+  expect(downs(tabs)).toEqual(lost)
+})
+
+test('N16: when most tabs leave at once, those who stay lose no link to each other', async () => {
+  const tabs = await roomOf(20)
+  await clock.pass(1_500)
+  for (const { mesh } of tabs.slice(4)) mesh.close()
+  await clock.pass(20_000)
+  expect(downs(tabs.slice(0, 4)).filter((one) => /[ABcd]$/.test(one))).toEqual([])
+})
+
+test('N16: all learn within a minute that a tab without a vote has crashed', async () => {
+  const tabs = await roomOf(14)
+  const [stay, last] = [tabs.slice(0, -1), tabs.at(-1)!]
+  for (const end of last.ends) end.isDead = true
+  last.leave()
+  await clock.pass(40_000)
+  expect(stay.map(reached)).toEqual(stay.map(() => 12))
+})
+
+test('A17 N15: a keeper hears at once of every change in a tab, also in a large room', async () => {
+  air.carry = (from, to, bytes) => air.deliver(from.tab, to, bytes)
+  const keeper = air.open('0'.repeat(40))
+  const [tab] = room('abcde')
+  await clock.pass(10_000)
+  tab!.mesh.setHello(new TextEncoder().encode('idle'), true)
+  await clock.pass(500)
+  expect(keeper.told.at(-1)).toBe('hello a')
+})
+
+test('N16: a new HELLO arrives though its carrier leaves at that moment', async () => {
+  const tabs = room('aBcdEfg')
+  await clock.pass(10_000)
+  const [from, to] = [tabs[5]!, tabs[6]!]
+  const carriedBy = (): readonly number[] => tabs.map(({ mesh }) => mesh.counts['carried'] ?? 0)
+  const before = carriedBy()
+  from.mesh.send('g', new TextEncoder().encode('hi'))
+  await clock.pass(10)
+  const carrier = tabs.find((_, k) => carriedBy()[k]! > before[k]!)!
+  from.mesh.setHello(new TextEncoder().encode('renamed'))
+  carrier.mesh.close()
+  await clock.pass(20_000)
+  expect(to.told.filter((one) => one.endsWith(' f'))).toEqual(['up f', 'hello f'])
+})

@@ -1,0 +1,135 @@
+/** Mistakes about how long to wait on a slow network. */
+import { inFile, mutant } from './mutant.ts'
+import type { Mutant } from './mutant.ts'
+
+const pace = inFile('pace')
+const election = inFile('election')
+const transfer = inFile('transfer')
+const routes = inFile('routes')
+
+const SET = 'node.pace = within(node.settings, Math.max(needed, narrower, leastPace(node)))'
+
+export const PACE: readonly Mutant[] = [
+  mutant(
+    'a leader waits no longer though all answers are slow',
+    'ours',
+    pace(SET, 'node.pace = within(node.settings, Math.min(needed, 0))', 'setPace'),
+  ),
+  mutant('one fast answer narrows the timeout again', 'ours', pace('NARROWING = 1 / 16', 'NARROWING = 1')),
+  mutant('a timeout once widened stays so', 'ours', pace('NARROWING = 1 / 16', 'NARROWING = 0')),
+  mutant(
+    'all timeouts grow for a voter that is gone',
+    'ours',
+    pace('now - checkQuorumTime(node)', '-Infinity * checkQuorumTime(node)', 'ways'),
+  ),
+  mutant(
+    'learners set the pace',
+    'ours',
+    pace('configurationOf(node).voters.map((voter) => role.progress.get(voter.node))', '[...role.progress.values()]', 'ways'),
+    pace('import { configurationOf, paced,', 'import { paced,'),
+  ),
+  mutant('lost heartbeats widen nothing', 'ours', pace('** lost) *', '** (0 * lost)) *', 'measure')),
+  mutant(
+    'a silence counts as so many losses',
+    'ours',
+    pace('> silentAfter(node, known)) return 0', '> Infinity * silentAfter(node, known)) return 0', 'lostBetween'),
+  ),
+  mutant(
+    'heartbeats become rare before all wait longer',
+    'ours',
+    pace('Math.min(node.pace, ...[...progress.values()].map(({ pace }) => pace))', 'node.pace + 0 * progress.size', 'heartbeatInterval'),
+  ),
+  mutant(
+    'check-quorum does not wait for the slowest voter',
+    'ours',
+    pace(
+      'Math.max(node.settings.checkQuorum, patient(node, node.settings.electionMax))',
+      'Math.max(node.settings.checkQuorum, patient(node, 0))',
+      'checkQuorumTime',
+    ),
+  ),
+  mutant(
+    'a timeout grows without an end',
+    'ours',
+    pace('Math.min(Math.ceil(pace), PACE_MAX)', 'Math.ceil(Math.min(pace, Infinity * PACE_MAX))', 'within'),
+  ),
+  mutant(
+    'a leader may tell all to wait for nothing',
+    'ours',
+    pace('Math.max(electionMin, Math.min(', 'Math.max(0 * electionMin, Math.min(', 'within'),
+  ),
+  mutant('a follower waits as it likes', 'ours', pace('node.pace = within(node.settings, pace)', 'void [node, pace]', 'keepPace')),
+  mutant(
+    'late answers to a campaign teach nothing',
+    'ours',
+    pace("node.role.name === 'leader' || isLate(turn)) return", "node.role.name !== 'candidate' || isLate(turn)) return", 'hearVoter'),
+  ),
+  mutant('only the last campaign counts', 'ours', pace('slice(1 - CAMPAIGNS_MAX)', 'slice(1_000 * CAMPAIGNS_MAX)', 'noteCampaign')),
+  mutant(
+    'the time that a late node took counts as a slow network',
+    'ours',
+    pace('- wakeAt(before) > LATE_MS', '- wakeAt(before) > Infinity * LATE_MS', 'isLate'),
+  ),
+  mutant(
+    'a member that is far is taken for silent',
+    'ours',
+    pace('measured === null ? 0 : needs(settings, measured)', 'measured === null ? 0 : 0 * needs(settings, measured)', 'silentAfter'),
+  ),
+  mutant(
+    'an answer that newer ones have overtaken is measured',
+    'RFC 6298',
+    pace(' || sentAt <= known.ackedSentAt) return', ') return', 'measure'),
+  ),
+  mutant(
+    'a refusal, which needs no disk, makes the answers that wait for a disk count as lost',
+    'ours',
+    inFile('replication')(
+      "answer.result.success || known.state === 'probe' ? measure",
+      'answer.result.success || known.state !== null ? measure',
+    ),
+  ),
+  mutant(
+    "one answer is enough to know a member's round trip for certain",
+    'RFC 6298',
+    pace('variation: took / 2', 'variation: 0 * took', 'measure'),
+  ),
+  mutant('answers that vary widen nothing', 'RFC 6298', pace('way.roundTrip + 4 * way.variation', 'way.roundTrip', 'needs')),
+  mutant(
+    'heartbeats come no oftener where many are lost',
+    'arXiv 2507.15154',
+    pace('beatsNeeded(node.settings, way)), beats', 'beatsAtLeast(node.settings) + 0 * way.loss), beats', 'heartbeatInterval'),
+  ),
+  mutant('of many heartbeats lost in a row one counts', 'ours', pace('slice(1 - BEATS_MAX)', 'slice(-1 + 0 * BEATS_MAX)', 'noteBeat')),
+  mutant(
+    'a leader that is late again and again lets nobody wait longer',
+    'ours',
+    pace('stalls.toSorted((a, b) => b - a)[1] ?? 0', '0 * stalls.length', 'stallToBear'),
+  ),
+  mutant('a large room has the pace of a small one', 'ours', pace(', leastPace(node))', ')', 'setPace')),
+  mutant('a leader that was late once lets all wait longer', 'ours', pace('b - a)[1] ?? 0', 'b - a)[0] ?? 0', 'stallToBear')),
+  mutant(
+    'a leader still measures the campaign that it won',
+    'ours',
+    pace("campaign === undefined || node.role.name === 'leader' || isLate", 'campaign === undefined || isLate', 'hearVoter'),
+  ),
+  mutant(
+    'a quick answer to a campaign makes the next one impatient',
+    'ours',
+    pace('Math.max(node.pace, moment.now - campaign.since)', 'moment.now - campaign.since', 'hearVoter'),
+  ),
+  mutant(
+    'stickiness ends before timeouts do',
+    'ours',
+    election('heardAt < paced(node, node.settings.electionMin)', 'heardAt < paced(node, 0) + node.settings.electionMin', 'isSticky'),
+  ),
+  mutant(
+    'a transfer ends before an election can',
+    'ours',
+    transfer('paced(node, node.settings.electionMax)', 'paced(node, 0) + node.settings.electionMax', 'beginTransfer'),
+  ),
+  mutant(
+    'a tab of an older protocol is sent messages that it cannot read',
+    'ours',
+    routes('hello.protocol.max ?? PROTOCOL.min', 'hello.protocol.max === 0 ? 0 : PROTOCOL.max', 'readable'),
+  ),
+]

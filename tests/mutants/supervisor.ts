@@ -1,0 +1,197 @@
+/** Mistakes in which nodes a tab hosts, and in telling nodes apart. */
+import { inFile, mutant } from './mutant.ts'
+import type { Mutant } from './mutant.ts'
+import { OUTBOX, COPIES } from './outbox.ts'
+
+const decisions = inFile('decisions')
+const nodeState = inFile('nodeState')
+const orphans = inFile('orphans')
+const life = inFile('life')
+const newNodes = inFile('newNodes')
+const held = inFile('heldLocks')
+const shortage = inFile('shortage')
+
+const ORPHANS: readonly Mutant[] = [
+  mutant('a retired node is taken', 'ours', nodeState("  if (retired) return 'retired'\n", '', 'stateOf')),
+  mutant(
+    'a node of another cluster is taken',
+    'ours',
+    nodeState('here === undefined || cluster === here', 'here === undefined || cluster !== undefined', 'stateOf'),
+  ),
+  mutant('the oldest log is taken first', 'ours', decisions('|| compareLogs(b, a))\n}', '|| compareLogs(a, b))\n}', 'candidates')),
+  mutant(
+    'the node hosted before a reload is none to prefer',
+    'ours',
+    decisions('(node === remembered ? 1 : 0)', '(node === remembered ? 0 : 0)', 'isRemembered'),
+  ),
+  mutant(
+    'logs are compared by length',
+    'yldio/skiff lib/states/base.js:157',
+    decisions(
+      'return a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex',
+      'return a.lastIndex - b.lastIndex || a.lastTerm - b.lastTerm',
+      'compareLogs',
+    ),
+  ),
+  mutant(
+    'a copy that is known to be old is shown first',
+    'ours',
+    orphans('compareLogs(record, lastOf(alive.saved)) > 0', 'compareLogs(record, lastOf(alive.saved)) > Infinity', 'openAtStart'),
+  ),
+  mutant(
+    'the others that a majority needs are left where they are',
+    'ours',
+    life('      if (more !== null) void this.#adopt(more)\n', '      void more\n', '#openStored'),
+  ),
+  mutant(
+    'a node whose lock another tab holds is no reason to wait',
+    'ours',
+    decisions('isHere(node) || (trustsHeld && held.has(nodeLock(node)))', 'isHere(node) || (trustsHeld && held.size < 0)', 'isProvided'),
+  ),
+  mutant(
+    'a held lock is trusted for ever',
+    'ours',
+    decisions('(trustsHeld && held.has', '((trustsHeld || held.size > 0) && held.has', 'isProvided'),
+  ),
+  mutant(
+    'whatever is free is taken',
+    'ours',
+    decisions(
+      'return missing <= 0 || useful.length < missing ? [] : useful.slice(0, missing)',
+      'return missing < -99 ? [] : useful.slice(0)',
+      'nodesToAdopt',
+    ),
+  ),
+  mutant(
+    'nodes are taken that make no majority',
+    'ours',
+    decisions('missing <= 0 || useful.length < missing ? []', 'missing <= 0 ? []', 'nodesToAdopt'),
+  ),
+  mutant(
+    'one too few is taken',
+    'ours',
+    decisions(
+      'majorityOf(voters.length) - voters.filter(isProvided).length',
+      'majorityOf(voters.length) - 1 - voters.filter(isProvided).length',
+      'nodesToAdopt',
+    ),
+  ),
+  mutant(
+    'a tab that knows no configuration takes no node',
+    'ours',
+    decisions(
+      'return best === undefined ? [] : [best.node]\n  }\n  const missing',
+      'return best === undefined || best.lastIndex > 0 ? [] : [best.node]\n  }\n  const missing',
+      'nodesToAdopt',
+    ),
+  ),
+  mutant(
+    'without a leader for long nothing more is taken',
+    'ours',
+    shortage('this.#isUrgent = this.#leaderlessSince !== null && now', 'this.#isUrgent = this.#leaderlessSince === -1 && now', 'isDue'),
+  ),
+  mutant(
+    'a tab looks for missing nodes only once',
+    'ours',
+    shortage('    this.#since = now\n    this.#looks++', '    this.#since = Infinity\n    this.#looks++', 'isDue'),
+  ),
+  mutant(
+    'a tab that leaves gets no time to come back',
+    'ours',
+    shortage('Math.min(now - this.#since, quiet) < patience', 'Math.min(now - this.#since, Math.max(quiet, patience)) < patience', 'isDue'),
+  ),
+]
+
+const LOCKS: readonly Mutant[] = [
+  mutant(
+    'a node is opened without its lock',
+    'ours',
+    orphans(
+      'if (!(await this.#held.take(nodeLock(node), 0))) {',
+      'if (!(await this.#held.take(nodeLock(node), 0)) && patience < 0) {',
+      '#open',
+    ),
+  ),
+  mutant(
+    'a reload does not wait for the document it replaces',
+    'ours',
+    orphans('this.#open(record, record.node === mine ? RELOAD_MS : 0)', 'this.#open(record, record.node === mine ? 0 : 0)', '#openFirst'),
+  ),
+  mutant(
+    'a duplicated tab waits for the node of the first',
+    'ours',
+    orphans(
+      'if (patience === 0 || locks === null || (await locks.ask(node))) return NONE',
+      'if (patience === 0 || locks === null) return NONE',
+      '#open',
+    ),
+  ),
+  mutant(
+    'the lock of a node that could not be opened is kept',
+    'ours',
+    orphans('    this.#held.release(nodeLock(node))\n    const { error }', '    const { error }', '#open'),
+  ),
+  mutant(
+    'the lock of a node that stopped is kept',
+    'ours',
+    life('    this.#held.release(nodeLock(node))\n    this.#answer()', '    this.#answer()', '#stopped'),
+  ),
+  mutant(
+    'a lock that is granted after the farewell is kept',
+    'ours',
+    held('if (this.#isOver) lock.release()\n    else this', 'this', 'take'),
+  ),
+  mutant('a node that is opened after the farewell runs', 'ours', life('      return alive.journal.close()\n', '', '#host')),
+  mutant(
+    'a damaged journal is replaced by a new node',
+    '@usex/raft',
+    orphans('return this.#retire(record, error.error)', 'return this.#retire(record, error.error).then(() => NONE)', '#open'),
+  ),
+  mutant(
+    'a damaged journal is not retired',
+    'ours',
+    orphans('    await this.#options.registry.putNode({ ...record, lastTerm: 0, lastIndex: 0, retired: true, isCopied })\n', '', '#retire'),
+  ),
+  mutant(
+    'a journal that was rolled back is used',
+    '@usex/raft',
+    inFile('replay')('if (incarnation < remembered)', 'if (incarnation < Math.min(remembered, 0))'),
+  ),
+  mutant(
+    'a disk that does not answer is passed over',
+    '@usex/raft',
+    orphans("return { alive: [], trouble: { why: 'storage', error } }", 'return NONE', '#open'),
+  ),
+  mutant(
+    'a node that lost its storage joins under its old id',
+    'Vanlightly/raft-tlaplus; @usex/raft',
+    newNodes('const node = mintId()', 'const node = options.remembered.get(room) ?? mintId()', 'mintMember'),
+  ),
+  mutant(
+    'a copied node is taken again at the next start',
+    'ours',
+    life("stopped.why === 'copied'", "stopped.why === 'broken' && stopped.error === 0", '#stopped'),
+  ),
+  mutant(
+    'a tab does not answer for the nodes it hosts',
+    'ours',
+    life('this.#options.locks?.answerFor(this.host.hosted.map(({ id }) => id))', 'this.#options.locks?.answerFor([])'),
+  ),
+  mutant(
+    'a new node replaces one that is damaged',
+    'ours',
+    life(
+      "this.#phase.at !== 'looking' || this.host.main !== null) return\n    this.#setPhase({ at: 'here' })",
+      "this.host.main !== null) return\n    this.#setPhase({ at: 'here' })",
+      '#join',
+    ),
+  ),
+  mutant(
+    'a sleep is not noticed',
+    'ours',
+    life('if (late > SLEPT_MS - TICK_MS) this.host.suspended()', 'if (late > SLEPT_MS * Infinity) this.host.suspended()', '#tick'),
+  ),
+  mutant('the newest log is not remembered', 'ours', life('    this.#notes.look(now)\n', '', '#tick')),
+]
+
+export const LIFE: readonly Mutant[] = [...ORPHANS, ...LOCKS, ...OUTBOX, ...COPIES]

@@ -1,0 +1,259 @@
+/** A keeper, the only voter, is restored from a backup while nobody has the list open. Its visitors then have different histories. */
+import { describe, expect, test } from 'vitest'
+import { foundNext } from '../../shared/recovery/new-cluster.ts'
+import { retireNodes } from '../../shared/recovery/retire-nodes.ts'
+import type { LifeOptions } from '../../shared/supervisor/options.ts'
+import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListReplica } from '../../shared/list-client/list-replica.ts'
+import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
+import { Machine, ROOM } from '../supervisor/machine.ts'
+import { add } from '../supervisor/replicas.ts'
+import { Scene, texts } from '../supervisor/fixture.ts'
+
+const sorted = (list: ListLives): string => texts(list).toSorted().join()
+
+class KeptList {
+  readonly scene: Scene
+  /** What the keeper draws for the number of terms to skip. The same number twice makes it reuse a term. */
+  draw = 0.5
+  keeper!: ListLives
+  readonly #options: Partial<LifeOptions>
+  readonly #tabs = new Map<ListLives, string>()
+
+  private constructor(scene: Scene, options: Partial<LifeOptions>) {
+    this.scene = scene
+    this.#options = options
+  }
+
+  static async create(options: Partial<LifeOptions> = {}): Promise<KeptList> {
+    const kept = new KeptList(await Scene.open(1), options)
+    await kept.startKeeper()
+    await kept.scene.give(kept.keeper, add('tent'))
+    return kept
+  }
+
+  async startKeeper(): Promise<void> {
+    const { clock } = this.scene.laptop
+    const drawn = { now: () => clock.now(), wall: () => clock.wall(), wake: clock.wake.bind(clock), random: () => this.draw }
+    this.keeper = await this.open(this.scene.laptop, { device: 'server', clock: drawn })
+    await this.scene.until(() => this.keeper.status.leader !== null)
+  }
+
+  async open(machine: Machine, options: Partial<LifeOptions> = {}): Promise<ListLives> {
+    const tab = `tab${this.#tabs.size}`
+    const opening = ListLives.open({ ...this.scene.options(machine, tab), isSeen: () => true, ...this.#options, ...options }, () => {})
+    await this.scene.pass(50)
+    this.#tabs.set(await opening, tab)
+    return opening
+  }
+
+  async close(list: ListLives): Promise<void> {
+    list.leave()
+    await this.scene.pass(50)
+    this.scene.laptop.net.crash(this.#tabs.get(list)!)
+  }
+
+  /** Opens the list, adds these items and leaves it open. */
+  async visit(machine: Machine, ...items: readonly string[]): Promise<ListLives> {
+    const list = await this.open(machine)
+    await this.scene.until(() => list.status.leader !== null)
+    for (const item of items) await this.scene.give(list, add(item))
+    return list
+  }
+
+  /** Restarts the keeper around a backup. The result restarts it from that backup. */
+  async backUp(): Promise<(draw: number) => Promise<void>> {
+    await this.close(this.keeper)
+    const { journals, nodes } = this.scene.laptop.storage
+    const backup = structuredClone({ journals, nodes })
+    await this.startKeeper()
+    return async (draw) => {
+      await this.close(this.keeper)
+      journals.clear()
+      nodes.clear()
+      for (const [node, records] of backup.journals) journals.set(node, new Map(records))
+      for (const [node, record] of backup.nodes) nodes.set(node, record)
+      this.draw = draw
+      await this.startKeeper()
+    }
+  }
+
+  expectAll(lists: readonly ListLives[], items: string): Promise<void> {
+    return this.scene.until(() =>
+      [this.keeper, ...lists].every((list) => sorted(list) === items && !list.isMoving && list.host.cluster === this.keeper.host.cluster),
+    )
+  }
+}
+
+describe('a sole voter that starts from its disk', () => {
+  test('G11: a keeper that starts twice from the same backup leads in different terms', async () => {
+    const kept = await KeptList.create()
+    const restore = await kept.backUp()
+    const before = kept.keeper.status.term
+    await restore(0.25)
+    expect(kept.keeper.status.term).not.toBe(before)
+  })
+
+  test.each([
+    ['skips terms once the list has been on another device', true],
+    ['goes on with the next term if the list has never left it', false],
+  ])('G11: a browser %s', async (_, isShared) => {
+    const scene = await Scene.open()
+    const laptop = await scene.tab(scene.laptop, 'a')
+    await scene.give(laptop, add('milk'))
+    if (isShared) {
+      const guest = await scene.tab(scene.phone, 'b', () => {}, {}, null)
+      await scene.until(() => texts(guest).length === 1)
+      guest.leave()
+    }
+    const { term } = laptop.status
+    laptop.leave()
+    const reloaded = await scene.tab(scene.laptop, 'c')
+    await scene.give(reloaded, add('salt'))
+    expect(reloaded.status.term > term + 1).toBe(isShared)
+  })
+})
+
+describe.each([
+  ['a higher term', 0.75],
+  ['a lower term', 0.25],
+  ['the same term', 0.5],
+])('a keeper is restored from a backup and leads in %s', (_, draw) => {
+  test.each([
+    ['shorter than', []],
+    ['as long as', ['rope', 'salt']],
+    ['longer than', ['rope', 'salt', 'stove', 'tea']],
+  ])('G10 R22: both histories are merged if its new log is %s the old one', async (_, later) => {
+    const kept = await KeptList.create()
+    const restore = await kept.backUp()
+    const ann = new Machine()
+    await kept.close(await kept.visit(ann, 'lamp', 'map'))
+    await restore(draw)
+    await kept.scene.pass(1_000)
+    const others = later.length === 0 ? [] : [await kept.visit(new Machine(), ...later)]
+    const returned = await kept.visit(ann, 'pan')
+    await kept.expectAll([returned, ...others], ['lamp', 'map', 'pan', ...later, 'tent'].join())
+    expect(returned.phase.at).toBe('here')
+  })
+
+  test('G10 I10: its snapshot does not replace the agreed edits of a returning browser', async () => {
+    const { settings } = new Machine().options('any')
+    const kept = await KeptList.create({ snapshotAfter: 1, settings: { ...settings, logTail: 0 } })
+    const restore = await kept.backUp()
+    const ann = new Machine()
+    await kept.close(await kept.visit(ann, 'lamp'))
+    await restore(draw)
+    const later = Array.from({ length: 30 }, (_, k) => `rope ${k}`).toSorted()
+    const ben = await kept.visit(new Machine(), ...later)
+    expect(kept.keeper.host.main!.log.base.index).toBeGreaterThan(15)
+    await kept.expectAll([await kept.visit(ann), ben], ['lamp', ...later, 'tent'].join())
+  })
+})
+
+test('G10: an edit that builds on the lost history is not sent to the restored keeper before that history is merged', async () => {
+  const kept = await KeptList.create()
+  const restore = await kept.backUp()
+  const ann = new Machine()
+  await kept.close(await kept.visit(ann, 'lamp'))
+  await restore(0.75)
+  await kept.visit(new Machine(), 'rope', 'salt', 'stove', 'tea')
+  const returned = await ListLives.open({ ...kept.scene.options(ann, 'returned'), isSeen: () => true }, () => {})
+  await kept.scene.pass(0)
+  const lamp = returned.replica.agreed.view().items.find(({ text }) => text === 'lamp')!
+  await kept.scene.give(returned, { type: 'add', after: lamp.id, text: 'map' })
+  await kept.expectAll([returned], 'lamp,map,rope,salt,stove,tea,tent')
+})
+
+test('G12: an agreed edit survives a restore although its browser had not stored the commit index', async () => {
+  const kept = await KeptList.create()
+  const restore = await kept.backUp()
+  const ann = new Machine()
+  const first = await kept.visit(ann, 'lamp')
+  await kept.close(first)
+  // Simulate a crash before any commit index of this visit was stored: the journal keeps the entries, but knows of no commit.
+  for (const records of ann.storage.journals.values()) {
+    for (const [number, bytes] of records) {
+      const read = decodeRecord(number, bytes)
+      if (read.ok && 'commitIndex' in read.value) records.set(number, encodeRecord(number, { ...read.value, commitIndex: 0 }))
+    }
+  }
+  await restore(0.75)
+  await kept.expectAll([await kept.visit(ann)], 'lamp,tent')
+})
+
+test('G4: a tab is offered to go on if its only voter is connected, but was restored to a time when it needed other votes', async () => {
+  const kept = await KeptList.create()
+  const [ann, ben] = [new Machine(), new Machine()]
+  const [first, second] = [await kept.visit(ann, 'lamp'), await kept.visit(ben, 'rope')]
+  await kept.scene.until(() => kept.keeper.status.voters.length === 3)
+  const { journals, nodes } = kept.scene.laptop.storage
+  const backup = structuredClone({ journals, nodes })
+  await kept.close(second)
+  await kept.scene.until(() => first.status.voters.length === 1)
+  await kept.scene.give(first, add('map'))
+  await kept.close(first)
+  await kept.close(kept.keeper)
+  for (const [node, records] of backup.journals) journals.set(node, records)
+  for (const [node, record] of backup.nodes) nodes.set(node, record)
+  kept.keeper = await kept.open(kept.scene.laptop, { device: 'server' })
+
+  const returned = await kept.open(ann)
+  await kept.scene.pass(15_000)
+  expect(returned.status).toMatchObject({ leader: null, majority: true })
+  expect(returned.canGoOn).toBe(true)
+  void returned.goOn()
+  await kept.expectAll([returned], 'lamp,map,rope,tent')
+})
+
+test('G10: a diverged node that has no entry yet makes way for a new node in the same cluster', async () => {
+  const scene = await Scene.open(100)
+  await scene.tab(scene.laptop, 'a')
+  const newcomer = await scene.tab(scene.phone, 'b')
+  await scene.until(() => newcomer.host.main !== null)
+  expect(newcomer.host.main!.log.lastIndex).toBe(0)
+  const options = scene.phone.options('any')
+  expect(await foundNext(options, () => new ListReplica(options.replication), newcomer.host, 1)).toBe(newcomer.host.cluster)
+})
+
+describe('a follower whose state differs although its log matches', () => {
+  /** Changes the state behind the log's back, as a bug in the state machine would. */
+  const corrupt = (list: ListLives): unknown => list.replica.agreed.apply(list.replica.level, add('ghost'), { id: 't0_ghost.1' })
+
+  test('C23: it is detected when the cluster goes idle, and rebuilt from the logs', async () => {
+    const kept = await KeptList.create()
+    const ann = await kept.visit(new Machine(), 'lamp')
+    await kept.scene.pass(3_000)
+    corrupt(ann)
+    await kept.scene.give(ann, add('map'))
+    await kept.expectAll([ann], 'lamp,map,tent')
+  })
+
+  test('C23: it is detected when it meets its leader, without waiting for an idle cluster', async () => {
+    const kept = await KeptList.create({ restAfter: Infinity })
+    const ann = await kept.visit(new Machine(), 'lamp')
+    await kept.close(kept.keeper)
+    corrupt(ann)
+    await kept.startKeeper()
+    await kept.expectAll([ann], 'lamp,tent')
+  })
+
+  test('C11: it stops if it differs again soon, and a fresh copy keeps what only its log has', async () => {
+    const kept = await KeptList.create()
+    const machine = new Machine()
+    const ann = await kept.visit(machine, 'lamp')
+    corrupt(ann)
+    await kept.expectAll([ann], 'lamp,tent')
+    const restore = await kept.backUp()
+    await kept.scene.give(ann, add('map'))
+    corrupt(ann)
+    await kept.scene.give(ann, add('pan'))
+
+    await kept.scene.until(() => ann.phase.at === 'stopped')
+    expect(ann.phase).toMatchObject({ why: { why: 'disagrees' } })
+
+    await kept.close(ann)
+    await retireNodes(machine.options('any'), ROOM, ann.host.cluster)
+    await restore(0.75)
+    await kept.expectAll([await kept.visit(machine)], 'lamp,map,pan,tent')
+  })
+})

@@ -1,0 +1,90 @@
+import { describe, expect, test } from 'vitest'
+import { mint } from '../../shared/host/node-start.ts'
+import type { Minting } from '../../shared/host/node-start.ts'
+import type { Disk } from '../../shared/host/ports.ts'
+import type { ReplicaSettings } from '../../shared/host/hosted-replica.ts'
+import { ListReplica } from '../../shared/list-client/list-replica.ts'
+import { afterLog, logOf, storedLog } from '../../shared/supervisor/stored-log.ts'
+import type { KeptLog } from '../../shared/supervisor/stored-log.ts'
+import { ListLives } from '../../shared/list-client/list-client.ts'
+import { beginWith } from '../../shared/supervisor/create-node.ts'
+import { LEVELS, LIMITS, SESSIONS } from '../../shared/limits.ts'
+import type { Body, Entry } from '../../shared/raft/types.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
+import { replay } from '../../shared/wire/journal-replay.ts'
+import { Machine, ROOM } from '../supervisor/machine.ts'
+import { add } from '../supervisor/replicas.ts'
+
+const SETTINGS = { levels: LEVELS, checksumEvery: LIMITS.checksumEvery, sessions: SESSIONS }
+const MINTING: Minting = { node: 'new', machine: 'laptop', cluster: 'f'.repeat(32), nonce: 'n', at: 5 }
+
+function command(session: string, seq: number, text: string): Body {
+  return { type: 'command', command: { header: { session, seq, settled: 0 }, bytes: packCommand(add(text)) } }
+}
+
+/** The log of a follower, which may not know that its entries are committed. */
+function drawnLog(...bodies: readonly Body[]): KeptLog {
+  return { snapshot: null, entries: bodies.map((body, at): Entry => ({ index: at + 1, term: 7, time: 1_000 + at, body })) }
+}
+
+const keptList = (log: KeptLog, settings: ReplicaSettings): ListReplica | null => afterLog(new ListReplica(settings), log)
+
+async function goOnFrom(disk: Disk, minting: Minting, log: KeptLog, settings: ReplicaSettings): ReturnType<typeof beginWith> {
+  const replica = keptList(log, settings)
+  return replica === null ? null : beginWith(disk, minting, replica)
+}
+
+describe('G3: a list goes on in a new cluster', () => {
+  test('G2: a union begins with one voter and everything in its log, in a journal that reads back', async () => {
+    const machine = new Machine()
+    const born = await goOnFrom(machine.disk, MINTING, drawnLog(command('t0_ada', 1, 'milk'), command('t0_ada', 2, 'bread')), SETTINGS)
+    if (born?.ok !== true) throw new Error('not born')
+    const { saved } = born.value
+    expect([saved.cluster, saved.votedFor, saved.commitIndex]).toEqual([MINTING.cluster, 'new', 3])
+    expect(saved.compaction?.snapshot.configuration.configuration).toMatchObject({
+      voters: [{ node: 'new', machine: 'laptop' }],
+      learners: [],
+    })
+    const stored = [...machine.storage.journals.get('new')!].map(([number, bytes]) => ({ number, bytes }))
+    expect(replay(stored)).toEqual({ ok: true, value: saved })
+    const replica = keptList(storedLog(saved), SETTINGS)!
+    expect(replica.agreed.view().items.map(({ text }) => text)).toEqual(['bread', 'milk'])
+    expect([replica.level, replica.lastSeq('t0_ada')]).toEqual([LEVELS.max, 2])
+  })
+
+  test('and the page that opens it leads, and agrees on edits', async () => {
+    const machine = new Machine()
+    const minting = { ...MINTING, machine: await machine.registry.machine() }
+    const log = drawnLog(command('t0_ada', 1, 'milk'))
+    const born = await goOnFrom(machine.disk, minting, log, { ...SETTINGS, levels: { min: 1, max: 2 } })
+    if (born?.ok === true) born.value.journal.close()
+    await machine.registry.putNode({ node: 'new', room: ROOM, lastTerm: 1, lastIndex: 2, incarnation: 1, retired: false })
+    const life = await ListLives.open(machine.options('t1'), () => {})
+    await machine.clock.pass(2_000)
+    void life.submit(packCommand(add('bread')))
+    await machine.clock.pass(500)
+    expect([life.status.role, life.host.cluster, life.proposals.count]).toEqual(['leader', MINTING.cluster, 0])
+    expect(life.replica.agreed.view().items.map(({ text }) => text)).toEqual(['bread', 'milk'])
+    expect(keptList(logOf(life.host.main!), SETTINGS)?.agreed.view()).toEqual(life.replica.agreed.view())
+  })
+
+  test('a large one in several records, all of them or none', async () => {
+    const machine = new Machine()
+    const items = Array.from({ length: 500 }, (_, at) => command('t0_ada', at + 1, 'x'.repeat(LIMITS.itemText)))
+    machine.storage.capacity = 700_000
+    expect(await goOnFrom(machine.disk, MINTING, drawnLog(...items), SETTINGS)).toEqual({ ok: false, error: { type: 'full' } })
+    expect(machine.storage.journals.size).toBe(0)
+    machine.storage.capacity = Infinity
+    expect(await goOnFrom(machine.disk, MINTING, drawnLog(...items), SETTINGS)).toMatchObject({ ok: true })
+    expect(machine.storage.journals.get('new')!.size).toBeGreaterThan(2)
+  })
+
+  test('from nothing, or from what this build does not know, nobody goes on', async () => {
+    const { disk, storage } = new Machine()
+    const newborn = await mint(disk, { ...MINTING, node: 'newborn' })
+    if (!newborn.ok) throw new Error('not minted')
+    expect(await goOnFrom(disk, MINTING, storedLog(newborn.value.saved), SETTINGS)).toBe(null)
+    expect(await goOnFrom(disk, MINTING, drawnLog({ type: 'level', level: LEVELS.max + 1 }), SETTINGS)).toBe(null)
+    expect([...storage.journals.keys()]).toEqual(['newborn'])
+  })
+})

@@ -1,0 +1,150 @@
+/** A browser that comes to another cluster of its list, loses it again before it votes there, and goes back to its own copy. */
+import { describe, expect, test } from 'vitest'
+import type { ListLives } from '../../shared/list-client/list-client.ts'
+import { openLife } from '../../shared/sim/page.ts'
+import { LIMITS } from '../../shared/limits.ts'
+import type { CommandResult } from '../../shared/list/commands.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
+import { Machine } from '../supervisor/machine.ts'
+import { add } from '../supervisor/replicas.ts'
+import { Scene, texts } from '../supervisor/fixture.ts'
+
+interface Met {
+  readonly laptop: ListLives
+  readonly phone: ListLives
+  /** The cluster in which the phone went on alone. */
+  readonly own: string
+}
+
+/** The phone went on alone and both changed the milk; then they met, until the laptop was gone again: `isLong` enough to compare. */
+async function metBriefly(scene: Scene, isLong = true): Promise<Met> {
+  const { laptop, phone } = await scene.twoVoters()
+  const milk = phone.replica.agreed.view().items[0]!.id
+  scene.laptop.net.get('a')!.cut(['b'])
+  await scene.until(() => phone.canGoOn)
+  await phone.goOn()
+  const own = phone.host.cluster!
+  await scene.give(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
+  await scene.give(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
+  await withOneVoter(async () => {
+    scene.laptop.net.get('a')!.heal()
+    const isNoted = (): boolean => laptop.replica.conflicts.open.length > 0
+    await scene.until(() => phone.host.cluster === laptop.host.cluster && (!isLong || isNoted()))
+    scene.laptop.net.get('a')!.cut(['b'])
+  })
+  return { laptop, phone, own }
+}
+
+/** The phone would otherwise get a vote within two seconds, and comparing the copies takes about as long. */
+async function withOneVoter(work: () => Promise<void>): Promise<void> {
+  const { votersMax } = LIMITS
+  Object.assign(LIMITS, { votersMax: 1 })
+  await work().finally(() => Object.assign(LIMITS, { votersMax }))
+}
+
+describe('a browser that goes back', () => {
+  test('G5: leads its own cluster again, in the same page', async () => {
+    const scene = await Scene.open()
+    const { phone, own } = await metBriefly(scene)
+    await scene.until(() => phone.host.cluster === own && phone.status.role === 'leader')
+    expect(await scene.give(phone, add('salt'))).toMatchObject({ ok: true })
+  })
+
+  test('G5: stays there, where it reaches others but not their leader', async () => {
+    const scene = await Scene.open()
+    const laptop = await scene.tab(scene.laptop, 'a')
+    await scene.give(laptop, add('milk'))
+    const phone = await scene.tab(scene.phone, 'b')
+    const tablet = await scene.tab(new Machine(), 'c')
+    await scene.until(() => [phone, tablet].every((tab) => texts(tab).length === 1 && tab.status.voters.length === 3))
+    scene.laptop.net.get('b')!.cut(['a', 'c'])
+    await scene.until(() => phone.canGoOn)
+    await phone.goOn()
+    const own = phone.host.cluster
+    await scene.give(phone, add('tea'))
+    scene.laptop.net.get('b')!.heal()
+    scene.laptop.net.get('b')!.cut(['a'])
+    await scene.until(() => phone.host.cluster === tablet.host.cluster)
+    await scene.until(() => phone.host.cluster === own && phone.status.role === 'leader')
+    await scene.pass(20_000)
+    expect([phone.host.cluster, phone.status.role, phone.isMoving]).toEqual([own, 'leader', false])
+  })
+
+  test('G5: goes back to the copy of a learner as well, where it has received nothing in the other cluster', async () => {
+    const scene = await Scene.open(100)
+    await withOneVoter(async () => {
+      const laptop = await scene.tab(scene.laptop, 'a')
+      await scene.give(laptop, add('milk'))
+      const phone = await scene.tab(scene.phone, 'b')
+      const tablet = await scene.tab(new Machine(), 'c')
+      await scene.until(() => [phone, tablet].every((tab) => texts(tab).length === 1))
+      scene.laptop.net.get('a')!.cut(['b', 'c'])
+      await scene.until(() => tablet.canGoOn)
+      await tablet.goOn()
+      await scene.until(() => phone.host.cluster === tablet.host.cluster)
+      scene.laptop.net.get('c')!.cut(['b'])
+      await scene.pass(1_000)
+      expect([texts(phone), phone.isMoving, phone.canGoOn]).toEqual([['milk'], true, false])
+      await scene.until(() => phone.canGoOn)
+      await phone.goOn()
+      expect(await scene.give(phone, add('salt'))).toMatchObject({ ok: true })
+      expect(texts(phone)).toEqual(['salt', 'milk'])
+    })
+  })
+
+  test('G9: keeps what is to be decided, also when they meet for good', async () => {
+    const scene = await Scene.open()
+    const { laptop, phone, own } = await metBriefly(scene)
+    await scene.until(() => phone.host.cluster === own && phone.status.role === 'leader')
+    await scene.pass(10_000)
+    scene.laptop.net.get('a')!.heal()
+    await scene.until(() => phone.host.cluster === laptop.host.cluster && phone.status.voters.length === 2)
+    await scene.pass(10_000)
+    const listed = phone.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text : [])))
+    expect([...new Set([...texts(phone), ...listed])].toSorted()).toEqual(['oat milk', 'soy milk'])
+  })
+})
+
+test('G7: what another page of this browser agreed on in a cluster that this one left comes in as well', async () => {
+  const scene = await Scene.open()
+  const { laptop, phone, own } = await metBriefly(scene, false)
+  const options = { ...scene.options(scene.phone, 'c'), cluster: own }
+  scene.laptop.net.get('c')!.cut(['a', 'b'])
+  const older = await openLife(options, () => {})
+  await scene.until(() => older.status.role === 'leader')
+  const told: unknown[] = []
+  void older.submit(packCommand(add('rice'))).then((result) => told.push(result))
+  await scene.until(() => told.length > 0)
+  older.leave()
+  scene.laptop.net.get('a')!.heal()
+  await scene.until(() => phone.host.cluster === laptop.host.cluster && phone.status.voters.length === 2)
+  await scene.until(() => [phone, laptop].every((list) => texts(list).includes('rice')))
+})
+
+test('C22, G7: an edit of a page that closed on its way is agreed, however soon the next page sends it', async () => {
+  const scene = await Scene.open(100)
+  const refused: CommandResult[] = []
+  const watch = { settled: (_: unknown, result: CommandResult) => void (result.ok || refused.push(result)) }
+  const laptop = await scene.tab(scene.laptop, 'a')
+  await scene.give(laptop, add('milk'))
+  const phone = await scene.tab(scene.phone, 'b', () => {}, watch)
+  await scene.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
+  const writer = await scene.tab(scene.phone, 'c')
+  await scene.until(() => writer.status.leader !== null)
+  await scene.pass(3_000)
+  scene.laptop.net.get('a')!.cut(['b', 'c'])
+  await scene.until(() => phone.canGoOn)
+  await phone.goOn()
+  await scene.give(phone, add('tea'))
+  await scene.until(() => texts(writer).length === 2)
+  await scene.pass(3_000)
+  const tea = phone.replica.agreed.view().items.find(({ text }) => text === 'tea')!.id
+  scene.laptop.net.get('a')!.heal()
+  await scene.until(() => writer.isMoving)
+  void writer.submit(packCommand({ type: 'edit', id: tea, revision: 1, text: 'green tea' }))
+  await scene.pass(50)
+  writer.leave()
+  await scene.tab(scene.phone, 'd', () => {}, watch)
+  await scene.until(() => texts(laptop).includes('green tea') || refused.length > 0)
+  expect(refused).toEqual([])
+})

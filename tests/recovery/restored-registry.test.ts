@@ -1,0 +1,65 @@
+/** A browser lost its registry, and the notes beside the journals restored it. They say only which nodes there are. */
+import { expect, test } from 'vitest'
+import { storedList } from '../../shared/list-client/stored-list.ts'
+import type { Machine } from '../supervisor/machine.ts'
+import { ROOM } from '../supervisor/machine.ts'
+import { add } from '../supervisor/replicas.ts'
+import { Scene, texts } from '../supervisor/fixture.ts'
+
+/** The buckets are listed in any order. The outbox was in the same database. */
+function restoreRegistry({ storage }: Machine, isNewestFirst: boolean): void {
+  const nodes = [...storage.journals.keys()]
+  storage.nodes.clear()
+  storage.outbox.clear()
+  for (const node of isNewestFirst ? nodes.toReversed() : nodes)
+    storage.nodes.set(node, { node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false })
+}
+
+test.each([
+  ['first', true],
+  ['last', false],
+])('K1, G1: of the copies in two clusters the newest is opened, though its bucket is listed %s', async (_, isNewestFirst) => {
+  const scene = await Scene.open()
+  const laptop = await scene.tab(scene.laptop, 'a')
+  await scene.give(laptop, add('milk'))
+  const frozen = await scene.tab(scene.phone, 'b')
+  await scene.until(() => texts(frozen).length === 1 && frozen.status.voters.length === 2)
+  const phone = await scene.tab(scene.phone, 'c')
+  await scene.until(() => texts(phone).length === 1)
+  // The frozen tab keeps the lock of its node, so the old copy stays.
+  scene.laptop.net.get('a')!.cut(['b', 'c', 'd'])
+  scene.laptop.net.get('b')!.cut(['a', 'c', 'd'])
+  await scene.until(() => phone.canGoOn)
+  await phone.goOn()
+  await scene.give(phone, add('salt'))
+  for (const tab of [phone, frozen]) tab.leave()
+  scene.phone.remembered = null
+  restoreRegistry(scene.phone, isNewestFirst)
+
+  // The front page can save a copy before the list is opened.
+  const saved = await storedList(scene.options(scene.phone, 'e'), ROOM)
+  expect(saved?.items.map(({ text }) => text)).toEqual(['salt', 'milk'])
+  const again = await scene.tab(scene.phone, 'd')
+  expect(texts(again)).toEqual(['salt', 'milk'])
+  expect(await scene.give(again, add('tea'))).toMatchObject({ ok: true })
+  scene.laptop.net.get('a')!.heal()
+  await scene.until(() => [laptop, again].every((list) => texts(list).toSorted().join() === 'milk,salt,tea'))
+})
+
+test('K1: a damaged journal that is listed first does not stop the page', async () => {
+  const scene = await Scene.open()
+  const laptop = await scene.tab(scene.laptop, 'a')
+  await scene.give(laptop, add('milk'))
+  const one = await scene.tab(scene.phone, 'b')
+  await scene.until(() => texts(one).length === 1 && one.status.voters.length === 2)
+  const other = await scene.tab(scene.phone, 'c')
+  await scene.until(() => texts(other).length === 1)
+  for (const tab of [one, other]) tab.leave()
+  const [damaged] = scene.phone.storage.journals.values()
+  damaged!.get(1)![20]! ^= 1
+  scene.phone.remembered = null
+  restoreRegistry(scene.phone, false)
+  const again = await scene.tab(scene.phone, 'd')
+  expect([again.phase.at, texts(again)]).toEqual(['here', ['milk']])
+  expect(await scene.give(again, add('tea'))).toMatchObject({ ok: true })
+})

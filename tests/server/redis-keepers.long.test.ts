@@ -1,0 +1,60 @@
+/** A list that two servers on one Redis keep. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { NodeBrowser } from '../support/node-tab.ts'
+import { hasRedis, startRedis } from '../support/redis.ts'
+import { ended, start } from './fixture.ts'
+
+describe.runIf(hasRedis)('servers on one Redis', () => {
+  let redis: Awaited<ReturnType<typeof startRedis>>
+  beforeAll(async () => {
+    redis = await startRedis()
+  })
+  afterAll(() => redis.stop())
+
+  const server = (options: object) => start({}, { redis: redis.url, ...options })
+
+  test('two servers keep a list, and the loss of one with its disk loses nothing', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
+    ended.push(() => rmSync(folder, { recursive: true }))
+    const [one, two] = [await server({ keep: join(folder, 'one') }), await server({ keep: join(folder, 'two') })]
+    const browser = new NodeBrowser(one.port)
+    const secret = await browser.found('Tent')
+    const tab = await browser.open(secret)
+    expect(await tab.keep(true)).toBeNull()
+    await tab.until(({ life }) => life.status.peers.filter(({ tab: id }) => id.startsWith('00000000')).length === 2)
+    await tab.until(({ life: { status } }) => status.members.length === 3 && status.leader !== status.id)
+    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+    tab.close()
+    await one.close()
+    const next = await new NodeBrowser(two.port).open(secret)
+    await next.until(({ items }) => items.length === 2)
+    next.close()
+  })
+
+  test('an empty server keeps the list in place of a lost one, and forgets it if that was stopped while it was away', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
+    ended.push(() => rmSync(folder, { recursive: true }))
+    const [one, lost] = [await server({ keep: join(folder, 'one') }), await server({ keep: join(folder, 'lost') })]
+    const browser = new NodeBrowser(one.port)
+    const tab = await browser.open(await browser.found('Tent'))
+    const keepers = (count: number) =>
+      tab.until(({ life }) => life.status.peers.filter(({ tab: id }) => id.startsWith('00000000')).length === count)
+    const kept = async ({ port }: { readonly port: number }): Promise<string | undefined> =>
+      /^flotilla_kept_lists (\d+)$/m.exec(await (await fetch(`http://localhost:${port}/metrics`)).text())?.[1]
+    expect(await tab.keep(true)).toBeNull()
+    await keepers(2)
+    await lost.close()
+    await keepers(1)
+    const next = await server({ keep: join(folder, 'next') })
+    await keepers(2)
+    expect(await kept(next)).toBe('1')
+    await next.close()
+    expect(await tab.keep(false)).toBeNull()
+    const again = await server({ keep: join(folder, 'next') })
+    await expect.poll(() => kept(again)).toBe('0')
+    tab.close()
+  })
+})

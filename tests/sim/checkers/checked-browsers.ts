@@ -1,0 +1,176 @@
+/** The machines of one list, watched by `StateChecker` and `EditChecker`. */
+import type { MachineId, NodeId } from '../../../shared/host/ports.ts'
+import { afterLog, storedLog } from '../../../shared/supervisor/stored-log.ts'
+import { LEVELS } from '../../../shared/limits.ts'
+import { ListLives } from '../../../shared/list-client/list-client.ts'
+import { ListReplica } from '../../../shared/list-client/list-replica.ts'
+import type { AppliedCommand } from '../../../shared/list-client/list-replica.ts'
+import type { Conflict } from '../../../shared/list-client/diff.ts'
+import { configurationOf } from '../../../shared/raft/node.ts'
+import type { RaftNode } from '../../../shared/raft/node.ts'
+import { replay } from '../../../shared/wire/journal-replay.ts'
+import type { SimMachine } from '../../../shared/sim/machine.ts'
+import type { SimPage } from '../../../shared/sim/page.ts'
+import { Browsers } from '../recovery/browsers.ts'
+import { Storage } from '../../../shared/sim/storage.ts'
+import { EditChecker } from './edit-checker.ts'
+import { replicaOf, StateChecker } from './state-checker.ts'
+
+export class CheckedBrowsers extends Browsers {
+  override readonly truth = new EditChecker()
+  readonly states = new StateChecker(this)
+  /** How often storage was restored, emptied or damaged. */
+  storageFaults = 0
+  readonly #shown = new WeakMap<SimPage, readonly Conflict[]>()
+  readonly #described = new WeakMap<SimPage, string>()
+  readonly #idInBackup = new Map<SimMachine, MachineId>()
+  #isDestroying = false
+  /** Below level 5 a conflict is stored in the browser that found it, and is lost with that browser. */
+  #hadOlderBuilds = false
+
+  get browsers(): readonly SimMachine[] {
+    return this.machines.filter(({ isKeeper }) => isKeeper !== true)
+  }
+
+  /** The pages that people use. */
+  get tabs(): readonly SimPage[] {
+    return this.browsers.flatMap(({ pages }) => pages)
+  }
+
+  /** The state at the end of every journal that can be read. A guest's journals end with its page. */
+  get copies(): readonly ListReplica[] {
+    const { checksumEvery, sessions } = this.profile
+    const journals = this.machines.flatMap(({ isGuest, pages, storage }) =>
+      isGuest && pages.length === 0 ? [] : [...storage.journals.values()],
+    )
+    return journals.flatMap((records) => {
+      const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))
+      const replica = read.ok ? afterLog(new ListReplica({ levels: LEVELS, checksumEvery, sessions }), storedLog(read.value)) : null
+      return replica === null || replica.lastApplied === 0 ? [] : [replica]
+    })
+  }
+
+  override newMachine(isGuest = false): SimMachine {
+    const machine = super.newMachine(isGuest)
+    machine.id = asPersonId(machine.id)
+    return machine
+  }
+
+  /** Call when all have united, and their pages have had time to show conflicts. */
+  checkEdits(): void {
+    for (const machine of this.machines) this.hearListed(machine)
+    for (const page of this.tabs) this.#recordShown(page)
+    const { truth, tabs, browsers } = this
+    const final = tabs[0]!.life!.replica
+    const people = this.#hadOlderBuilds ? [] : browsers.map(({ id }) => id)
+    const problem = truth.lostIn(final, people) ?? truth.problemWith(final, truth.required)
+    if (problem !== null) this.world.fail('no agreed edit is lost silently', problem)
+  }
+
+  override loseJournals(machine: SimMachine): void {
+    this.destroy(() => super.loseJournals(machine))
+  }
+
+  override backUp(machine: SimMachine): void {
+    this.world.trace(`machine ${machine.index + 1}`, 'is backed up')
+    this.#idInBackup.set(machine, machine.id)
+    super.backUp(machine)
+  }
+
+  override restore(machine: SimMachine): void {
+    const id = this.#idInBackup.get(machine)
+    if (id === undefined) return
+    this.storageFaults++
+    this.destroy(() => super.restore(machine))
+    machine.id = id
+  }
+
+  override wipe(machine: SimMachine): void {
+    if (!machine.isGuest) this.storageFaults++
+    this.destroy(() => super.wipe(machine))
+    machine.id = asPersonId(machine.id)
+  }
+
+  override changed(page: SimPage, nodes: readonly RaftNode[]): void {
+    super.changed(page, nodes)
+    this.states.record(page)
+    if (this.world.isTracing) this.#describe(page)
+    this.#recordShown(page)
+  }
+
+  /** Only conflicts that a page shows count, unless the list cannot record them. Those of a keeper never do. */
+  override hearListed(machine: SimMachine): void {
+    if (this.#hadOlderBuilds && machine.isKeeper !== true) super.hearListed(machine)
+  }
+
+  #recordShown(page: SimPage): void {
+    const { life, home } = page
+    if (!(life instanceof ListLives) || this.#shown.get(page) === life.conflicts) return
+    this.#shown.set(page, life.conflicts)
+    if (life.conflicts.length > 0) this.world.trace(page.name, `has conflicts: ${life.conflicts.map(({ id }) => id).join('; ')}`)
+    if (home.isKeeper === true) return
+    this.truth.show(home.id, life.conflicts)
+    this.truth.list(life.conflicts)
+  }
+
+  override died(page: SimPage): void {
+    super.died(page)
+    if (page.home.isGuest !== true) return
+    const machine = this.machines[page.machine]!
+    this.hearListed(machine)
+    this.destroy(() => machine.restore(new Storage()))
+  }
+
+  /** After a fault of storage a page may stop, and is reloaded. The invariants hold all the same. */
+  override stopped(page: SimPage, node: NodeId): void {
+    this.world.after(1, () => {
+      const phase = page.life?.phase
+      if (phase?.at !== 'stopped') return
+      const why = phase.why.why === 'broken' ? String(phase.why.error) : JSON.stringify(phase.why)
+      this.world.trace(page.name, `stops ${node}: ${why}`)
+      if (this.restored === 0 || phase.why.why === 'broken') this.world.fail('no page stops', `${page.name} stopped ${node}: ${why}`)
+    })
+  }
+
+  protected override load(page: SimPage): void {
+    this.#hadOlderBuilds ||= page.seat.isOlder === true
+    const isOnPage = page.home.isKeeper !== true
+    const applied = (command: AppliedCommand): void => {
+      this.truth.applied(command)
+      this.truth.observe(command, replicaOf(page), isOnPage)
+    }
+    this.openList(page, (changed) => ListLives.open(page.options, changed, { ...this.goesOn, applied }))
+  }
+
+  protected openList(page: SimPage, open: (changed: () => void) => Promise<ListLives>): void {
+    page.load(open, (life) => (page.life = life))
+  }
+
+  /** The checkers of the core describe nodes, too, but not in clusters whose storage was restored. */
+  #describe(page: SimPage): void {
+    const { life, nodes } = page
+    const states = nodes.map((node) => {
+      const { id, role, currentTerm, log, commitIndex } = node
+      const voters = configurationOf(node).voters.map((voter) => voter.node)
+      return `${id} ${role.name} t${currentTerm} log ${log.lastIndex}@${log.lastTerm} commit ${commitIndex} {${voters.join()}}`
+    })
+    const line = `is ${life?.phase.at} in ${life?.host.cluster?.slice(0, 10)}: ${states.join('; ')}`
+    if (this.#described.get(page) !== line) this.world.trace(page.name, line)
+    this.#described.set(page, line)
+  }
+
+  /** Runs a fault, and excuses the edits whose last copy it destroys. */
+  protected destroy(fault: () => void): void {
+    if (this.#isDestroying) return fault()
+    this.#isDestroying = true
+    const before = this.copies
+    fault()
+    this.truth.destroyed(before, this.copies)
+    this.#isDestroying = false
+  }
+}
+
+/** A session's name begins with eight characters of its person's id, and the simulated registry uses the machine's id for that. */
+function asPersonId(id: MachineId): MachineId {
+  return id.padEnd(8, 'x')
+}

@@ -1,0 +1,147 @@
+/**
+ * Invariant: every agreed edit that any member still has ends in the final state, or a page of its author shows it as a conflict.
+ *
+ * An edit is agreed once a page has applied it. It is excused only by a fault that destroys its last copy, never because the product
+ * dropped one. It counts as in the final state also if a later command replaced or deleted it in a state that had it.
+ */
+import { commandId, COMMANDS, sessionOf } from '../../../shared/list/commands.ts'
+import type { Command, CommandId, ItemId } from '../../../shared/list/commands.ts'
+import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
+import type { Conflict } from '../../../shared/list-client/diff.ts'
+import { isOf } from '../../../shared/replica/session-name.ts'
+import { Truth } from '../recovery/edit-checker.ts'
+import type { Writer } from '../recovery/value-checker.ts'
+
+interface Edit {
+  readonly id: CommandId
+  readonly command: Command
+  /** Null for the list's name. */
+  readonly item: ItemId | null
+  /** The edits of the same item that a state had in which this one was given or applied. */
+  readonly after: Set<CommandId>
+  /** False if no member was seen applying it. It may still take effect, from the uncommitted end of a log. */
+  isObserved: boolean
+  isAgreed: boolean
+  isDestroyed: boolean
+}
+
+export class EditChecker extends Truth {
+  readonly #edits = new Map<CommandId, Edit>()
+  /** The conflicts that pages have shown, by person. */
+  readonly #shown = new Map<string, Set<Conflict>>()
+
+  override given(id: CommandId, command: Command, by: Writer): void {
+    super.given(id, command, by)
+    const item = command.type === 'add' ? id : 'id' in command ? command.id : null
+    const edit = { id, command, item, after: new Set<CommandId>(), isObserved: false, isAgreed: false, isDestroyed: false }
+    this.#order(edit, by.replica)
+    this.#edits.set(id, edit)
+  }
+
+  /** `replica` is null while the member replays its journal. */
+  observe({ session, seq, result }: AppliedCommand, replica: ListReplica | null, isOnPage: boolean): void {
+    const edit = this.#edits.get(commandId(session, seq))
+    if (edit === undefined || !result.ok) return
+    edit.isAgreed ||= isOnPage
+    edit.isDestroyed = false
+    edit.isObserved ||= replica !== null
+    if (replica !== null) this.#order(edit, replica)
+  }
+
+  show(person: string, conflicts: readonly Conflict[]): void {
+    this.#shown.set(person, new Set([...(this.#shown.get(person) ?? []), ...conflicts]))
+  }
+
+  /** A fault has replaced the copies `before` by those `after`. A restore can also bring an edit back. */
+  destroyed(before: readonly ListReplica[], after: readonly ListReplica[]): void {
+    for (const edit of this.#edits.values()) {
+      if (after.some((copy) => has(copy, edit))) edit.isDestroyed = false
+      else if (before.some((copy) => has(copy, edit) || copy.isExpired(sessionOf(edit.id)![0]))) edit.isDestroyed = true
+    }
+  }
+
+  /** The agreed edits that no fault has destroyed. */
+  get required(): readonly CommandId[] {
+    return [...this.#edits.values()].flatMap(({ id, isAgreed, isDestroyed }) => (isAgreed && !isDestroyed ? id : []))
+  }
+
+  /** Describes the first edit that was lost silently. `people`: those whose browsers still exist. Nothing can be shown to the others. */
+  lostIn(final: ListReplica, people: readonly string[]): string | null {
+    for (const id of this.required) {
+      const edit = this.#edits.get(id)!
+      const author = people.find((person) => isOf(person, sessionOf(id)![0]))
+      const what = `${id} ${JSON.stringify(edit.command)}`
+      if (!hasSeen(final, id)) return `${what} was agreed and never arrived`
+      if (author === undefined || holds(final, edit) || this.#isReplaced(final, edit)) continue
+      if (![...(this.#shown.get(author) ?? [])].some((conflict) => isAbout(conflict, edit)))
+        return `${what} was agreed and is gone, and no page of ${author} showed a conflict`
+    }
+    return null
+  }
+
+  #order(edit: Edit, replica: ListReplica): void {
+    for (const other of this.#of(edit.item)) if (other !== edit && hasSeen(replica, other.id)) edit.after.add(other.id)
+  }
+
+  #of(item: ItemId | null): readonly Edit[] {
+    return [...this.#edits.values()].filter((edit) => edit.item === item)
+  }
+
+  /** Two sides that set the same value have no conflict, so replacing either edit replaces both. */
+  #isReplaced(final: ListReplica, edit: Edit): boolean {
+    const edits = this.#of(edit.item)
+    const alike = edits.filter((other) => other === edit || haveSameEffect(other.command, edit.command))
+    const later = edits.filter((other) => !alike.includes(other) && replaces(other.command, edit.command) && hasSeen(final, other.id))
+    return later.some(({ after, isObserved }) => !isObserved || alike.some(({ id }) => after.has(id)))
+  }
+}
+
+function hasSeen(replica: ListReplica, id: CommandId): boolean {
+  const [session, seq] = sessionOf(id)!
+  return replica.lastSeq(session) >= seq || replica.isExpired(session)
+}
+
+/** A copy may have filled the number of a lost command with a `skip`. */
+function has(copy: ListReplica, { id, command }: Edit): boolean {
+  const [session, seq] = sessionOf(id)!
+  const isFilled = copy.resultOf(session, seq)?.ok === false || (command.type === 'add' && copy.agreed.order.find(id) === null)
+  return copy.lastSeq(session) >= seq && !isFilled
+}
+
+function holds({ agreed }: ListReplica, { id, command, item }: Edit): boolean {
+  const slot = item === null ? null : agreed.order.find(item)
+  const now = slot === null || slot.deleted ? null : slot.item
+  switch (command.type) {
+    case 'add':
+    case 'restore':
+      return now !== null
+    case 'delete':
+      return now === null
+    case 'edit':
+      return now?.text.includes(command.text) === true
+    case 'check':
+      return now?.done === command.done
+    case 'take':
+      return command.taken ? now?.holder === (command.back?.to ?? id) : now?.holder !== command.from
+    case 'rename':
+      return agreed.name === command.name
+    // A place is relative to items that others move.
+    case 'move':
+    case 'skip':
+      return true
+  }
+}
+
+function replaces(later: Command, earlier: Command): boolean {
+  return later.type === 'delete' || (later.type !== 'add' && COMMANDS[later.type].sets === COMMANDS[earlier.type].sets)
+}
+
+function haveSameEffect(a: Command, b: Command): boolean {
+  if (a.type === 'check' && b.type === 'check') return a.done === b.done
+  return a.type === b.type && (a.type === 'delete' || a.type === 'restore')
+}
+
+function isAbout({ id, use }: Conflict, edit: Edit): boolean {
+  const isSameItem = (command: Command): boolean => ('id' in command ? command.id === edit.item : command.type === edit.command.type)
+  return id.split(/,? /).includes(edit.id) || use.some((command) => command.type !== 'add' && isSameItem(command))
+}

@@ -1,0 +1,89 @@
+/**
+ * Invariant: connected members of one cluster that have applied the same index have the same state.
+ *
+ * Once storage of a cluster has gone back in time, two members can have different histories before they meet. They then have
+ * `DETECTED_WITHIN` to notice it, counted while both are awake, connected to each other and know a leader. In any other cluster the first
+ * difference is a violation.
+ */
+import { isLed } from '../../../shared/host/hosted-nodes.ts'
+import type { Millis } from '../../../shared/host/ports.ts'
+import { ListReplica } from '../../../shared/list-client/list-replica.ts'
+import type { Index } from '../../../shared/raft/types.ts'
+import { hashOf } from '../../../shared/sim/prng.ts'
+import type { SimPage } from '../../../shared/sim/page.ts'
+import type { Browsers } from '../recovery/browsers.ts'
+
+const DETECTED_WITHIN: Millis = 5_000
+const TICK: Millis = 250
+
+type Hashes = Map<Index, number>
+
+export class StateChecker {
+  /** How often two members had different states within the tolerated time. */
+  tolerated = 0
+  readonly #browsers: Browsers
+  readonly #hashes = new WeakMap<ListReplica, Hashes>()
+  /** Since when each pair of pages has differed. */
+  #differing: ReadonlyMap<string, Millis> = new Map()
+
+  constructor(browsers: Browsers) {
+    this.#browsers = browsers
+    browsers.world.after(TICK, () => this.#tick())
+  }
+
+  /** Call after every turn of a page. */
+  record(page: SimPage): void {
+    const replica = replicaOf(page)
+    if (replica === null || replica.lastApplied === 0) return
+    const hashes: Hashes = this.#hashes.get(replica) ?? new Map()
+    this.#hashes.set(replica, hashes)
+    if (hashes.has(replica.lastApplied)) return
+    // Not `snapshot()`, which would make the replica compare its checksums earlier than it does in the product.
+    hashes.set(replica.lastApplied, hashOf(JSON.stringify([replica.agreed.view(), replica.table, replica.level, replica.time])))
+  }
+
+  #tick(): void {
+    const { pages, world } = this.#browsers
+    const members = pages.filter(({ isFrozen, life }) => !isFrozen && life?.phase.at === 'here' && isLed(life.host.main))
+    const differing = new Map<string, Millis>()
+    for (const [at, a] of members.entries()) {
+      for (const b of members.slice(at + 1)) {
+        const { cluster } = a.life!.host
+        if (cluster === null || cluster !== b.life!.host.cluster || !areConnected(a, b)) continue
+        const index = this.#difference(a, b)
+        if (index === null) continue
+        const pair = `${a.tab} ${b.tab}`
+        const since = this.#differing.get(pair) ?? world.now
+        if (since === world.now) this.tolerated++
+        differing.set(pair, since)
+        if (this.#browsers.isLawless(cluster) && world.now - since < DETECTED_WITHIN) continue
+        const lists = [a, b].map((page) => `${page.name} has [${textsOf(page)}]`).join(', ')
+        world.fail('same index, same state', `different at ${index}, connected since ${since.toFixed(0)}: ${lists}`)
+      }
+    }
+    this.#differing = differing
+    world.after(TICK, () => this.#tick())
+  }
+
+  /** The newest index that both have applied, if their states differed there. A snapshot may have replaced older states. */
+  #difference(a: SimPage, b: SimPage): Index | null {
+    const [ours, theirs] = [a, b].map((page) => this.#hashes.get(replicaOf(page)!))
+    const index = [...(ours?.keys() ?? [])].findLast((one) => theirs?.has(one))
+    return index === undefined || ours!.get(index) === theirs!.get(index) ? null : index
+  }
+}
+
+/** The replica of the page's current cluster. While the page moves, `life.replica` is that of the previous one. */
+export function replicaOf({ life }: SimPage): ListReplica | null {
+  const replica = life?.host.options.replica
+  return replica instanceof ListReplica ? replica : null
+}
+
+function areConnected(a: SimPage, b: SimPage): boolean {
+  return a.life!.host.routes.peer(b.tab) !== null && b.life!.host.routes.peer(a.tab) !== null
+}
+
+function textsOf(page: SimPage): string {
+  const { items } = replicaOf(page)!.agreed.view()
+  return items.map(({ text }) => text).join()
+}

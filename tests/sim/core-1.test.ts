@@ -1,0 +1,3 @@
+import { bareSwarm } from './full-stack.ts'
+
+bareSwarm({ part: 1, of: 2 })

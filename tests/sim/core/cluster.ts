@@ -1,0 +1,136 @@
+/** Servers without tabs, and the network between them. */
+import type { Millis } from '../../../shared/host/ports.ts'
+import type { Message } from '../../../shared/raft/messages.ts'
+import type { Output } from '../../../shared/raft/step.ts'
+import type { Entry, Index, Member, NodeId } from '../../../shared/raft/types.ts'
+import type { Dice } from '../../../shared/sim/prng.ts'
+import { Laws } from '../../../shared/sim/safety-checker.ts'
+import type { World } from '../../../shared/sim/simulation.ts'
+import type { BareProfile } from './parameters.ts'
+import { TimedServer } from './timed-server.ts'
+import type { ServerOwner } from './timed-server.ts'
+
+const NO_BYTES = new Uint8Array()
+
+export class BareCluster implements ServerOwner {
+  readonly world: World
+  readonly laws: Laws
+  readonly dice: Dice
+  readonly servers: readonly TimedServer[]
+  profile: BareProfile
+  /** Links that are cut, as `from>to`. */
+  readonly cuts = new Set<string>()
+  readonly #byId: ReadonlyMap<NodeId, TimedServer>
+  /** When the newest frame of each link arrives. A data channel keeps the order. */
+  readonly #lastAt = new Map<string, Millis>()
+  /** Commands that clients proposed. Some were refused. */
+  readonly #proposed = new Set<string>()
+  readonly #refused = new Set<string>()
+  readonly #committed = new Set<string>()
+  /** What was committed when each read was asked. */
+  readonly #asked = new Map<string, Index>()
+  /** Requests may be repeated, so a command may be both accepted and refused. */
+  readonly #areRepeated: boolean
+  #commands = 0
+  #reads = 0
+  answered = 0
+
+  constructor(world: World, profile: BareProfile) {
+    this.world = world
+    this.profile = profile
+    this.#areRepeated = profile.network.duplicate > 0
+    this.dice = world.dice('bare')
+    this.laws = new Laws(world, (entry) => this.#onCommit(entry))
+    const ids = Array.from({ length: profile.servers }, (_, k) => `s${k + 1}`)
+    const configuration = { voters: ids.slice(0, profile.voters).map(memberOf), learners: [] }
+    const founding: Entry = { index: 1, term: 0, time: 0, body: { type: 'configuration', configuration } }
+    this.servers = ids.map((id, k) => new TimedServer(this, id, k < profile.voters ? founding : null))
+    this.#byId = new Map(this.servers.map((server) => [server.id, server]))
+    for (const server of this.servers) server.start()
+  }
+
+  get leaders(): readonly TimedServer[] {
+    return this.servers.filter(({ core }) => core?.role.name === 'leader')
+  }
+
+  /** Proposes one to three new commands at a server, whatever its role. */
+  propose(server: TimedServer): string | null {
+    if (!server.isUp) return null
+    const commands = Array.from({ length: 1 + this.dice.below(3) }, () => {
+      const session = `c${++this.#commands}`
+      this.#proposed.add(session)
+      return { header: { session, seq: 1, settled: 0 }, bytes: NO_BYTES }
+    })
+    server.deliver({ type: 'proposal', commands })
+    return `c${this.#commands}`
+  }
+
+  isCommitted(session: string): boolean {
+    return this.#committed.has(session)
+  }
+
+  read(server: TimedServer): void {
+    if (!server.isUp) return
+    const id = ++this.#reads
+    this.#asked.set(`${server.id} ${id}`, this.laws.lastCommitted)
+    server.deliver({ type: 'read', id })
+  }
+
+  send(message: Message): void {
+    const { dice, profile, world } = this
+    const { network } = profile
+    const link = `${message.from}>${message.to}`
+    if (this.cuts.has(link) || dice.chance(network.loss)) return
+    const times = dice.chance(network.duplicate) ? 2 : 1
+    for (let k = 0; k < times; k++) {
+      const takes = dice.between(network.delay[0], network.delay[1])
+      if (dice.chance(network.straggle)) this.#arriveAt(world.now + takes + dice.between(0, network.straggleMax), link, message)
+      else {
+        const at = Math.max(world.now + takes, this.#lastAt.get(link) ?? 0)
+        this.#lastAt.set(link, at)
+        this.#arriveAt(at, link, message)
+      }
+    }
+  }
+
+  told({ id }: TimedServer, { refused, answer }: Pick<Output, 'refused' | 'answer' | 'unanswered'>): void {
+    if (!this.#areRepeated) for (const { session } of refused) this.#refuse(session)
+    for (const { id: read, index } of answer) {
+      this.answered++
+      const floor = this.#asked.get(`${id} ${read}`)!
+      if (index < floor) this.world.fail('reads see what was agreed', `${id} reads at ${index}, and ${floor} was committed when it asked`)
+    }
+  }
+
+  #refuse(session: string): void {
+    this.#refused.add(session)
+    if (this.#committed.has(session)) this.world.fail('one outcome a proposal', `${session} was committed, then refused`)
+  }
+
+  #arriveAt(at: Millis, link: string, message: Message): void {
+    this.world.at(at, () => {
+      if (!this.cuts.has(link)) this.#byId.get(message.to)!.deliver({ type: 'message', message: decoded(message) })
+    })
+  }
+
+  #onCommit({ index, body }: Entry): void {
+    if (body.type !== 'command') return
+    const { session } = body.command.header
+    this.#committed.add(session)
+    if (!this.#proposed.has(session)) this.world.fail('nothing from nowhere', `${session} at ${index}`)
+    if (this.#refused.has(session)) this.world.fail('one outcome a proposal', `${session} was refused, then committed`)
+  }
+}
+
+export function memberOf(node: NodeId): Member {
+  return { node, machine: node, levels: { min: 1, max: 1 }, votes: true }
+}
+
+/** Copies the message, so that no two nodes share objects. */
+function decoded(message: Message): Message {
+  if (message.type === 'AppendEntries') {
+    return message.entries.length === 0 ? message : { ...message, entries: message.entries.map((entry) => ({ ...entry })) }
+  }
+  if (message.type !== 'Farewell' || message.append === null) return message
+  return { ...message, append: decoded(message.append) as typeof message.append }
+}

@@ -1,0 +1,101 @@
+/** The kind of world that a seed produces: chosen once for each run, as in whole worlds. */
+import type { Millis } from '../../../shared/host/ports.ts'
+import { LIMITS } from '../../../shared/limits.ts'
+import type { Settings } from '../../../shared/raft/node.ts'
+import type { Dice } from '../../../shared/sim/prng.ts'
+import { drawSettings, FAR, WINDOWS } from '../../../shared/sim/parameters.ts'
+
+export interface BareProfile {
+  readonly settings: Settings
+  /** The first `voters` servers found the cluster. The others may be added later. */
+  readonly servers: number
+  readonly voters: number
+  readonly network: {
+    readonly delay: readonly [Millis, Millis]
+    readonly loss: number
+    readonly duplicate: number
+    /** A straggling frame arrives up to `straggleMax` later, so that later ones overtake it. */
+    readonly straggle: number
+    readonly straggleMax: Millis
+  }
+  readonly disk: {
+    readonly save: readonly [Millis, Millis]
+    readonly slow: number
+    readonly slowMax: Millis
+    /** What happens to a write that a crash interrupts: it is lost, lands in time, or lands after the next start. */
+    readonly lost: number
+    readonly late: number
+  }
+  readonly clock: {
+    readonly drift: number
+    readonly rounding: Millis
+    /** How often a timer is late, and by how much. */
+    readonly late: number
+    readonly lateMax: Millis
+  }
+  /** A snapshot is taken after this many entries. */
+  readonly snapshotAfter: number
+  /** Inputs that arrive within this time share a turn. */
+  readonly gather: Millis
+  /** Faults happen only to leaders. */
+  readonly isAtLeaders: boolean
+  /** The mean time between faults. */
+  readonly faultEvery: Millis
+  readonly commandEvery: Millis
+  readonly readEvery: Millis
+  /** How often a leader is told that nobody does anything. */
+  readonly restEvery: Millis
+}
+
+export function drawBareProfile(dice: Dice): BareProfile {
+  const servers = dice.pick([1, 2, 3, 3, 3, 4, 5, 5, 6])
+  const save = dice.pick([0.3, 1, 4, 15])
+  const delay = dice.pick([0.3, 2, 10])
+  const isAtLeaders = dice.chance(0.3)
+  const drawn = drawSettings(dice, 0.3, 0.6)
+  const settings = { ...drawn, chunkBytes: dice.pick([5, 10, LIMITS.chunkBytes]), logTail: dice.pick([0, 2, 10]) }
+  const profile: BareProfile = {
+    // With small batches, leaders that crash one after the other produce the cases of Figures 7 and 8.
+    settings: isAtLeaders ? { ...settings, appendBytes: dice.pick([1, 200]), appendsInFlight: dice.pick([1, 2]) } : settings,
+    isAtLeaders,
+    servers,
+    voters: dice.chance(0.7) ? servers : 1 + dice.below(servers),
+    network: {
+      delay: [delay, delay * dice.pick([1.5, 4, 10])],
+      loss: dice.pick([0, 0, 0.01, 0.1, 0.3]),
+      duplicate: dice.pick([0, 0, 0.02, 0.2]),
+      straggle: dice.pick([0, 0, 0.02, 0.2]),
+      straggleMax: dice.pick([20, 300, 2_000]),
+    },
+    disk: {
+      save: [save, save * dice.pick([1.5, 5, 20])],
+      slow: dice.pick([0, 0, 0.01, 0.05]),
+      slowMax: dice.pick([100, 600]),
+      lost: 0.5,
+      late: 0.25,
+    },
+    clock: {
+      drift: dice.pick([0, 0.0001, 0.05]),
+      rounding: dice.pick([0, 0.1, 1]),
+      late: dice.pick([0, 0, 0.02, 0.2]),
+      lateMax: dice.pick([30, 200, 1_000]),
+    },
+    snapshotAfter: dice.pick([1, 10, 100, Infinity]),
+    gather: dice.pick([0, 0, 1, 8]),
+    faultEvery: dice.pick([50, 150, 400, 1_000]),
+    commandEvery: dice.pick([30, 100, 400]),
+    readEvery: dice.pick([20, 100, Infinity]),
+    restEvery: Infinity,
+  }
+  // Newer settings are drawn last, so that old seeds still produce the same worlds.
+  const [least, most] = profile.network.delay
+  const far = dice.chance(0.15) ? dice.pick([FAR / 2, FAR]) : 0
+  const windowMin = dice.pick(WINDOWS)
+  const restEvery = dice.pick([Infinity, 500, 50])
+  return {
+    ...profile,
+    restEvery,
+    settings: { ...profile.settings, windowMin },
+    network: { ...profile.network, delay: [least + far, most + far] },
+  }
+}

@@ -1,0 +1,3 @@
+import { swarm } from './full-stack.ts'
+
+swarm({ part: 1, of: 2 })

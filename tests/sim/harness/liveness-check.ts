@@ -1,0 +1,164 @@
+/** After the faults everything is healed, and all must agree within a limited time. */
+import type { Millis } from '../../../shared/host/ports.ts'
+import { configurationOf } from '../../../shared/raft/node.ts'
+import type { RaftNode } from '../../../shared/raft/node.ts'
+import { isMember } from '../../../shared/raft/quorum.ts'
+import type { Adversary } from './fault-injector.ts'
+import type { Cluster } from '../../../shared/sim/cluster.ts'
+import type { Dice } from '../../../shared/sim/prng.ts'
+import type { SimMachine } from '../../../shared/sim/machine.ts'
+
+const STEP: Millis = 50
+/** Enough for an election, a handshake, an adoption and slow disks, but not endless. */
+const SETTLE: Millis = 60_000
+/** Enough for a stopped page to be reloaded and connected, and for another copy of it to be detected. */
+const AFTER_COPIES: Millis = 5_000
+
+export async function demandAgreement(cluster: Cluster, adversary: Adversary): Promise<void> {
+  const { losses, machines } = cluster
+  cluster.calm()
+  if (cluster.copies.areLive) return demandToldCopies(cluster, adversary)
+  const enough = drawEnough(cluster)
+  if (enough.length < machines.length) {
+    adversary.spare(enough)
+    await demandProgress(cluster, adversary, enough, () => !losses.suit(enough, enough))
+  }
+  adversary.end()
+  await demandProgress(cluster, adversary, machines)
+  await demandEquality(cluster)
+}
+
+async function demandEquality(cluster: Cluster): Promise<void> {
+  const { world, oracle } = cluster
+  await waitFor(cluster, 'equal logs', () => haveEqualLogs(cluster))
+  if (world.violation !== null) return
+  const leaders = cluster.pages.flatMap(({ nodes }) => nodes).filter(({ role }) => role.name === 'leader')
+  if (leaders.length !== 1) world.fail('one leader', leaders.map(({ id }) => id).join())
+  for (const page of cluster.pages) oracle.checkView(page.name, page.life!.replica)
+  oracle.checkNothingLost()
+  demandLinearizable(cluster)
+}
+
+function demandLinearizable({ clients, oracle, world }: Cluster): void {
+  const unexplained = clients.history.check((id) => oracle.indexOf(id))
+  if (unexplained !== null) world.fail('linearizable', unexplained)
+}
+
+/**
+ * All can reach each other, so no node may run twice for long, and no retired node may run again. If a majority of the voters was never
+ * copied and no law of the whole cluster was broken, the other browsers must go on normally.
+ */
+async function demandToldCopies(cluster: Cluster, adversary: Adversary): Promise<void> {
+  const { copies, machines, oracle, world } = cluster
+  adversary.end()
+  await waitFor(cluster, 'every copy is told', () => copies.twice.length === 0)
+  const end = world.now + AFTER_COPIES
+  await waitFor(cluster, 'the told ones start anew', () => {
+    adversary.reloadStopped(cluster.pages)
+    return world.now >= end && copies.twice.length === 0
+  })
+  copies.check()
+  // A copy may lack entries that its original acked to this leader. It then waits for the next leader.
+  const others = machines.filter(({ index }) => !copies.concern(index))
+  await demandProgress(cluster, adversary, others, () => !copies.leaveAMajority)
+  if (!copies.leaveAMajority) return
+  for (const page of others.flatMap(({ pages }) => pages)) oracle.checkView(page.name, page.life!.replica)
+  demandLinearizable(cluster)
+}
+
+/** Everything that these browsers have pending must be agreed, and then one more command from each page, unless the page has to wait. */
+async function demandProgress(
+  cluster: Cluster,
+  adversary: Adversary,
+  machines: readonly SimMachine[],
+  mustWait: () => boolean = () => false,
+): Promise<void> {
+  const who = machines.length < cluster.machines.length ? `of browsers ${machines.map(({ index }) => index + 1).join()}` : 'of all'
+  await waitFor(cluster, `everybody ${who} is here and nothing is pending`, () => {
+    adversary.reloadStopped(machines.flatMap(({ pages }) => pages))
+    return isSettled(machines) || mustWait()
+  })
+  const pages = machines.flatMap((machine) => machine.pages)
+  for (const page of pages) cluster.clients.submit(page)
+  for (const page of pages) cluster.readers.read(page)
+  const areAnswered = (): boolean => pages.every((page) => !page.isAlive || cluster.readers.waiting(page) === 0)
+  await waitFor(cluster, `a command of every page ${who} is agreed`, () => {
+    // A page may learn only now that its build is too old.
+    adversary.reloadStopped(machines.flatMap(({ pages }) => pages))
+    return isSettled(machines) || mustWait()
+  })
+  await waitFor(cluster, `a read of every page ${who} is answered`, () => {
+    // Its command may have been agreed or returned before the page learned that.
+    adversary.reloadStopped(machines.flatMap(({ pages }) => pages))
+    return areAnswered() || mustWait()
+  })
+}
+
+/**
+ * A random set of browsers whose disks hold a majority of the voters in every configuration that may be in force among them. With the
+ * others away for ever, they must still make progress. All browsers if fewer are not enough.
+ */
+function drawEnough({ machines, losses, world }: Cluster): readonly SimMachine[] {
+  const enough: SimMachine[] = []
+  for (const machine of shuffled(machines, world.dice('spared'))) {
+    enough.push(machine)
+    if (losses.areEnough(enough)) break
+  }
+  return enough
+}
+
+function shuffled<T>(all: readonly T[], dice: Dice): readonly T[] {
+  return all
+    .map((one) => ({ one, at: dice.next() }))
+    .toSorted((a, b) => a.at - b.at)
+    .map(({ one }) => one)
+}
+
+async function waitFor(cluster: Cluster, what: string, isSo: () => boolean): Promise<void> {
+  const { world } = cluster
+  const end = world.now + SETTLE
+  while (world.violation === null && !isSo()) {
+    if (world.now >= end) return world.fail('progress once all is well', `never: ${what}\n${picture(cluster)}`)
+    await world.run(world.now + STEP)
+  }
+}
+
+/** Nothing is pending, and every outbox is empty or will be taken over. */
+function isSettled(machines: readonly SimMachine[]): boolean {
+  const pages = machines.flatMap((machine) => machine.pages)
+  return (
+    pages.every(({ life }) => life?.phase.at === 'here' && life.host.main !== null && life.proposals.count === 0) &&
+    machines.every(({ storage }) => storage.unsettled === 0)
+  )
+}
+
+/** Compares all running members. A removed node may not know of its removal yet. */
+function haveEqualLogs({ pages, laws, oracle }: Cluster): boolean {
+  const nodes = pages.flatMap((page) => page.nodes)
+  const leader = nodes.find(({ role }) => role.name === 'leader')
+  if (leader === undefined) return false
+  const isEqual = (node: RaftNode): boolean => node.commitIndex === laws.lastCommitted && node.log.lastIndex === leader.log.lastIndex
+  const inForce = configurationOf(leader)
+  const areMembersEqual = nodes.every((node) => !isMember(inForce, node.id) || isEqual(node))
+  return areMembersEqual && pages.every(({ life }) => life?.replica.lastApplied === oracle.lastApplied)
+}
+
+/** Describes the state of all machines for people. */
+function picture({ machines }: Cluster): string {
+  return machines
+    .flatMap(({ index, pages, storage }) => [
+      `machine ${index + 1} stores ${[...storage.journals.keys()].join()}`,
+      ...pages.map(({ name, life, nodes }) => {
+        const status = life?.status
+        const phase = life === null ? 'loading' : JSON.stringify(life.phase)
+        return `  ${name} ${phase} pending ${status?.pending} majority ${status?.majority} leader ${status?.leader} links ${status?.peers.length} ${nodes.map(describe).join('; ')}`
+      }),
+    ])
+    .join('\n')
+}
+
+function describe(node: RaftNode): string {
+  const { voters, learners } = configurationOf(node)
+  const members = [voters, learners].map((some) => some.map(({ node: id }) => id).join()).join(' / ')
+  return `${node.id} ${node.role.name} t${node.currentTerm} log ${node.log.lastIndex}@${node.log.lastTerm} commit ${node.commitIndex} {${members}}`
+}

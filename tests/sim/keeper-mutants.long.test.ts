@@ -1,0 +1,29 @@
+/** Mistakes planted in the rule who votes beside a keeper (A17). */
+import { describe, expect, test } from 'vitest'
+import { inFile } from '../mutants/mutant.ts'
+import type { Patch } from '../mutants/mutant.ts'
+import { searchKept } from './keeper.ts'
+
+/** The search begins at a seed that killed the mutant, and goes on if a change to the product has shifted the seeds. */
+const SEEDS = 150
+
+const besideKeeper = inFile('besideKeeper')
+
+describe('a list with a keeper', () => {
+  test.each<[string, number, Patch]>([
+    ['a hidden phone keeps its vote', 53, besideKeeper('(tab?.seen === true && isListUsed)', 'isListUsed')],
+    [
+      'a vote is taken although the other voter may be gone',
+      3,
+      besideKeeper('staying.includes(voter) ? -Infinity : reasonFor(scene, voter)', '-Infinity'),
+    ],
+    [
+      'the partner of a hidden phone loses its vote first',
+      27,
+      besideKeeper('others.filter((voter) => !staying.includes(voter))', 'others.toReversed()'),
+    ],
+  ])('is seen to wait where %s', async (_, first, ...patches) => {
+    const { broken } = await searchKept(patches, first, SEEDS, true)
+    expect(broken).toHaveLength(1)
+  })
+})

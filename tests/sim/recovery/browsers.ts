@@ -1,0 +1,272 @@
+/** Browsers whose list goes on in several clusters. Each cluster is checked by its own laws. */
+import type { NodeId } from '../../../shared/host/ports.ts'
+import { found } from '../../../shared/list-client/create-list.ts'
+import { conflictsIn } from '../../../shared/list-client/conflicts.ts'
+import type { AppliedCommand } from '../../../shared/list-client/list-replica.ts'
+import type { RaftNode } from '../../../shared/raft/node.ts'
+import { isMember } from '../../../shared/raft/quorum.ts'
+import type { ClusterId } from '../../../shared/wire/envelope.ts'
+import { decodeRecord } from '../../../shared/wire/journal-record.ts'
+import { Laws } from '../../../shared/sim/safety-checker.ts'
+import { SimMachine } from '../../../shared/sim/machine.ts'
+import { Network } from '../../../shared/sim/network.ts'
+import { overhear, type Station } from '../../../shared/sim/transport.ts'
+import { SimPage, ROOM, type PageOwner, type BrowserTab } from '../../../shared/sim/page.ts'
+import type { Profile } from '../../../shared/sim/parameters.ts'
+import type { Storage } from '../../../shared/sim/storage.ts'
+import type { World } from '../../../shared/sim/simulation.ts'
+import { Sights } from './visibility-checker.ts'
+import { Truth } from './edit-checker.ts'
+
+/** An id in the middle of the range, so that there are smaller and greater ones. */
+export const FIRST: ClusterId = `8${'0'.repeat(31)}`
+
+export class Browsers implements PageOwner {
+  readonly world: World
+  readonly profile: Profile
+  readonly settings: Profile['settings']
+  readonly network: Network
+  readonly dice
+  readonly truth = new Truth()
+  readonly sights = new Sights(this)
+  readonly machines: SimMachine[] = []
+  readonly transition = undefined
+  readonly goesOn = {
+    applied: (applied: AppliedCommand): void => this.truth.applied(applied),
+    united: (): void => void this.unions++,
+  }
+  /** This browser is lost as soon as another one has stored its next edit. It shows the edit as agreed, but nobody else learns that. */
+  doomed: SimMachine | null = null
+  readonly #laws = new Map<ClusterId, Laws>()
+  /** Clusters in which a disk forgot what it had stored. Raft promises nothing there. */
+  readonly #lawless = new Set<ClusterId>()
+  readonly #backups = new Map<SimMachine, Storage>()
+  restored = 0
+  unions = 0
+  /** Copies that tabs stored that were never admitted: they were lent (I9). */
+  borrowed = 0
+  readonly #clusterOf = new Map<NodeId, ClusterId>()
+
+  constructor(world: World, profile: Profile) {
+    this.world = world
+    this.profile = profile
+    this.settings = profile.settings
+    this.dice = { clock: world.dice('clock'), disk: world.dice('disk'), machines: world.dice('machines') }
+    this.network = new Network(
+      world,
+      () => this.profile.network,
+      (from, to, message) => this.#sent(from, to, message),
+    )
+  }
+
+  get pages(): readonly SimPage[] {
+    return this.machines.flatMap(({ pages }) => pages)
+  }
+
+  /** How many clusters there have been. */
+  get clusters(): number {
+    return new Set(this.#clusterOf.values()).size
+  }
+
+  newMachine(isGuest = false): SimMachine {
+    const clock = { rate: 1, rounding: 0, wallOffset: this.dice.machines.between(0, 1_000) }
+    const machine = new SimMachine(this.world, this.machines.length, clock, isGuest)
+    this.machines.push(machine)
+    return machine
+  }
+
+  /** People reload pages that ask for it. In the end they reload all that are older, too. Reloaded pages are of the current build. */
+  reloadAsked(areOlderToo = false): void {
+    for (const page of this.pages) {
+      const { seat, life } = page
+      const isTooOld = seat.isOlder === true && (areOlderToo || page.isTooOld || life?.host.refusedBy === 'protocol')
+      if (!isTooOld && life?.phase.at !== 'stopped') continue
+      // Nobody is quicker. Until then, the page stores why it stopped.
+      this.world.after(1_000, () => {
+        if (!page.isAlive) return
+        this.world.trace(page.name, 'is reloaded')
+        seat.isOlder = false
+        this.reload(page)
+      })
+    }
+  }
+
+  /** "New list", as the client does it. Then its page opens. */
+  async foundList(machine: SimMachine): Promise<void> {
+    const seat = machine.newTab(null)
+    const page = new SimPage(this, machine, seat)
+    const { disk, registry, clock, mintId } = page.options
+    const node = mintId()
+    this.world.answered()
+    const founded = await found(
+      disk,
+      { node, machine: machine.id, cluster: FIRST, nonce: mintId(), at: clock.wall() },
+      'the list',
+      mintId(),
+    )
+    if (!founded.ok) return this.foundList(machine)
+    await registry.putNode({ node, room: ROOM, lastTerm: 1, lastIndex: 3, incarnation: 1, retired: false })
+    page.crash()
+    founded.value.journal.close()
+    this.open(machine, seat)
+  }
+
+  open(machine: SimMachine, seat: BrowserTab = machine.newTab(null)): void {
+    if (seat.page !== null || (machine.isGuest && machine.pages.length > 0)) return
+    if (machine.isGuest) this.wipe(machine)
+    const page = new SimPage(this, machine, seat)
+    machine.keep(seat)
+    seat.page = page
+    this.world.trace(page.name, 'opens')
+    this.load(page)
+  }
+
+  protected load(page: SimPage): void {
+    page.open()
+  }
+
+  reload(page: SimPage): void {
+    const machine = this.machines[page.machine]!
+    page.crash()
+    this.open(machine, page.seat)
+  }
+
+  landed(place: string, number: number, record: Uint8Array, replaces: boolean): void {
+    const read = decodeRecord(number, record)
+    if (read.ok && (read.value.kind === 'birth' || read.value.kind === 'compacted' || read.value.kind === 'base')) {
+      const { cluster, node } = read.value
+      this.#clusterOf.set(node, cluster)
+      if (!this.#laws.has(cluster) && !this.#lawless.has(cluster)) {
+        const laws = new Laws(this.world, () => {})
+        this.#laws.set(cluster, laws)
+        if (read.value.kind === 'compacted') laws.begin(read.value.covered)
+      }
+      if (read.value.kind === 'compacted' && !isMember(read.value.covered.configuration.configuration, node)) this.borrowed++
+    }
+    this.#lawsOf(place)?.journals.landed(place, number, record, replaces)
+    const hasEdit = read.ok && read.value.kind === 'save' && read.value.entries.some(({ body }) => body.type === 'command')
+    const keeper = this.machines.find(({ storage }) => storage.journals.has(place))
+    if (hasEdit && this.doomed !== null && keeper !== this.doomed && keeper?.isGuest === false) this.#lose(this.doomed)
+  }
+
+  wipe(machine: SimMachine): void {
+    this.world.trace(`machine ${machine.index + 1}`, 'is wiped')
+    for (const page of machine.pages) page.crash()
+    this.hearListed(machine)
+    machine.wipe()
+  }
+
+  /** The browser deletes the databases of its nodes, and keeps the one of the origin. */
+  loseJournals(machine: SimMachine): void {
+    this.world.trace(`machine ${machine.index + 1}`, 'loses its journals')
+    for (const page of machine.pages) page.crash()
+    machine.storage.journals.clear()
+    this.sights.forget(machine.storage)
+  }
+
+  backUp(machine: SimMachine): void {
+    this.#backups.set(machine, machine.storage.copy(''))
+  }
+
+  /** A browser is restored from its backup, if it has one. */
+  restore(machine: SimMachine): void {
+    const backup = this.#backups.get(machine)
+    if (backup === undefined) return
+    this.world.trace(`machine ${machine.index + 1}`, 'is restored from a backup')
+    this.restored++
+    for (const page of machine.pages) page.crash()
+    this.hearListed(machine)
+    for (const storage of [machine.storage, backup]) this.distrust(storage)
+    machine.restore(backup.copy(''))
+  }
+
+  /** Somebody copies a profile, and both browsers go on. */
+  copy(machine: SimMachine): void {
+    if (machine.isGuest) return
+    this.restored++
+    this.distrust(machine.storage)
+    const twin = this.newMachine()
+    this.world.trace(`machine ${twin.index + 1}`, `is a copy of machine ${machine.index + 1}`)
+    twin.id = machine.id
+    twin.restore(machine.storage.copy(''))
+    this.open(twin)
+  }
+
+  isLawless(cluster: ClusterId): boolean {
+    return this.#lawless.has(cluster)
+  }
+
+  /** This storage may lose or repeat what it has promised, so the invariants of Raft no longer hold in the clusters of its nodes. */
+  protected distrust({ journals }: Storage): void {
+    for (const node of journals.keys()) this.#forgetLaws(this.#clusterOf.get(node))
+  }
+
+  #forgetLaws(cluster: ClusterId | undefined): void {
+    if (cluster === undefined) return
+    this.#laws.delete(cluster)
+    this.#lawless.add(cluster)
+  }
+
+  /** Notes what this browser and its list keep for somebody to decide. It may be lost before it could show them. */
+  hearListed({ storage, pages }: SimMachine): void {
+    for (const { life } of pages) this.truth.list(life?.replica.conflicts.open ?? [])
+    this.truth.list(conflictsIn([...storage.nodes.values()].map((record) => ({ ...record, isIn: true }))))
+  }
+
+  #lose(machine: SimMachine): void {
+    this.doomed = null
+    const isMuted = (from: Station): boolean => from.machine === machine.index
+    this.network.block(isMuted)
+    this.world.after(100, () => {
+      this.wipe(machine)
+      this.network.free(isMuted)
+    })
+  }
+
+  retired(page: SimPage, node: NodeId): void {
+    // The others may have seen a newer start of it.
+    if (this.restored > 0) return
+    this.world.fail('no node is retired', `${page.name} gave up ${node}: ${JSON.stringify(page.life?.phase)}`)
+  }
+
+  stopped(page: SimPage, node: NodeId): void {
+    this.world.after(1, () => {
+      const phase = page.life?.phase
+      if (phase?.at !== 'stopped') return
+      const { why } = phase
+      if (this.restored > 0 && why.why === 'copied') return
+      this.world.fail('no page stops', `${page.name} stopped ${node}: ${why.why === 'broken' ? String(why.error) : JSON.stringify(why)}`)
+    })
+  }
+
+  kept(): void {}
+
+  settled(): void {}
+
+  changed(page: SimPage, nodes: readonly RaftNode[]): void {
+    for (const [cluster, laws] of this.#laws) {
+      const those = nodes.filter(({ id }) => this.#clusterOf.get(id) === cluster)
+      laws.look(page, those)
+    }
+    this.sights.look()
+  }
+
+  died(page: SimPage): void {
+    this.world.trace(page.name, 'is gone')
+    for (const laws of this.#laws.values()) laws.forget(page)
+  }
+
+  crashAtSave(): void {}
+
+  #lawsOf(node: NodeId): Laws | undefined {
+    return this.#laws.get(this.#clusterOf.get(node) ?? '')
+  }
+
+  #sent(from: Station, to: Station, bytes: Uint8Array): void {
+    for (const message of overhear(bytes)) {
+      this.#lawsOf(message.from)?.sent(message)
+      if (this.world.isTracing && message.type !== 'AppendEntries' && message.type !== 'AppendEntriesReply')
+        this.world.trace(from.name, `-> ${to.name} ${message.type} of ${message.from} to ${message.to} t${message.term}`)
+    }
+  }
+}

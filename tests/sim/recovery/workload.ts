@@ -1,0 +1,102 @@
+/** What people do to the list in these worlds: the commands that the page would send for it. */
+import { ListLives } from '../../../shared/list-client/list-client.ts'
+import { underWay } from '../../../shared/list-client/pending-commands.ts'
+import { CONDITION_LEVEL, TAKE_LEVEL } from '../../../shared/limits.ts'
+import { commandId, END, forLevel } from '../../../shared/list/commands.ts'
+import type { Command, CommandId } from '../../../shared/list/commands.ts'
+import { conditionOf } from '../../../shared/list/conditions.ts'
+import type { Item, List } from '../../../shared/list/list.ts'
+import { overlay } from '../../../shared/list/optimistic.ts'
+import { inverse } from '../../../shared/list/undo.ts'
+import { packCommand } from '../../../shared/wire/commands.ts'
+import type { Dice } from '../../../shared/sim/prng.ts'
+import type { SimPage } from '../../../shared/sim/page.ts'
+import type { Browsers } from './browsers.ts'
+
+/** The undo and redo of one page, the newest last. */
+interface Steps {
+  readonly undo: Command[]
+  readonly redo: Command[]
+}
+
+const stepsOf = new WeakMap<SimPage, Steps>()
+
+/** Somebody changes something in this page, or undoes or redoes the last change. */
+export function edit(fleet: Browsers, page: SimPage, dice: Dice, text: string): void {
+  page.deliver(() => {
+    const { life } = page
+    if (life === null || life.host.main === null) return
+    const { level } = life.replica
+    const seen = overlay(level, life.replica.agreed, underWay(life)).list
+    const steps = stepsOf.get(page) ?? { undo: [], redo: [] }
+    stepsOf.set(page, steps)
+    const wish = dice.below(12)
+    const back = wish === 0 ? steps.undo.pop() : wish === 1 ? steps.redo.pop() : undefined
+    const command = forLevel(level, back ?? withCondition(drawn(seen, level, dice, text), seen, life.replica.levels.max))
+    const undo = inverse(seen, command, submit(fleet, page, life, command))
+    if (undo !== null) (back !== undefined && wish === 0 ? steps.redo : steps.undo).push(undo)
+    if (back === undefined) steps.redo.length = 0
+  })
+}
+
+function submit({ truth, world }: Browsers, page: SimPage, life: NonNullable<SimPage['life']>, command: Command): CommandId {
+  const { replica, proposals } = life
+  const id = commandId(proposals.session, proposals.nextSeq)
+  truth.given(id, command, { page: page.tab, replica })
+  if (world.isTracing) world.trace(page.name, `gives ${id} ${JSON.stringify(command)}`)
+  void life.submit(packCommand(forLevel(replica.level, { ...command, at: Math.floor(world.now / 60_000) })))
+  return id
+}
+
+function drawn(seen: List, level: number, dice: Dice, text: string): Command {
+  const { items, name } = seen.view()
+  const kind = dice.below(level < TAKE_LEVEL ? 24 : 28)
+  if (kind === 0) return { type: 'rename', name: `${name.split(' ')[0]} ${text}` }
+  const deleted = [...seen.tombstones]
+  if (kind === 1 && deleted.length > 0) return { type: 'restore', id: dice.pick(deleted) }
+  const item = items.length === 0 ? null : dice.pick(items)
+  if (item === null || kind < 10) return { type: 'add', after: dice.pick([END, null, item?.id ?? null]), text }
+  return changeOf(item, kind, dice.pick(items), text)
+}
+
+/** The page deletes an item that is done only if it still is, with the same text (C30). */
+function withCondition(command: Command, seen: List, buildLevel: number): Command {
+  const item = command.type === 'delete' ? seen.order.find(command.id)?.item : undefined
+  return item?.done === true && buildLevel >= CONDITION_LEVEL ? { ...command, if: [conditionOf(item)] } : command
+}
+
+function changeOf(item: Item, kind: number, other: Item, text: string): Command {
+  const { id, revision, done, holder = null } = item
+  if (kind < 15) return { type: 'edit', id, revision, was: item.text, text }
+  if (kind < 18) return { type: 'check', id, done: !done }
+  if (kind < 21) return { type: 'delete', id }
+  if (kind < 24) return { type: 'move', id, after: other.id }
+  return { type: 'take', id, taken: holder === null || kind < 26, from: holder }
+}
+
+/** Somebody reads about a conflict, and uses the other version or keeps the current one. */
+export function decide(fleet: Browsers, page: SimPage, dice: Dice): void {
+  page.deliver(() => {
+    const { life } = page
+    if (!(life instanceof ListLives) || life.conflicts.length === 0 || life.host.main === null) return
+    const conflict = dice.pick(life.conflicts)
+    fleet.truth.list([conflict])
+    const isUsed = dice.chance(0.5)
+    for (const wanted of isUsed ? conflict.use : []) {
+      const { replica } = life
+      const item = wanted.type === 'edit' ? replica.agreed.order.find(wanted.id)?.item : undefined
+      const newest = wanted.type !== 'edit' || item === undefined ? wanted : { ...wanted, revision: item.revision, was: item.text }
+      submit(fleet, page, life, newest)
+    }
+    void life.decide(conflict.id, isUsed)
+  })
+}
+
+/** A person decides to go on without the others, if the page offers it. */
+export function goOn({ world }: Browsers, page: SimPage): void {
+  page.deliver(() => {
+    if (!(page.life instanceof ListLives) || !page.life.canGoOn) return
+    world.trace(page.name, 'goes on without the others')
+    void page.life.goOn()
+  })
+}

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { runSeeds, violationsIn } from './restore.ts'
+import { COUNTS } from './full-stack.ts'
+
+const SEEDS = COUNTS.recovery
+
+test('G10 to G13, K12, K20: after faults of storage, Keep and Stop, members have the same state and no agreed edit is lost silently', async () => {
+  const results = await runSeeds(1, SEEDS)
+  const total = (what: 'survivors' | 'restored' | 'clusters'): number => results.reduce((sum, result) => sum + result[what], 0)
+  expect(violationsIn(results)).toEqual([])
+  expect(total('survivors')).toBeGreaterThan(5 * SEEDS)
+  expect(total('restored')).toBeGreaterThan(SEEDS / 2)
+  expect(total('clusters')).toBeGreaterThan(SEEDS)
+})

@@ -1,0 +1,98 @@
+/** Connects a page's `KeepRequests` to the simulated servers, in place of its signaling client. */
+import type { MachineId, NodeId } from '../../../shared/host/ports.ts'
+import { decideOn } from '../../../shared/keeper/decision.ts'
+import { KeepRequests, type RememberedStop } from '../../../shared/keeper/keep-requests.ts'
+import type { ListLives } from '../../../shared/list-client/list-client.ts'
+import { configurationOf } from '../../../shared/raft/node.ts'
+import { membersOf } from '../../../shared/raft/quorum.ts'
+import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../../shared/signaling.ts'
+import type { SimPage } from '../../../shared/sim/page.ts'
+import type { World } from '../../../shared/sim/simulation.ts'
+import type { SimKeeper } from './keeper.ts'
+
+interface Servers {
+  readonly world: World
+  readonly keepers: readonly SimKeeper[]
+  readonly serverIds: ReadonlySet<MachineId>
+  reaches(from: number, to: number): boolean
+}
+
+export class KeepClient {
+  keepStatus: KeepStatus = {}
+  readonly #deployment: Servers
+  readonly #page: SimPage
+  readonly #life: ListLives
+  readonly #requests: KeepRequests
+  #server: SimKeeper | null = null
+
+  constructor(deployment: Servers, page: SimPage, life: ListLives) {
+    this.#deployment = deployment
+    this.#page = page
+    this.#life = life
+    const { clock, storage } = page
+    const stop = {
+      get value(): RememberedStop | null {
+        return storage.stop
+      },
+      set value(value) {
+        storage.stop = value
+      },
+    }
+    this.#requests = new KeepRequests({ clock, life, server: this, secret: '', stop })
+  }
+
+  /** The user presses Stop if the server keeps the list, and otherwise Keep. With `isKeepOnly`, never Stop. */
+  press(isKeepOnly: boolean): void {
+    this.#page.deliver(() => {
+      const { keeps } = this.keepStatus
+      if (this.#server === null || (keeps === true && isKeepOnly)) return
+      const { routes } = this.#life.host
+      this.#deployment.world.trace(this.#page.name, keeps === true ? 'presses Stop' : 'presses Keep')
+      const nodes = this.#keeperNodes()
+      void (keeps === true ? this.#requests.stop(nodes) : this.#requests.keep(nodes.filter((node) => routes.tabOf(node) === null)))
+    })
+  }
+
+  keep(request: KeepRequest): Promise<SignalingRefusal | null> {
+    const { world } = this.#deployment
+    const server = this.#server
+    return new Promise((resolve) => {
+      const answer = (refusal: SignalingRefusal | null): void => this.#page.answer(() => resolve(refusal))
+      const handle = (): void => {
+        if (server?.isRunning !== true) return answer('not-stored')
+        if (!server.isReady) return void world.after(50, handle)
+        const decision = decideOn(request, server.decision, this.#page.clock.wall())
+        if (decision !== null) server.apply(decision)
+        this.tick()
+        answerWhenDone()
+      }
+      const answerWhenDone = (): void => {
+        if (server!.isReady) answer(null)
+        else if (server!.isRunning) world.after(50, answerWhenDone)
+        else answer('not-stored')
+      }
+      world.after(10, handle)
+    })
+  }
+
+  /** Connects to a server if necessary, and passes on what it has decided. */
+  tick(): void {
+    const page = this.#page
+    const before = this.#server
+    const reachable = this.#deployment.keepers.filter(
+      ({ isRunning, machine }) => isRunning && this.#deployment.reaches(page.machine, machine.index),
+    )
+    const server = reachable.find((one) => one === before) ?? reachable[page.machine % reachable.length] ?? null
+    if (page.isFrozen || !page.isAlive) return
+    this.#server = server
+    if (server === null || (server === before && server.decision?.at === this.keepStatus.decidedAt)) return
+    this.keepStatus = { keeps: server.keeps, ...(server.decision !== null && { decidedAt: server.decision.at }) }
+    page.deliver(() => this.#requests.update())
+  }
+
+  #keeperNodes(): readonly NodeId[] {
+    const { main } = this.#life.host
+    const members = main === null ? [] : membersOf(configurationOf(main))
+    return members.filter(({ machine }) => this.#deployment.serverIds.has(machine)).map(({ node }) => node)
+  }
+}

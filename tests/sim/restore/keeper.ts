@@ -1,0 +1,159 @@
+/**
+ * A server that can keep the list. Its member is a page without a user, supervised by the product's code (`shared/keeper`). Only what
+ * `server/keeper` adds to that is modelled here: when the list is opened, closed and deleted.
+ */
+import type { Millis } from '../../../shared/host/ports.ts'
+import { isNewer, type KeepDecision } from '../../../shared/keeper/decision.ts'
+import { HAND_OVER_WITHIN, HeadlessMember, STOP_WITHIN, type ReasonToClose } from '../../../shared/keeper/headless-member.ts'
+import { ListRepair } from '../../../shared/keeper/list-repair.ts'
+import type { ListLives } from '../../../shared/list-client/list-client.ts'
+import type { CheckedBrowsers } from '../checkers/checked-browsers.ts'
+import type { SimMachine } from '../../../shared/sim/machine.ts'
+import type { SimPage } from '../../../shared/sim/page.ts'
+
+interface Surroundings extends Pick<CheckedBrowsers, 'world' | 'tabs' | 'open'> {
+  deleteList(machine: SimMachine): void
+}
+
+const CLOSE_AFTER: Millis = 60_000
+const RETRY_AFTER: Millis = 2_000
+
+export class SimKeeper {
+  readonly machine: SimMachine
+  readonly name: string
+  isRunning = true
+  readonly #deployment: Surroundings
+  #member: HeadlessMember<ListLives> | null = null
+  #repair: ListRepair | null = null
+  /** When a tab was last in the room. */
+  #usedAt: Millis = 0
+  /** Called once the member that is being closed has left. */
+  #onClosed: (() => void) | null = null
+  /** A tab has refused the last member as a clone. */
+  #wasRestored = false
+
+  constructor(deployment: Surroundings, machine: SimMachine) {
+    this.#deployment = deployment
+    this.machine = machine
+    this.name = `server ${machine.index + 1}`
+    machine.newTab(null)
+  }
+
+  get decision(): KeepDecision | null {
+    return this.machine.storage.decision
+  }
+
+  get keeps(): boolean {
+    return this.decision?.on === true
+  }
+
+  /** False while the member is being closed. Requests wait for that. */
+  get isReady(): boolean {
+    return this.isRunning && this.#onClosed === null
+  }
+
+  get #page(): SimPage | null {
+    return this.machine.pages[0] ?? null
+  }
+
+  /** Stores a decision of a tab or of the other server if it is newer, and carries it out. */
+  apply(decision: KeepDecision): void {
+    if (!this.isReady || !isNewer(decision, this.decision)) return
+    this.#deployment.world.trace(this.name, decision.on ? 'keeps the list' : 'stops keeping the list')
+    this.machine.storage.decision = decision
+    if (decision.on) this.open()
+    else this.#close(STOP_WITHIN, () => this.#deployment.deleteList(this.machine))
+  }
+
+  /** A tab has entered the room. */
+  open(): void {
+    if (!this.isReady || !this.keeps || this.#page !== null) return
+    const seat = this.machine.tabs[0]!
+    seat.isHidden = false
+    this.#member = null
+    this.#usedAt = this.#deployment.world.now
+    this.#deployment.open(this.machine, seat)
+  }
+
+  /** Loads the list in this page, as `serveList` does. */
+  load(page: SimPage, open: (changed: () => void) => Promise<ListLives>): void {
+    const { world } = this.#deployment
+    const reports = { report: (_: string, why: string) => world.trace(this.name, `reports that ${why}`), resolve() {} }
+    const repair = new ListRepair(page.options, reports, page.options.room)
+    this.#repair = repair
+    page.load(
+      (changed) => repair.inspect().then(() => open(changed)),
+      (life) => this.#supervise(page, life),
+    )
+  }
+
+  #supervise(page: SimPage, life: ListLives): void {
+    page.life = life
+    this.#member = new HeadlessMember(life, {
+      clock: page.clock,
+      beginLeaving: () => void (page.seat.isHidden = true),
+      leave: () => this.#left(page),
+      inTrouble: (trouble) => this.#deployment.world.after(0, () => this.#giveUp(page, trouble)),
+    })
+    this.#member.update()
+    if (this.#wasRestored) this.#member.goOn()
+    this.#wasRestored = false
+  }
+
+  /** Call whenever the member may have changed. */
+  update(): void {
+    const [member, page] = [this.#member, this.#page]
+    if (member === null) return
+    member.update()
+    void Promise.resolve().then(() => page?.isAlive === true && this.#repair?.update(member))
+  }
+
+  shutDown(isGraceful: boolean, onStopped: () => void): void {
+    if (!this.isRunning) return
+    this.#deployment.world.trace(this.name, isGraceful ? 'shuts down' : 'is killed')
+    this.isRunning = this.#wasRestored = false
+    if (isGraceful && this.#onClosed === null) return this.#close(HAND_OVER_WITHIN, onStopped)
+    this.#onClosed = null
+    this.#page?.crash()
+    onStopped()
+  }
+
+  start(): void {
+    if (this.isRunning) return
+    this.#deployment.world.trace(this.name, 'starts')
+    this.isRunning = true
+    this.machine.tabs[0]!.remembered = null
+    if (!this.keeps && this.machine.storage.journals.size > 0) this.#deployment.deleteList(this.machine)
+    if (this.#deployment.tabs.length > 0) this.open()
+  }
+
+  tick(): void {
+    const { world, tabs } = this.#deployment
+    if (tabs.length > 0) this.#usedAt = world.now
+    if (this.isReady && world.now - this.#usedAt >= CLOSE_AFTER) this.#page?.leave()
+  }
+
+  #giveUp(page: SimPage, trouble: ReasonToClose): void {
+    if (!page.isAlive) return
+    this.#deployment.world.trace(this.name, `closes the list: ${trouble}`)
+    this.#wasRestored = trouble === 'copied'
+    this.#left(page)
+    this.#deployment.world.after(this.#wasRestored ? 50 : RETRY_AFTER, () => this.open())
+  }
+
+  #close(timeout: Millis, onClosed: () => void): void {
+    const [page, member] = [this.#page, this.#member]
+    if (page === null) return onClosed()
+    this.#onClosed = onClosed
+    if (member === null) this.#left(page)
+    else page.deliver(() => void member.close(timeout))
+  }
+
+  #left(page: SimPage): void {
+    if (!page.isAlive) return
+    const onClosed = this.#onClosed
+    this.#onClosed = null
+    page.leave()
+    onClosed?.()
+  }
+}

@@ -1,0 +1,42 @@
+/** What one recovery simulation consists of. Each has only some kinds of fault, so that rare orders of them come up. */
+import type { Dice } from '../../../shared/sim/prng.ts'
+
+const FAULTS = [
+  'restore server',
+  'empty server',
+  'damage server',
+  'restart server',
+  'restore browser',
+  'empty browser',
+  'fresh copy',
+  'keep and stop',
+  'partition',
+] as const
+type Fault = (typeof FAULTS)[number]
+
+export interface Scenario {
+  readonly servers: number
+  readonly faults: readonly Fault[]
+  /** False: users open the list one after the other, and never meet before the end. */
+  readonly usersMeet: boolean
+  /** Otherwise a user presses Keep at some later time. */
+  readonly isKeptAtOnce: boolean
+  /** The probability that a user who is offered "Go on without it" presses it before the next edit. */
+  readonly impatience: number
+  readonly hasGuests: boolean
+}
+
+export function drawScenario(dice: Dice): Scenario {
+  const servers = dice.pick([0, 1, 1, 1, 2])
+  const possible = FAULTS.filter((fault) => servers > 0 || !/server|keep/.test(fault))
+  const restore = servers > 0 ? 'restore server' : 'restore browser'
+  const certain = dice.pick([restore, restore, 'partition', dice.pick(possible)])
+  return {
+    servers,
+    faults: possible.filter((fault) => fault === certain || dice.chance(0.25)),
+    usersMeet: dice.chance(0.4),
+    isKeptAtOnce: dice.chance(0.6),
+    impatience: dice.pick([0, 0.3, 1, 1]),
+    hasGuests: dice.chance(0.15),
+  }
+}

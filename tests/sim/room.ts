@@ -1,0 +1,40 @@
+/** Worlds with a room in which people count. */
+import type * as Recovery from './room/recovery-run.ts'
+import type * as Counted from './room/run.ts'
+import type { Patch } from '../mutants/mutant.ts'
+import { plantIn } from '../mutants/inject.ts'
+
+/** Looks at `count` seeds, from `first` on. With `isFirstEnough`, stops at the first broken law. */
+export async function searchCounted(
+  patches: readonly Patch[],
+  first: number,
+  count: number,
+  isFirstEnough = false,
+): Promise<{ readonly broken: readonly string[]; readonly answered: number }> {
+  const { runCountedSeed } = await plantIn<typeof Counted>('tests/sim/room/run.ts', patches)
+  const broken: string[] = []
+  let answered = 0
+  for (let seed = first; seed < first + count; seed++) {
+    const verdict = await runCountedSeed({ seed })
+    answered += verdict.answered
+    if (verdict.violation !== null) broken.push(`seed ${seed}: ${verdict.violation.law}: ${verdict.violation.detail}`)
+    if (isFirstEnough && broken.length > 0) break
+  }
+  return { broken, answered }
+}
+
+/** Runs the recovery simulation of rooms for `count` seeds from `first` on. With patches, it stops at the first violation. */
+export async function searchRecovery(
+  patches: readonly Patch[],
+  first: number,
+  count: number,
+): Promise<readonly Recovery.RoomRecoveryResult[]> {
+  const { runRoomRecoverySeed } = await plantIn<typeof Recovery>('tests/sim/room/recovery-run.ts', patches)
+  const results: Recovery.RoomRecoveryResult[] = []
+  for (let seed = first; seed < first + count; seed++) {
+    const result = await runRoomRecoverySeed({ seed })
+    results.push(result)
+    if (patches.length > 0 && result.violation !== null) break
+  }
+  return results
+}

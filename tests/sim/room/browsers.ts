@@ -1,0 +1,134 @@
+/** Browsers with a room whose only command counts. While there is one history, each number may be given once (O1). */
+import { Lives } from '../../../shared/recovery/cluster-client.ts'
+import { isLed } from '../../../shared/host/hosted-nodes.ts'
+import type { Millis, NodeId } from '../../../shared/host/ports.ts'
+import { beginWith, storeFounder } from '../../../shared/supervisor/create-node.ts'
+import type { RaftNode } from '../../../shared/raft/node.ts'
+import { replicationOf, RoomReplica, type Rules } from '../../../shared/room/room-replica.ts'
+import type { RoomAnswer } from '../../../shared/room/payload.ts'
+import { roomKind } from '../../../shared/room/recovery-strategy.ts'
+import type { SimMachine } from '../../../shared/sim/machine.ts'
+import { SimPage } from '../../../shared/sim/page.ts'
+import { Browsers, FIRST } from '../recovery/browsers.ts'
+import { addCommand, COMMANDS, counterOf, START } from './counter.ts'
+import { CommandChecker, DivergenceChecker, type ActiveMember } from './invariants.ts'
+
+export const UNIQUE_ANSWERS = 'no two answers are the same number'
+
+const COMPARE_EVERY: Millis = 250
+/** A page gives no more commands while this many wait. */
+const WAITING_MAX = 20
+
+export class Hall extends Browsers {
+  readonly answers = new Set<unknown>()
+  readonly commands = new CommandChecker(this.world, this.machines, () => this.#replicaWith(() => 0))
+  readonly #divergence = new DivergenceChecker(this.world)
+  readonly #lives = new WeakMap<SimPage, Lives<RoomAnswer, RoomReplica>>()
+  /** The commands whose callers are still waiting. */
+  readonly #unanswered = new Map<string, SimPage>()
+  #given = 0
+
+  async foundRoom(machine: SimMachine): Promise<void> {
+    const seat = machine.newTab(null)
+    const page = new SimPage(this, machine, seat)
+    const { disk, clock } = page.options
+    const state = this.#replicaWith(() => clock.wall())
+    state.begin(START, Math.round(clock.wall()))
+    this.world.answered()
+    await storeFounder(page.options, { cluster: FIRST }, (minting) => beginWith(disk, minting, state))
+    page.crash()
+    this.open(machine, seat)
+    this.#compareStates()
+  }
+
+  /** Somebody gives the command in this page. */
+  add(page: SimPage): void {
+    page.deliver(() => {
+      const life = this.lifeOf(page)
+      if (life === null || life.proposals.count >= WAITING_MAX) return
+      const id = `c${++this.#given}`
+      this.world.trace(page.name, `gives ${id} as ${life.proposals.session}.${life.proposals.nextSeq}`)
+      this.#unanswered.set(id, page)
+      void life.submit(addCommand(id)).then((answer) => this.#answered(page, id, answer))
+    })
+  }
+
+  /** The app calls `goOn` in this page. */
+  forceNewCluster(page: SimPage): void {
+    page.deliver(() => {
+      const life = this.lifeOf(page)
+      if (life?.canGoOn !== true) return
+      this.world.trace(page.name, 'forces a new cluster')
+      void life.goOn()
+    })
+  }
+
+  lifeOf(page: SimPage): Lives<RoomAnswer, RoomReplica> | null {
+    return this.#lives.get(page) ?? null
+  }
+
+  /** The commands of open pages that have no answer yet. */
+  get unanswered(): readonly string[] {
+    return [...this.#unanswered].filter(([, page]) => page.isAlive).map(([id]) => id)
+  }
+
+  /** What each page shows. */
+  get counts(): readonly number[] {
+    return this.pages.map((page) => counterOf(this.lifeOf(page)?.replica).count)
+  }
+
+  override changed(page: SimPage, nodes: readonly RaftNode[]): void {
+    super.changed(page, nodes)
+    this.commands.handleState(page, counterOf(this.lifeOf(page)?.replica))
+  }
+
+  override died(page: SimPage): void {
+    super.died(page)
+    this.commands.handlePageGone(page)
+  }
+
+  override stopped(page: SimPage, node: NodeId): void {
+    this.world.after(1, () => {
+      const phase = this.lifeOf(page)?.phase
+      if (phase?.at !== 'stopped' || (this.restored > 0 && phase.why.why === 'copied')) return
+      this.world.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
+    })
+  }
+
+  protected override load(page: SimPage): void {
+    const [replication, rules] = [this.#replication, rulesWith(() => page.clock.wall())]
+    page.load(
+      (changed) => new Lives({ ...page.options, replication }, roomKind(replication, rules, page.name), { changed }).begin(),
+      (life) => this.#lives.set(page, life),
+    )
+  }
+
+  #compareStates(): void {
+    const members = this.pages.flatMap((page): readonly ActiveMember[] => {
+      const life = this.lifeOf(page)
+      if (life === null || life.isMoving || page.isFrozen) return []
+      const { cluster, main, routes } = life.host
+      return [{ page, cluster, replica: life.replica, peers: routes.peers.map(({ tab }) => tab), hasLeader: isLed(main) }]
+    })
+    this.#divergence.check(members, this.restored > 0)
+    this.world.after(COMPARE_EVERY, () => this.#compareStates())
+  }
+
+  #answered(page: SimPage, id: string, [isRefused, answer]: RoomAnswer): void {
+    this.#unanswered.delete(id)
+    if (isRefused === 1) return
+    if (this.answers.has(answer)) this.world.fail(UNIQUE_ANSWERS, `${page.name} was given ${String(answer)}, too`)
+    this.answers.add(answer)
+  }
+
+  get #replication(): ReturnType<typeof replicationOf> {
+    const { checksumEvery, sessions } = this.profile
+    return replicationOf(1, { checksumEvery, sessions })
+  }
+
+  #replicaWith(wall: Rules['wall']): RoomReplica {
+    return new RoomReplica(this.#replication, rulesWith(wall))
+  }
+}
+
+const rulesWith = (wall: Rules['wall']): Rules => ({ version: 1, commands: COMMANDS, wall })

@@ -1,0 +1,136 @@
+/** The two invariants of every room simulation: members do not diverge, and no agreed command is lost or run twice. */
+import type { Millis } from '../../../shared/host/ports.ts'
+import { afterLog, agreedLog, storedLog, type KeptLog } from '../../../shared/supervisor/stored-log.ts'
+import type { RoomReplica } from '../../../shared/room/room-replica.ts'
+import { replay, type Replayed } from '../../../shared/wire/journal-replay.ts'
+import type { SimMachine } from '../../../shared/sim/machine.ts'
+import type { SimPage } from '../../../shared/sim/page.ts'
+import type { World } from '../../../shared/sim/simulation.ts'
+import { counterOf, type Counter } from './counter.ts'
+
+const SAME_STATE = 'connected members that have applied the same index have the same state'
+export const NONE_LOST = 'every agreed command that a member still has is run in the final state'
+const RUN_ONCE = 'no command is run twice in one state'
+
+/** How long connected members may differ after a restore. A leader has to be elected and reach them first. */
+const DETECTED_WITHIN: Millis = 10_000
+
+/** A page that is running and not switching to another cluster. */
+export interface ActiveMember {
+  readonly page: SimPage
+  readonly cluster: string | null
+  readonly replica: RoomReplica
+  readonly peers: readonly string[]
+  readonly hasLeader: boolean
+}
+
+export class DivergenceChecker {
+  readonly #world: World
+  #differsSince: ReadonlyMap<string, Millis> = new Map()
+
+  constructor(world: World) {
+    this.#world = world
+  }
+
+  /** Call repeatedly. `wasRestored`: a disk went back in time, so two histories may exist until a leader compares them. */
+  check(members: readonly ActiveMember[], wasRestored: boolean): void {
+    const { now } = this.#world
+    const differsSince = new Map<string, Millis>()
+    for (const [k, a] of members.entries()) {
+      for (const b of members.slice(k + 1)) {
+        if (!differ(a, b) || (wasRestored && !a.hasLeader && !b.hasLeader)) continue
+        const pair = `${a.page.tab} ${b.page.tab}`
+        const since = this.#differsSince.get(pair) ?? now
+        differsSince.set(pair, since)
+        if (!wasRestored || now - since >= DETECTED_WITHIN)
+          this.#world.fail(SAME_STATE, `${a.page.name} and ${b.page.name} differ at index ${a.replica.lastApplied}`)
+      }
+    }
+    this.#differsSince = differsSince
+  }
+}
+
+function differ(a: ActiveMember, b: ActiveMember): boolean {
+  const areComparable = a.cluster === b.cluster && a.peers.includes(b.page.tab) && a.replica.lastApplied === b.replica.lastApplied
+  return areComparable && JSON.stringify(counterOf(a.replica)) !== JSON.stringify(counterOf(b.replica))
+}
+
+/**
+ * A command is owed from the moment that a page shows it as agreed. It is excused only if a fault destroys its last copy, so a copy that
+ * the code under test discards stays owed.
+ */
+export class CommandChecker {
+  readonly #world: World
+  readonly #machines: readonly SimMachine[]
+  readonly #empty: () => RoomReplica
+  readonly #agreed = new Set<string>()
+  readonly #excused = new Set<string>()
+  /** What each open page has in memory. For a guest that is everything it has ever shown, because it stores nothing. */
+  readonly #inMemory = new Map<SimPage, { readonly state: Readonly<Counter>; readonly ids: Set<string> }>()
+
+  constructor(world: World, machines: readonly SimMachine[], empty: () => RoomReplica) {
+    this.#world = world
+    this.#machines = machines
+    this.#empty = empty
+  }
+
+  get owed(): readonly string[] {
+    return [...this.#agreed].filter((id) => !this.#excused.has(id))
+  }
+
+  handleState(page: SimPage, state: Readonly<Counter>): void {
+    const before = this.#inMemory.get(page)
+    if (before?.state === state) return
+    const ids = page.home.isGuest === true ? (before?.ids ?? new Set<string>()) : new Set<string>()
+    for (const [id, runs] of Object.entries(state.runs)) {
+      if (runs > 1) this.#world.fail(RUN_ONCE, `${page.name} ran ${id} ${runs} times`)
+      ids.add(id)
+      this.#agreed.add(id)
+      this.#excused.delete(id)
+    }
+    this.#inMemory.set(page, { state, ids })
+  }
+
+  handlePageGone(page: SimPage): void {
+    const ids = this.#inMemory.get(page)?.ids ?? []
+    this.#inMemory.delete(page)
+    this.#excuseIfLastCopy(ids)
+  }
+
+  /** Runs a fault that replaces or empties the storage of this machine. */
+  duringStorageFault(machine: SimMachine, fault: () => void): void {
+    const before = this.#storedIn(machine, storedLog)
+    fault()
+    for (const id of this.#storedIn(machine, agreedLog)) this.#excused.delete(id)
+    this.#excuseIfLastCopy(before)
+  }
+
+  checkFinal(state: Readonly<Counter>): void {
+    const lost = this.owed.filter((id) => state.runs[id] === undefined)
+    if (lost.length > 0) this.#world.fail(NONE_LOST, `missing: ${lost.join()}`)
+  }
+
+  /** An entry that its holder does not know to be committed is no copy: a restored leader may overwrite it, as Raft allows. */
+  #excuseIfLastCopy(ids: Iterable<string>): void {
+    const open = [...this.#inMemory.values()]
+    let missing = [...ids].filter((id) => !open.some((page) => page.ids.has(id)))
+    for (const machine of this.#machines) {
+      if (missing.length === 0) return
+      const stored = this.#storedIn(machine, agreedLog)
+      missing = missing.filter((id) => !stored.has(id))
+    }
+    if (missing.length > 0) this.#world.trace('checker', `no copy is left of ${missing.join()}`)
+    for (const id of missing) this.#excused.add(id)
+  }
+
+  #storedIn({ isGuest, storage }: SimMachine, logOf: (journal: Replayed) => KeptLog): ReadonlySet<string> {
+    const ids = new Set<string>()
+    for (const [node, records] of isGuest ? [] : storage.journals) {
+      const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))
+      // A journal is found only through its record in the registry.
+      if (!read.ok || !storage.nodes.has(node)) continue
+      for (const id of Object.keys(counterOf(afterLog(this.#empty(), logOf(read.value))).runs)) ids.add(id)
+    }
+    return ids
+  }
+}

@@ -1,0 +1,27 @@
+/** When the page offers by itself to go on without a device that is gone. */
+import { expect, test } from 'vitest'
+import type { Edits } from '../../client/state/edits.ts'
+import { GoingOnState } from '../../client/state/recovery.ts'
+import { add } from '../supervisor/replicas.ts'
+import { Scene } from '../supervisor/fixture.ts'
+
+const DAY = 24 * 60 * 60 * 1_000
+
+test('G2: the question can be asked at once; the notice offers it after a day, and at once in a tab without a copy', async () => {
+  const scene = await Scene.open(10)
+  const laptop = await scene.tab(scene.laptop, 'a')
+  await scene.give(laptop, add('milk'))
+  const phone = await scene.tab(scene.phone, 'b')
+  await scene.until(() => phone.status.voters.length === 2)
+  scene.laptop.net.get('a')!.cut(['b'])
+  await scene.until(() => phone.canGoOn)
+  const offer = (away: number, hasList = true) => {
+    const lost = { reach: 'lost', voter: true, lastHere: 0 }
+    const seen = { status: phone.status, fleet: { tabs: [lost] }, missing: [lost], unledSince: 0, hasList, agreedAt: 0 }
+    return new GoingOnState(phone, {} as Edits, () => DAY).view({ ...seen, now: DAY, wall: away } as never)?.offer
+  }
+  expect(offer(0)).toMatchObject({ isDue: false })
+  expect(offer(DAY - 1)).toMatchObject({ isDue: false })
+  expect(offer(DAY)).toMatchObject({ isDue: true })
+  expect(offer(0, false)).toMatchObject({ isDue: true })
+})

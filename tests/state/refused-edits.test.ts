@@ -1,0 +1,66 @@
+/** Text that was refused is stored until its writer has decided. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { Edits } from '../../client/state/edits.ts'
+import { Refusals } from '../../client/state/refused-edits.ts'
+import { forgetKey } from '../../client/storage/web-storage.ts'
+import { ListLives } from '../../shared/list-client/list-client.ts'
+import { Machine } from '../supervisor/machine.ts'
+
+/** As in a browser, the keys of the object are those of its values. */
+let stored: Record<string, string>
+beforeEach(() => {
+  stored = Object.create({
+    getItem: (key: string) => stored[key] ?? null,
+    setItem: (key: string, value: string) => void (stored[key] = value),
+    removeItem: (key: string) => delete stored[key],
+  }) as Record<string, string>
+  vi.stubGlobal('localStorage', stored)
+})
+afterEach(() => vi.unstubAllGlobals())
+
+const LONG = ['Tent ', 'Stove '].map((word) => word.repeat(50_000))
+
+async function pages() {
+  const life = await ListLives.open((await Machine.withList()).options('t1'), () => {})
+  const open = (room = 'room') => new Edits(life, () => null, new Refusals(room))
+  return { open, shown: (edits: Edits) => edits.refused.map(({ item }) => item.text.slice(0, 5)) }
+}
+
+test('it is there after a reload, and gone from every tab once it is decided', async () => {
+  const { open, shown } = await pages()
+  const first = open()
+  first.add(null, [{ text: LONG[0]!, done: false }])
+  const next = open()
+  next.add(null, [{ text: LONG[1]!, done: false }])
+  expect(shown(next)).toEqual(['Tent ', 'Stove'])
+  expect(shown(first)).toEqual(['Tent ', 'Stove'])
+  expect(first.refused[0]).toBe(first.refused[0])
+  first.dismiss(first.refused[0]!.item.id)
+  expect(shown(next)).toEqual(['Stove'])
+  expect(shown(open('another'))).toEqual([])
+  forgetKey('room')
+  expect(shown(open())).toEqual([])
+})
+
+test('damaged storage counts as empty, and forbidden storage keeps it as long as the page', async () => {
+  const { open, shown } = await pages()
+  for (const damaged of ['{', '{}', '[1, ["a", null], ["b", { "item": {} }]]']) {
+    stored['flotilla:refused:room'] = damaged
+    expect(shown(open())).toEqual([])
+  }
+  vi.stubGlobal('localStorage', undefined)
+  const edits = open()
+  edits.add(null, [{ text: LONG[0]!, done: false }])
+  expect(shown(edits)).toEqual(['Tent '])
+})
+
+test('what a released page stored is read, and written in its format', async () => {
+  const item = { id: 'ana.1', text: 'Tent', revision: 0, done: false, standing: { is: 'refused', why: 'deleted', by: null } }
+  const released = JSON.stringify([['ana.1', { item, after: null }]])
+  stored['flotilla:refused:room'] = released
+  const { open, shown } = await pages()
+  expect(shown(open())).toEqual(['Tent'])
+  const refusals = new Refusals('room')
+  refusals.set('ana.1', refusals.get('ana.1')!)
+  expect(stored['flotilla:refused:room']).toBe(released)
+})

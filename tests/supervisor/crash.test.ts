@@ -1,0 +1,26 @@
+/** A browser that ended without a word. */
+import { expect, test } from 'vitest'
+import { Machine } from './machine.ts'
+import { add } from './replicas.ts'
+import { Scene, texts } from './fixture.ts'
+
+test('S11: an edit that was agreed a moment before the crash is on the page again, though nobody leads', async () => {
+  const scene = await Scene.open(5)
+  const laptop = await scene.tab(scene.laptop, 'a')
+  const phone = await scene.tab(scene.phone, 'b')
+  await scene.until(() => phone.status.voters.length === 2)
+  await scene.pass(2_000)
+  await scene.give(laptop, add('milk'))
+  await scene.until(() => texts(phone).join() === 'milk')
+  await scene.pass(100)
+
+  // What is stored by now is all that the next page finds.
+  const restarted = new Machine()
+  const { journals, nodes, machine } = scene.phone.storage
+  for (const [node, records] of journals) restarted.storage.journals.set(node, new Map(records))
+  for (const [node, record] of nodes) restarted.storage.nodes.set(node, record)
+  restarted.storage.machine = machine
+  for (const tab of ['a', 'b']) scene.laptop.net.crash(tab)
+  const again = await scene.tab(restarted, 'c')
+  expect([texts(again), again.status.leader]).toEqual([['milk'], null])
+})

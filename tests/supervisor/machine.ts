@@ -1,0 +1,74 @@
+/** A browser in memory, one list stored in it, and tabs that open it. */
+import { MemoryDisk, MemoryOutbox, MemoryRegistry, MemoryStorage } from '../../shared/adapters/memory-storage.ts'
+import type { Millis, NodeId } from '../../shared/host/ports.ts'
+import { mint } from '../../shared/host/node-start.ts'
+import { found } from '../../shared/list-client/create-list.ts'
+import type { LifeOptions } from '../../shared/supervisor/options.ts'
+import { REPLICA } from '../../shared/limits.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
+import { MemoryNet } from '../../shared/adapters/memory-transport.ts'
+import type { Later } from '../../shared/adapters/memory-transport.ts'
+import { ROOMY } from '../support/settings.ts'
+
+export const ROOM = 'room'
+const CLUSTER = '0'.repeat(32)
+
+/** A machine that stores `founder`, which has the list, and nodes that are created later. */
+export class Machine {
+  readonly clock = new MemoryClock()
+  readonly storage = new MemoryStorage()
+  readonly locks = new MemoryMachine(this.clock)
+  readonly net: MemoryNet
+  readonly disk = new MemoryDisk(this.storage)
+  readonly registry = new MemoryRegistry(this.storage)
+  remembered: NodeId | null = null
+  #ids = 0
+
+  /** `latency`: how long messages take by the machine's clock. Null: they take real time. */
+  constructor(latency: Millis | null = null) {
+    const { clock } = this
+    const later: Later = (work, ms = 0) => clock.wake(clock.now() + ms + (latency ?? 0), work)
+    this.net = latency === null ? new MemoryNet() : new MemoryNet(5, later)
+  }
+
+  static async withList(latency: Millis | null = null): Promise<Machine> {
+    const machine = new Machine(latency)
+    const id = await machine.registry.machine()
+    const founded = await found(machine.disk, { node: 'founder', machine: id, cluster: CLUSTER, nonce: 'n', at: 0 }, 'Camping', 'first')
+    if (founded.ok) founded.value.journal.close()
+    await machine.registry.putNode({ node: 'founder', room: ROOM, lastTerm: 1, lastIndex: 3, incarnation: 1, retired: false })
+    return machine
+  }
+
+  /** A node that has not received anything from its cluster yet. */
+  async newcomer(node: NodeId, cluster = CLUSTER): Promise<void> {
+    const minted = await mint(this.disk, { node, machine: await this.registry.machine(), cluster, nonce: 'n', at: 0 })
+    if (minted.ok) minted.value.journal.close()
+    await this.registry.putNode({ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false })
+  }
+
+  options(tab: string): LifeOptions {
+    const { clock, disk, registry } = this
+    return {
+      tab,
+      room: ROOM,
+      build: 'test',
+      settings: ROOMY,
+      replication: REPLICA,
+      clock,
+      disk,
+      registry,
+      transport: this.net.open(tab),
+      outbox: new MemoryOutbox(this.storage),
+      locks: this.locks.open(),
+      mintId: () => `id-${++this.#ids}`,
+      remembered: {
+        get: () => this.remembered,
+        set: (_, node) => {
+          this.remembered = node
+        },
+      },
+    }
+  }
+}

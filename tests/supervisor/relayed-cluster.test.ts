@@ -1,0 +1,98 @@
+/** A cluster whose tabs do not all reach each other, over the real mesh in virtual time. */
+import { expect, test } from 'vitest'
+import { packCommand } from '../../shared/wire/commands.ts'
+import { ListLives } from '../../shared/list-client/list-client.ts'
+import { MemoryAir } from '../support/fake-network.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+import { ROOMY } from '../support/settings.ts'
+import { Machine } from './machine.ts'
+
+class Room {
+  readonly machine: Machine
+  readonly air: MemoryAir
+  readonly lives = new Map<string, ListLives>()
+
+  constructor(machine: Machine) {
+    this.machine = machine
+    this.air = new MemoryAir(machine.clock)
+  }
+
+  static async of(...tabs: readonly string[]): Promise<Room> {
+    const room = new Room(await Machine.withList())
+    for (const tab of tabs) await room.open(tab)
+    await room.machine.clock.pass(10_000)
+    expect(room.get(tabs[0]!).status.voters).toHaveLength(tabs.length)
+    return room
+  }
+
+  async open(tab: string): Promise<void> {
+    const transport = this.air.place(tab).mesh
+    const remembered = { get: () => null, set: () => {} }
+    const opened = ListLives.open({ ...this.machine.options(tab), settings: ROOMY, transport, remembered }, () => {})
+    await this.machine.clock.pass(100)
+    this.lives.set(tab, await opened)
+  }
+
+  get(tab: string): ListLives {
+    return this.lives.get(tab)!
+  }
+
+  get leader(): string {
+    return [...this.lives].find(([, { status }]) => status.role === 'leader')![0]
+  }
+
+  get terms(): readonly number[] {
+    return [...this.lives.values()].map(({ status }) => status.term)
+  }
+}
+
+test('N7: a follower that cannot reach its leader goes on over a third tab, and no term rises', async () => {
+  const room = await Room.of('a', 'b', 'c')
+  const { clock } = room.machine
+  const { leader, terms } = room
+  const follower = room.get(leader === 'a' ? 'b' : 'a')
+  room.air.part(leader, follower.host.options.tab)
+  await clock.pass(1_500)
+  const added = follower.submit(packCommand({ type: 'add', after: null, text: 'Tent' }))
+  await clock.pass(500)
+  expect(await added).toMatchObject({ ok: true })
+  await clock.pass(60_000)
+  expect(room.terms).toEqual(terms)
+  expect(follower.status).toMatchObject({ majority: true, leader: room.get(leader).status.id })
+})
+
+test('N7: a newcomer that reaches only a follower is given the list', async () => {
+  const room = await Room.of('a', 'b', 'c')
+  const { leader } = room
+  room.air.part(leader, 'd')
+  await room.open('d')
+  await room.machine.clock.pass(5_000)
+  expect(room.get('d').replica.agreed.view().name).toBe('Camping')
+})
+
+test('N7: whichever pairs are kept apart, whoever shares a third tab with the leader has its edits agreed', async () => {
+  for (let seed = 1; seed <= 3; seed += 1) {
+    const room = await Room.of('a', 'b', 'c', 'd', 'e')
+    const { clock } = room.machine
+    const dice = new MemoryClock(seed)
+    const pick = (): string => [...room.lives.keys()][Math.floor(dice.random() * 5)]!
+    let count = 0
+    for (let round = 0; round < 5; round += 1) {
+      room.air.heal()
+      // With at most two missing links, any two of five tabs still have a third one in common.
+      for (const _ of 'xx') {
+        const [one, other] = [pick(), pick()]
+        if (dice.random() < 0.5) room.air.part(one, other)
+        else room.air.deafen(one, other)
+      }
+      await clock.pass(4_000)
+      let agreed = 0
+      for (const life of room.lives.values()) {
+        void life.submit(packCommand({ type: 'add', after: null, text: `${(count += 1)}` })).then(() => (agreed += 1))
+      }
+      await clock.pass(2_000)
+      expect(agreed, `seed ${seed}, round ${round}`).toBe(room.lives.size)
+    }
+    for (const life of room.lives.values()) expect(life.replica.agreed.view().items.length, `seed ${seed}`).toBe(count)
+  }
+})

@@ -1,0 +1,147 @@
+/** Faults in tabs of a practice list. Tabs of other lists ignore them. */
+import { expect, test } from 'vitest'
+import { Faults } from '../../client/tab/practice-faults.ts'
+import type { TransportListener } from '../../shared/host/ports.ts'
+import { encodeFaults, encodeWatch, type TabFaults } from '../../shared/wire/trace-frames.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+import { CLUSTER, first, Scene } from '../host/fixture.ts'
+
+const FREE: TabFaults = { cut: [], paused: false, slow: 0, lose: 0 }
+const MESSAGE = Uint8Array.of(0, 1, 2)
+const WATCH = encodeWatch({ cluster: CLUSTER, looking: 1 })
+
+class HeldBack {
+  readonly clock = new MemoryClock()
+  readonly sent: string[] = []
+  readonly heard: string[] = []
+  readonly faults: Faults
+  #listener!: TransportListener
+
+  constructor() {
+    const ignore = (): void => {}
+    const transport = {
+      setHello: ignore,
+      send: (tab: string, message: Uint8Array) => void this.sent.push(`${tab} ${message[0]}`),
+      farewell: ignore,
+      refuse: ignore,
+      listen: (listener: TransportListener) => void (this.#listener = listener),
+      cut: ignore,
+      heal: ignore,
+      close: ignore,
+    }
+    this.faults = new Faults(this.clock, transport, () => CLUSTER, ignore)
+    const message = (tab: string, bytes: Uint8Array): void => void this.heard.push(`${tab} ${bytes[0]}`)
+    const rest = { up: ignore, hello: ignore, down: ignore, refused: ignore, signaling: ignore, left: ignore }
+    this.faults.transport.listen({ ...rest, message })
+  }
+
+  is(faults: Partial<TabFaults>): void {
+    this.#listener.message('lab', encodeFaults({ cluster: CLUSTER, by: 'Ana', ...FREE, ...faults }))
+  }
+
+  hears(tab: string, message: Uint8Array): void {
+    this.#listener.message(tab, message)
+  }
+
+  sends(tab: string, message: Uint8Array): void {
+    this.faults.transport.send(tab, message)
+  }
+}
+
+test('a cut loses what goes to the other side and comes from there, but for the frames of the lab', () => {
+  const tab = new HeldBack()
+  tab.is({ cut: ['far'] })
+  expect(tab.faults.heldBy).toEqual({ tab: 'lab', name: 'Ana' })
+  for (const other of ['near', 'far']) {
+    tab.sends(other, MESSAGE)
+    tab.sends(other, WATCH)
+    tab.hears(other, MESSAGE)
+    tab.hears(other, WATCH)
+  }
+  expect(tab.sent).toEqual(['near 0', 'near 4', 'far 4'])
+  expect(tab.heard).toEqual(['near 0', 'near 4', 'far 4'])
+})
+
+test('a paused tab does nothing and hears nothing, and afterwards all of it in its order', async () => {
+  const tab = new HeldBack()
+  tab.faults.clock.wake(10, () => void tab.heard.push('a timer'))
+  const cancel = tab.faults.clock.wake(10, () => void tab.heard.push('a timer that was cancelled'))
+  tab.is({ paused: true })
+  await tab.clock.pass(20)
+  cancel()
+  tab.hears('b', MESSAGE)
+  expect(tab.heard).toEqual([])
+  tab.is({})
+  await tab.clock.pass(0)
+  expect(tab.heard).toEqual(['a timer', 'b 0'])
+  expect(tab.faults.heldBy).toBeNull()
+})
+
+test('a slow tab is heard later, and one that loses everything never', async () => {
+  const tab = new HeldBack()
+  tab.is({ slow: 100 })
+  tab.sends('b', MESSAGE)
+  await tab.clock.pass(99)
+  expect(tab.sent).toEqual([])
+  await tab.clock.pass(1)
+  expect(tab.sent).toEqual(['b 0'])
+  tab.is({ lose: 100 })
+  tab.sends('b', MESSAGE)
+  await tab.clock.pass(1_000)
+  expect(tab.sent).toEqual(['b 0'])
+})
+
+test('faults last as long as they are said, and end with the lab', async () => {
+  const tab = new HeldBack()
+  for (let said = 0; said < 5; said++) {
+    tab.is({ paused: true })
+    await tab.clock.pass(2_000)
+  }
+  expect(tab.faults.heldBy).not.toBeNull()
+  await tab.clock.pass(3_000)
+  expect(tab.faults.heldBy).toBeNull()
+})
+
+test('a lab is told that somebody has ended what it does to a tab, as often as it tries again', async () => {
+  const [lab, tab] = [new HeldBack(), new HeldBack()]
+  const ended: string[] = []
+  lab.faults.onEnded = (of) => void ended.push(of)
+  tab.is({ paused: true })
+  tab.faults.end()
+  tab.is({ paused: true })
+  expect(tab.sent).toEqual(['lab 6', 'lab 6'])
+  lab.hears('tab', encodeFaults({ cluster: CLUSTER, by: '', ...FREE }))
+  expect(ended).toEqual(['tab'])
+  // The panel that causes the faults may end them without this counting as an answer.
+  lab.is({ paused: true })
+  lab.is({})
+  expect(ended).toEqual(['tab'])
+  expect(lab.faults.heldBy).toBeNull()
+})
+
+test('a lab that ends them sends no more faults until it was silent', async () => {
+  const tab = new HeldBack()
+  tab.is({ paused: true })
+  tab.faults.end()
+  for (let said = 0; said < 5; said++) {
+    await tab.clock.pass(2_000)
+    tab.is({ paused: true })
+    expect(tab.faults.heldBy).toBeNull()
+  }
+  await tab.clock.pass(5_000)
+  tab.is({ paused: true })
+  expect(tab.faults.heldBy).not.toBeNull()
+})
+
+test('a host alone takes faults for what it cannot read, and goes on as before', async () => {
+  const scene = new Scene('n1')
+  scene.meet('t2', CLUSTER, first('n2'))
+  await scene.pass(400)
+  const term = scene.term!
+  scene.listener.message('t2', encodeFaults({ cluster: CLUSTER, by: 'Ana', cut: ['t2'], paused: true, slow: 1_000, lose: 100 }))
+  const before = scene.sent.length
+  await scene.pass(1_000)
+  expect(scene.sent.length).toBeGreaterThan(before)
+  expect(scene.term).toBeGreaterThanOrEqual(term)
+  expect(scene.host.traffic.counts).toMatchObject({ 'frame unknown': 1 })
+})

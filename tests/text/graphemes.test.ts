@@ -1,0 +1,32 @@
+import { afterEach, describe, expect, test, vi } from 'vitest'
+
+const FAMILY = '👨‍👩‍👧'
+const SCOTLAND = '\u{1f3f4}\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}'
+
+afterEach(() => vi.unstubAllGlobals())
+
+/** Loads the module as in a browser with or without a segmenter. */
+async function load(segments: boolean) {
+  vi.resetModules()
+  if (!segments) vi.stubGlobal('Intl', { DateTimeFormat: Intl.DateTimeFormat })
+  return import('../../client/text/graphemes.ts')
+}
+
+describe.each([
+  ['with a segmenter', true],
+  ['without one', false],
+])('characters as people count them, %s', (_, segments) => {
+  test('stay whole', async () => {
+    const { characters } = await load(segments)
+    const whole = ['A', 'é', 'e\u0301', FAMILY, '👍🏽', '🇩🇪', '🇫🇷', '3️⃣', '❤️', SCOTLAND, 'न', '한', ' ', '\n']
+    expect([...characters(whole.join(''))]).toEqual(whole)
+  })
+
+  test('are counted, and fit or do not', async () => {
+    const { charactersFrom, fitting } = await load(segments)
+    expect(fitting(`ab${FAMILY}c`, 9)).toBe('ab')
+    expect(fitting(`ab${FAMILY}c`, 10)).toBe(`ab${FAMILY}`)
+    expect(charactersFrom('🍎'.repeat(1_001), 2_000)).toBe(1)
+    expect(charactersFrom(`ab${FAMILY}c`, 9)).toBe(2)
+  })
+})

@@ -1,0 +1,99 @@
+/** Two people who take turns. One is alone, goes on without the other's phone, and sees its changes once it is back. */
+import type { ShownConflict, GoingOn, Fleet, Item, ListScreen, Notice, Person, Standing } from '../../../client/view.ts'
+import { ANA, BEN, tab } from './people.ts'
+import { AGREED, items, list } from './screens.ts'
+
+const TEXTS = ['Tomatoes, the small ones', '+Sourdough', 'Oat milk × 2', 'Basil in a pot', '+Eggs', 'Dark chocolate', 'Flowers for Eva']
+const DAY_MS = 86_400_000
+const ROSE: Person = { id: 'rose', name: 'Rose', flag: { hue: 'plum', pattern: 'disc' } }
+
+const TOGETHER: GoingOn = { copy: null, offer: null, isUnderWay: false, conflicts: [], back: null }
+
+const market = (standings: { readonly [text: string]: Standing } = {}): readonly Item[] =>
+  TEXTS.map((said, i) => {
+    const text = said.replace(/^\+/, '')
+    return { id: `m.${i}`, text, revision: 1, done: said.startsWith('+'), standing: standings[text] ?? AGREED }
+  })
+
+const kept = (days: number): Standing => ({ is: 'pending', since: Date.now() - days * DAY_MS, storedIn: 1, needed: 2, of: 2 })
+const waiting = (days: number) => market({ 'Oat milk × 2': kept(days), 'Dark chocolate': kept(days) })
+const here = (items: readonly Item[]) => ({ at: 'here', name: 'Saturday market', items }) as const
+
+/** Ben's phone is not connected. */
+function apart(days: number): Fleet {
+  const lost = tab('b3f9q', BEN, { device: 'phone', reach: 'lost', lastHere: Date.now() - days * DAY_MS, term: null, log: null })
+  return { tabs: [tab('a3f9q', ANA, { me: true }), lost], inTouch: 1, leader: null, sending: 2, mood: 'too-few' }
+}
+
+/** The phone was last connected `days` ago. */
+function apartFor(days: number, isDue = false): GoingOn {
+  const missing = apart(days).tabs.slice(1)
+  return { ...TOGETHER, copy: { asOf: Date.now() - days * DAY_MS, waitsFor: missing }, offer: { missing, isDue } }
+}
+
+function alone(days: number, isDue = false, panel = false): ListScreen {
+  const waits: Notice = { is: 'too-few', missing: 1, kept: 2, whom: apart(days).tabs.slice(1) }
+  return list({ list: here(waiting(days)), fleet: apart(days), goingOn: apartFor(days, isDue), notices: [waits] }, panel)
+}
+
+/** Ben's phone was away, and is back. The page is Ana's tab, or Ben's own. */
+function back(isOwn: boolean, conflicts: readonly ShownConflict[] = []): ListScreen {
+  const added = ['Candles', 'Matches'].map((text, i): Item => ({ id: `b.${i}`, text, revision: 1, done: false, standing: AGREED }))
+  const [anas, bens] = [tab('a3f9q', ANA, { role: 'leader', mine: !isOwn }), tab('b3f9q', BEN, { device: 'phone', mine: isOwn })]
+  const tabs = isOwn ? [{ ...bens, me: true }, anas] : [{ ...anas, me: true }, bens]
+  return list({
+    me: isOwn ? BEN : ANA,
+    list: here([...market().map((item, i) => (i === 0 ? { ...item, done: true } : item)), ...added]),
+    fleet: { tabs, inTouch: 2, leader: 'a3f9q', sending: 0, mood: 'agree' },
+    goingOn: { ...TOGETHER, back: { who: BEN, me: isOwn, changes: 3 }, conflicts },
+  })
+}
+
+function newcomer(): ListScreen {
+  const tabs = [tab('r3f9q', ROSE, { me: true, mine: true }), tab('a3f9q', ANA, { mine: false }), ...apart(1).tabs.slice(1)]
+  return list({
+    me: ROSE,
+    list: { at: 'reading', from: ANA, asOf: Date.now() - DAY_MS, name: 'Saturday market', items: market() },
+    fleet: { tabs, inTouch: 2, leader: null, sending: 0, mood: 'too-few' },
+    notices: [{ is: 'read-along', missing: [BEN], needed: 1 }],
+    goingOn: apartFor(1, true),
+    can: { edit: false, take: false, undo: null, redo: null },
+  })
+}
+
+const OAT_MILK: ShownConflict = { id: '1', is: 'text', item: 'm.2', had: 'Oat milk, barista' }
+
+/** A day later: changes of others arrive. */
+function later(): ListScreen {
+  const added = ['Rope, 20 m', 'Lantern', 'Marshmallows'].map((text, i): Item => ({
+    id: `b.${i}`,
+    text,
+    revision: 1,
+    done: false,
+    standing: AGREED,
+  }))
+  const all = [...items().slice(0, 3), added[0]!, ...items().slice(3), ...added.slice(1)]
+  const did = [...added.map(({ id }) => ['added', id] as const), ['finished', 's1.7'] as const, ['finished', 's1.11'] as const]
+  const news = did.map(([did, item], i) => ({ number: i + 1, by: BEN, did, item, what: '' }))
+  return list({ list: { at: 'here', name: 'Island weekend', items: all }, news })
+}
+
+export const GOING_ON = {
+  back: later,
+  alone: () => alone(1),
+  who: () => alone(1, false, true),
+  'go-on': () => alone(4, true),
+  newcomer,
+  'device-back': () => back(false),
+  met: () => back(true, [OAT_MILK]),
+  /** Every kind of change that both can have made. */
+  conflicts: () =>
+    back(true, [
+      OAT_MILK,
+      { id: '2', is: 'done', item: 'm.3', text: 'Basil in a pot', had: true },
+      { id: '3', is: 'place', item: 'm.3', text: 'Basil in a pot' },
+      { id: '4', is: 'deleted', item: 'm.5', text: 'Dark chocolate' },
+      { id: '5', is: 'gone', had: 'Lemons, two' },
+      { id: '6', is: 'name', had: 'Market' },
+    ]),
+} as const

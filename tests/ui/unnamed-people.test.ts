@@ -1,0 +1,24 @@
+/** What the page says about missing devices. */
+import { expect, test } from 'vitest'
+import { missingTabs } from '../../client/state/cluster-view.ts'
+import { People } from '../../client/state/people.ts'
+import { noticesIn } from '../../client/ui/list/notices.ts'
+import type { Notice, View } from '../../client/view.ts'
+
+const ME = { id: 'ana', name: 'Ana' }
+const WAITS: Notice = { is: 'too-few', missing: 1, kept: 1, whom: [] }
+
+test('a missing device whose person nobody here has met gets no invented name', () => {
+  const voters = [{ id: 'ben', name: 'Ben' }, null].map((person, nth) => ({ node: `n${nth}`, person }))
+  expect(missingTabs(voters, new People(), ME).map(({ person }) => person.name)).toEqual(['Ben'])
+})
+
+test('while the list goes on without a device, no notice says that the page waits for it', () => {
+  const shown = (isUnderWay: boolean): readonly string[] => {
+    const goingOn = { copy: null, offer: null, isUnderWay, conflicts: [], back: null }
+    // The other parts of a view are not read.
+    const view = { list: { at: 'here' }, fleet: { mood: 'choosing', tabs: [] }, notices: [WAITS], goingOn } as unknown as View
+    return noticesIn(view).map(({ is }) => is)
+  }
+  expect([shown(false), shown(true)]).toEqual([['too-few'], []])
+})

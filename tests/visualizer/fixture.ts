@@ -1,0 +1,28 @@
+/** Pictures made by hand. */
+import type { Cell, DrawnNode, Picture } from '../../shared/trace/types.ts'
+
+export function drawn(id: string, more: Partial<DrawnNode> = {}): DrawnNode {
+  return {
+    id,
+    role: 'follower',
+    term: 1,
+    votedFor: null,
+    leader: null,
+    votes: [],
+    deadline: 200,
+    log: { first: 1, cells: [] },
+    commitIndex: 0,
+    voters: ['ana', 'ben', 'chi', 'dov', 'eve'],
+    timerSince: 0,
+    state: 'up',
+    ...more,
+  }
+}
+
+export function pictureOf(more: Partial<Picture>): Picture {
+  return { at: 0, nodes: [], flights: [], edits: [], faults: [], ...more }
+}
+
+export function entry(term: number, text = ''): Cell {
+  return { term, kind: text === '' ? 'noop' : 'command', edit: text === '' ? null : `s.${text}`, text }
+}

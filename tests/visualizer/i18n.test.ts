@@ -1,0 +1,54 @@
+/** The viewer says in every language what it says in English. */
+import { describe, expect, test } from 'vitest'
+import { ar } from '../../client/visualizer/i18n/ar.ts'
+import { de } from '../../client/visualizer/i18n/de.ts'
+import { en, type LabTexts } from '../../client/visualizer/i18n/en.ts'
+import { es } from '../../client/visualizer/i18n/es.ts'
+import { fr } from '../../client/visualizer/i18n/fr.ts'
+import { ja } from '../../client/visualizer/i18n/ja.ts'
+import type { Why, WhyNot } from '../../client/visualizer/playback/narration-en.ts'
+import { entriesOf, filled } from '../ui/entries.ts'
+
+/** These take lists or reasons. Reasons have a test of their own. */
+const OF_OTHERS = new Set(['says.list', 'says.turns.asksForVotes', 'says.turns.asksWhether', 'says.turns.refuses'])
+/** The kind of an entry is translated, and forms for one or several replace the number. */
+const isKind = (path: string, mark: string): boolean => path === 'edits.entry' && mark === '⟨2⟩'
+
+const WHY: readonly Why[] = [
+  { is: 'no-leader' },
+  { is: 'never-heard' },
+  { is: 'told' },
+  { is: 'would-win' },
+  { is: 'did-not-win', term: 71, ms: 72 },
+  { is: 'silence', ms: 72 },
+  { is: 'leader-gone', name: 'Chi' },
+]
+const WHY_NOT: readonly WhyNot[] = [
+  { is: 'later-term', term: 71 },
+  { is: 'own-vote', term: 71 },
+  { is: 'other-vote', term: 71, name: 'Chi' },
+  { is: 'newer-log' },
+]
+
+describe.each(Object.entries({ ar, de, es, fr, ja }))('%s', (_, texts: LabTexts) => {
+  test('has every text, with every name and number', () => {
+    const [english, entries] = [entriesOf(en), entriesOf(texts)]
+    expect([...entries.keys()].toSorted()).toEqual([...english.keys()].toSorted())
+    const missing = [...english].flatMap(([path, entry]) => {
+      if (OF_OTHERS.has(path)) return []
+      const words = filled(entries.get(path)!)
+      const marks = filled(entry).match(/⟨\d⟩/g) ?? []
+      return marks.filter((mark) => !isKind(path, mark) && !words.includes(mark)).map(() => path)
+    })
+    expect(missing).toEqual([])
+  })
+
+  test('gives every reason', () => {
+    const { asksForVotes, asksWhether, refuses } = texts.says.turns
+    for (const why of WHY)
+      for (const say of [asksForVotes, asksWhether])
+        for (const value of ['Ben', 8, ...Object.values(why).slice(1)]) expect(say('Ben', why, 8)).toContain(String(value))
+    for (const why of WHY_NOT)
+      for (const value of ['Ben', 'Ana', ...Object.values(why).slice(1)]) expect(refuses('Ben', 'Ana', why)).toContain(String(value))
+  })
+})

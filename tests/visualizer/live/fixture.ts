@@ -1,0 +1,86 @@
+/** Whole tabs in a simulated world, each in a separate browser with its own clock. */
+import { configurationOf } from '../../../shared/raft/node.ts'
+import type { RaftNode } from '../../../shared/raft/node.ts'
+import { Cluster } from '../../../shared/sim/cluster.ts'
+import type { SimPage } from '../../../shared/sim/page.ts'
+import { drawProfile, ORDINARY } from '../../../shared/sim/parameters.ts'
+import { World } from '../../../shared/sim/simulation.ts'
+import { ROOMY } from '../../support/settings.ts'
+
+/** In which browser the nth tab is. */
+const BROWSERS = {
+  'one each': (nth: number) => nth,
+  'one for all': () => 0,
+  'one and another': (nth: number) => Math.min(nth, 1),
+  'by turns in two': (nth: number) => nth % 2,
+} as const
+
+export class SimTabs {
+  readonly world: World
+  readonly cluster: Cluster
+
+  constructor(seed: number, restAfter: number, [saveMin, saveMax]: readonly [number, number]) {
+    this.world = new World({ seed, budget: 3_000_000, trace: null })
+    const drawn = drawProfile(this.world.dice('profile'))
+    this.cluster = new Cluster(this.world, {
+      ...drawn,
+      settings: ROOMY,
+      network: { ...drawn.network, delayMax: 5, handshake: [20, 60] },
+      disk: { ...drawn.disk, saveMin, saveMax },
+      clock: { drift: 0.000_05, rounding: 0.1 },
+      ...ORDINARY,
+      restAfter,
+    })
+    this.cluster.calm()
+  }
+
+  /**
+   * Opens this many tabs, waits until all that may vote do, and elects a leader. Each is in its own browser, or all are in one, or the
+   * first is in one and the others in another, where only one of them votes (A14). `saves`: the least and the most milliseconds that one
+   * takes.
+   */
+  static async open(
+    seed: number,
+    count: number,
+    browsers: keyof typeof BROWSERS = 'one each',
+    restAfter = Infinity,
+    saves: readonly [number, number] = [0.5, 2],
+  ): Promise<SimTabs> {
+    const tabs = new SimTabs(seed, restAfter, saves)
+    const places = Array.from({ length: count }, (_, nth) => BROWSERS[browsers](nth))
+    const all = Array.from({ length: Math.max(...places) + 1 }, () => tabs.cluster.newMachine())
+    const machines = places.map((place) => all[place]!)
+    const voting = browsers === 'one for all' ? count : all.length
+    void tabs.cluster.foundList(machines[0]!)
+    await tabs.until('a first leader', () => tabs.leader !== null)
+    for (const machine of machines.slice(1)) {
+      tabs.cluster.openTab(machine, null)
+      await tabs.pass(400)
+    }
+    await tabs.until('everybody votes', () => tabs.leader !== null && configurationOf(tabs.leader.node).voters.length === voting)
+    await tabs.pass(1_000)
+    return tabs
+  }
+
+  get pages(): readonly SimPage[] {
+    return this.cluster.pages.filter((page) => page.isAlive)
+  }
+
+  get leader(): { readonly page: SimPage; readonly node: RaftNode } | null {
+    for (const page of this.pages) for (const node of page.nodes) if (node.role.name === 'leader') return { page, node }
+    return null
+  }
+
+  async pass(ms: number): Promise<void> {
+    await this.world.run(this.world.now + ms)
+    if (this.world.violation !== null) throw new Error(JSON.stringify(this.world.violation))
+  }
+
+  async until(what: string, holds: () => boolean): Promise<void> {
+    for (let waited = 0; waited < 60_000; waited += 50) {
+      if (holds()) return
+      await this.pass(50)
+    }
+    throw new Error(`never: ${what}`)
+  }
+}

@@ -1,0 +1,10 @@
+/** What a picture shows of a node, for comparison with the node itself. */
+import type { NodeId } from '../../../shared/raft/types.ts'
+import type { Picture, Portrait } from '../../../shared/trace/types.ts'
+
+export function drawnIn({ nodes }: Picture, id: NodeId): Portrait | null {
+  const node = nodes.find((one) => one.id === id)
+  if (node === undefined) return null
+  const { role, term, votedFor, leader, votes, deadline, log, commitIndex, voters } = node
+  return { role, term, votedFor, leader, votes, deadline, log, commitIndex, voters }
+}

@@ -1,0 +1,216 @@
+/** The sentences say what happened, one for each moment that a person should notice. */
+import { expect, test } from 'vitest'
+import type { NodeId } from '../../../shared/raft/types.ts'
+import { leaderIn } from '../../../client/visualizer/playback/queries.ts'
+import { pictureAt } from '../../../client/visualizer/playback/timeline.ts'
+import { SCENARIOS } from '../../../client/visualizer/practice/scenarios.ts'
+import { stagesOf } from '../../../client/visualizer/practice/scenario-progress.ts'
+import type { Scenario } from '../../../client/visualizer/practice/scenario-steps.ts'
+import type { Sentence } from '../../../client/visualizer/playback/narrator.ts'
+import { tellAll } from '../../support/told.ts'
+import type { PracticeDeed, Recording } from '../../../shared/trace/types.ts'
+import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
+import { CREW, recordPractice, type Practice } from '../../../client/visualizer/practice/simulation.ts'
+import { drawn, pictureOf } from '../fixture.ts'
+
+async function told(practice: Partial<Practice>, until: number): Promise<readonly string[]> {
+  const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds: [], ...practice }, until)
+  const sentences = tellAll(recording)
+  const times = sentences.map(({ at }) => at)
+  // Each step leads to the next sentence, so no two may have the same moment.
+  expect(times).toEqual([...new Set(times)].toSorted((a, b) => a - b))
+  return sentences.flatMap(({ kind, text }) => (kind === 'heartbeat' ? [] : [text]))
+}
+
+const at = (time: number, deed: PracticeDeed): Practice['deeds'][number] => ({ at: time, deed })
+
+/** A scenario in which these deeds are done some time after its beginning at `at`. Whoever leads first is called Ana. */
+async function recorded(
+  id: Scenario['id'],
+  until: number,
+  deedsOf: (leader: NodeId, others: readonly NodeId[]) => Practice['deeds'],
+): Promise<{ readonly recording: Recording; readonly at: number }> {
+  const { practice, at } = (await findSeed(
+    SCENARIOS.find((one) => one.id === id)!,
+    'paper',
+  ))!
+  const leader = leaderIn(pictureAt(await recordPractice(practice, at), at))!.id
+  const others = CREW.map(({ node }) => node).filter((node) => node !== leader)
+  const deeds = deedsOf(leader, others).map((one) => ({ ...one, at: at + one.at }))
+  const recording = await recordPractice({ ...practice, deeds }, at + until)
+  const crew = [leader, ...others].map((node, nth) => ({ ...CREW[nth]!, node }))
+  return { recording: { ...recording, crew }, at }
+}
+
+async function toldOf(...scenario: Parameters<typeof recorded>): Promise<readonly Sentence[]> {
+  return tellAll((await recorded(...scenario)).recording)
+}
+
+const withoutBeats = (sentences: readonly Sentence[]): readonly string[] =>
+  sentences.flatMap(({ kind, text }) => (kind === 'heartbeat' ? [] : [text]))
+
+test('an election, a crash and an edit', async () => {
+  const sentences = await toldOf('leader-gone', 500, (leader, [other]) => [
+    at(0, { do: 'crash', node: leader }),
+    at(400, { do: 'add', node: other!, text: 'Rope' }),
+  ])
+  expect(withoutBeats(sentences)).toMatchInlineSnapshot(`
+    [
+      "Ana heard no leader before its election timer expired. It asks for votes, term 1.",
+      "Ben, Chi, Dov and Eve vote for Ana, term 1.",
+      "Ana has 3 of 5 votes. It leads term 1.",
+      "Ben, Chi, Dov and Eve follow Ana, term 1.",
+      "Ana knows that a majority has stored its first, empty entry. So it is committed, and stays.",
+      "Ana crashes.",
+      "Eve heard no leader for 184 ms. It asks for votes, term 2.",
+      "Ben, Chi and Dov vote for Eve, term 2.",
+      "Eve has 3 of 5 votes. It leads term 2. Nobody had led for 207 ms.",
+      "Ben, Chi and Dov follow Eve, term 2.",
+      "Eve knows that a majority has stored its first, empty entry. So it is committed, and stays.",
+      "Ben is given an edit: “Rope”. Ben sends “Rope” to the leader, Eve.",
+      "Eve writes “Rope” into its log, and sends it to all others.",
+      "Ben, Chi and Dov have stored “Rope”.",
+      "Eve knows that a majority has stored “Rope”. So it is committed, and stays.",
+      "Ben, Chi and Dov hear that “Rope” is committed.",
+    ]
+  `)
+})
+
+test('a cut, and what comes of an edit on the wrong side', async () => {
+  const sentences = await toldOf('cut-in-two', 550, (leader, [companion, ...others]) => [
+    at(0, { do: 'cut', some: [leader, companion!], others }),
+    at(50, { do: 'add', node: companion!, text: 'Kite' }),
+    at(400, { do: 'mend' }),
+  ])
+  expect(withoutBeats(sentences)).toMatchInlineSnapshot(`
+    [
+      "Ana heard no leader before its election timer expired. It asks for votes, term 1.",
+      "Ben, Chi, Dov and Eve vote for Ana, term 1.",
+      "Ana has 3 of 5 votes. It leads term 1.",
+      "Ben, Chi, Dov and Eve follow Ana, term 1.",
+      "Ana knows that a majority has stored its first, empty entry. So it is committed, and stays.",
+      "The network is cut. On one side: Ana and Ben; on the other: Chi, Dov and Eve.",
+      "Ben is given an edit: “Kite”. Ben sends “Kite” to the leader, Ana.",
+      "Ana writes “Kite” into its log, and sends it to all others.",
+      "Ben has stored “Kite”.",
+      "Chi heard no leader for 224 ms. It asks for votes, term 2.",
+      "Dov and Eve vote for Chi, term 2.",
+      "Chi has 3 of 5 votes. It leads term 2.",
+      "Dov and Eve follow Chi, term 2.",
+      "Chi knows that a majority has stored its first, empty entry. So it is committed, and stays.",
+      "The network is whole again.",
+      "Ana heard of term 2, and becomes a follower.",
+      "Ana and Ben follow Chi, term 2. Ben sends “Kite” to the leader, Chi.",
+      "Chi writes “Kite” into its log, and sends it to all others.",
+      "Ana drops “Kite”: it was never committed.",
+      "Ana, Dov and Eve have stored “Kite”.",
+      "Ben drops “Kite”: it was never committed.",
+      "Ben has stored “Kite”.",
+      "Chi knows that a majority has stored “Kite”. So it is committed, and stays.",
+      "Ana, Ben, Dov and Eve hear that “Kite” is committed.",
+    ]
+  `)
+})
+
+test('a split vote', async () => {
+  const scenario = SCENARIOS.find(({ id }) => id === 'split-vote')!
+  const { practice } = (await findSeed(scenario, 'paper', 50))!
+  expect(await told(practice, 260)).toMatchInlineSnapshot(`
+    [
+      "Dov heard no leader before its election timer expired. It asks for votes, term 1.",
+      "Chi heard no leader before its election timer expired. It asks for votes, term 1.",
+      "Ben votes for Dov, term 1.",
+      "Chi does not vote for Dov: it votes for itself in term 1.",
+      "Ana votes for Chi, term 1.",
+      "Ben does not vote for Chi: it has voted for Dov in term 1.",
+      "Dov does not vote for Chi: it votes for itself in term 1.",
+      "Ana does not vote for Dov: it has voted for Chi in term 1.",
+      "Dov did not win term 1 within 150 ms. It asks for votes, term 2.",
+      "Ben votes for Dov, term 2.",
+      "Chi heard of term 2, and asks for votes no more.",
+      "Ana and Chi vote for Dov, term 2.",
+      "Dov has 3 of 4 votes. It leads term 2.",
+      "Ana, Ben and Chi follow Dov, term 2.",
+    ]
+  `)
+})
+
+test('by the rules of real tabs: who could win, who leaves, who comes back', async () => {
+  const deeds = [at(450, { do: 'leave', node: 'ana' }), at(700, { do: 'open', node: 'ana' }), at(850, { do: 'pause', node: 'dov' })]
+  expect(await told({ rules: 'ours', deeds }, 850)).toMatchInlineSnapshot(`
+    [
+      "Ana heard no leader before its election timer expired. It asks whether it could win term 1.",
+      "Ana hears that a majority would vote for it. It asks for votes, term 1.",
+      "Ben, Chi, Dov and Eve vote for Ana, term 1.",
+      "Ana has 3 of 5 votes. It leads term 1.",
+      "Ben, Chi, Dov and Eve follow Ana, term 1.",
+      "Ana knows that a majority has stored its first, empty entry. So it is committed, and stays.",
+      "Ana leaves, and says farewell.",
+      "Ben is told to lead next. It asks for votes, term 2.",
+      "Chi, Dov and Eve vote for Ben, term 2.",
+      "Ben has 3 of 5 votes. It leads term 2. Nobody had led for 38 ms.",
+      "Chi, Dov and Eve follow Ben, term 2.",
+      "Ben knows that a majority has stored its first, empty entry. So it is committed, and stays.",
+      "Ana is started again.",
+      "Ana is back, as a follower in term 1.",
+      "Ana follows Ben, term 2.",
+      "Dov is paused: it neither hears nor does anything.",
+    ]
+  `)
+})
+
+test('heartbeats name the members that they do not reach', async () => {
+  const deeds = [at(300, { do: 'cut', some: ['ana', 'ben'], others: ['chi', 'dov', 'eve'] }), at(400, { do: 'crash', node: 'ben' })]
+  const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds }, 450)
+  const beats = tellAll(recording).flatMap(({ kind, text }) => (kind === 'heartbeat' && text.startsWith('Ana') ? [text] : []))
+  expect([...new Set(beats)]).toEqual([
+    'Ana sends heartbeats, so that the others start their timers again.',
+    'Ana sends heartbeats. They do not reach Chi, Dov and Eve.',
+    'Ana sends heartbeats. They do not reach Ben, Chi, Dov and Eve.',
+  ])
+})
+
+test('heartbeats of a leader whose term is over start nobody’s timer again', async () => {
+  const sentences = await toldOf('cut-in-two', 460, (leader, [companion, ...others]) => [
+    at(0, { do: 'cut', some: [leader, companion!], others }),
+    at(400, { do: 'mend' }),
+  ])
+  const mended = sentences.findIndex(({ text }) => text === 'The network is whole again.')
+  const [first] = sentences.slice(mended).filter(({ text }) => text.startsWith('Ana sends heartbeats'))
+  expect(first?.text).toBe('Ana sends heartbeats. Chi, Dov and Eve will refuse them, being in a later term.')
+})
+
+test('a node that learns from outside that its leader is gone says so: it waits for less than a timeout', async () => {
+  const sentences = await told({ rules: 'ours', deeds: [at(400, { do: 'crash', node: 'ana' })] }, 700)
+  const [asks] = sentences.filter((text) => text.includes('could win term 2'))
+  expect(asks).toMatch(/^\w+ was told that Ana is gone\. It asks whether it could win term 2\.$/)
+})
+
+test('R5: an entry of an earlier term is told to be committed by one of the leader’s own term, not because a majority has it', async () => {
+  const { recording, at: began } = await recorded('one-edit', 600, (leader, [other]) => [
+    at(0, { do: 'add', node: other!, text: 'Rope' }),
+    at(30, { do: 'crash', node: leader }),
+  ])
+  const commits = withoutBeats(tellAll(recording)).filter((text) => text.includes('committed') && text.includes('“Rope”'))
+  expect(commits[0]).toMatch(
+    /^\w+ knows that a majority has stored an entry of its own term\. So this one is committed, and all before it: “Rope”\.$/,
+  )
+  const scenario = SCENARIOS.find(({ id }) => id === 'one-edit')!
+  const texts = stagesOf(scenario, recording, began).map(({ text }) => text)
+  expect(texts[3]).toBe(commits[0])
+})
+
+test('a cut between two nodes is not reported as a cut of the whole network', async () => {
+  const [cut] = (await told({ deeds: [at(300, { do: 'cut', some: ['ana'], others: ['ben'] })] }, 310)).slice(-1)
+  expect(cut).toBe('The link between Ana and Ben is cut.')
+})
+
+test('edits that are passed on at one moment are told at once', () => {
+  const said = [1, 2].map(
+    (nth) => ({ type: 'Propose', from: 'ben', to: 'ana', term: 1, key: `s.${nth}`, entries: nth, yes: null }) as const,
+  )
+  const events = said.map((note) => ({ is: 'turn', at: 5, node: 'ben', heard: [], said: [note], now: {} }) as const)
+  const from = pictureOf({ nodes: [drawn('ana'), drawn('ben')], edits: [{ id: 's.1', text: 'Rope', askedOf: 'ben', agreed: false }] })
+  const texts = tellAll({ version: 1, crew: CREW, from, events }).map(({ text }) => text)
+  expect(texts).toEqual(['Ben sends “Rope” and 2 more to the leader, Ana.'])
+})

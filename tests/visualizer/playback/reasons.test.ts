@@ -1,0 +1,136 @@
+/** The reasons that sentences give, from turns made by hand. */
+import { expect, test } from 'vitest'
+import { tellAll } from '../../support/told.ts'
+import type { Event, Note, Portrait } from '../../../shared/trace/types.ts'
+import { CREW } from '../../../client/visualizer/practice/simulation.ts'
+import { drawn, pictureOf } from '../fixture.ts'
+
+test('M9: a leader that is no voter any more is not said to be unanswered', () => {
+  const ana = drawn('ana', { role: 'leader', leader: 'ana', deadline: null })
+  const turn = (now: Partial<Portrait>): Event => ({ is: 'turn', at: 5, node: 'ana', heard: [], said: [], now })
+  const textOf = (event: Event): string =>
+    tellAll({ version: 1, crew: CREW, from: pictureOf({ nodes: [ana, drawn('ben')] }), events: [event] })[0]!.text
+  expect(textOf(turn({ role: 'follower', leader: null, voters: ['ben', 'chi'] }))).toBe('Ana is no voter any more, and becomes a follower.')
+  expect(textOf(turn({ role: 'follower', leader: null }))).toBe('Ana was not answered by a majority, and becomes a follower.')
+})
+
+test('L1: a leader that hands over says to whom', () => {
+  const asks = { type: 'TimeoutNow', from: 'ana', to: 'ben', term: 1, key: '', entries: 0, yes: null } as const
+  const from = pictureOf({ nodes: [drawn('ana', { role: 'leader', deadline: null }), drawn('ben')] })
+  const events = [{ is: 'turn', at: 5, node: 'ana', heard: [], said: [asks], now: {} }] as const
+  expect(tellAll({ version: 1, crew: CREW, from, events }).map(({ text }) => text)).toEqual(['Ana asks Ben to lead next.'])
+})
+
+test('a learner that hears its leader again is mentioned once in a term, and a voter each time', () => {
+  const nodes = [drawn('ana', { role: 'leader', deadline: null }), drawn('ben'), drawn('chi', { voters: ['ana', 'ben'] })]
+  const turn = (at: number, node: string, leader: string | null, term = 1): Event => ({
+    is: 'turn',
+    at,
+    node,
+    heard: [],
+    said: [],
+    now: { leader, term },
+  })
+  const events = ['chi', 'ben'].flatMap((node, nth) =>
+    [0, 200, 400].flatMap((at) => [turn(nth * 1_000 + at + 1, node, 'ana'), turn(nth * 1_000 + at + 100, node, null)]),
+  )
+  const texts = tellAll({ version: 1, crew: CREW, from: pictureOf({ nodes }), events: [...events, turn(3_000, 'chi', 'ben', 2)] })
+  expect(texts.map(({ text }) => text)).toEqual([
+    'Chi follows Ana, term 1.',
+    ...Array<string>(3).fill('Ben follows Ana, term 1.'),
+    'Chi follows Ben, term 2.',
+  ])
+})
+
+test('a leader that stepped down misses one since then, and asks again in vain once, also if it gives way in between', () => {
+  const asks = { type: 'RequestVote', from: 'ana', to: 'ben', term: 2, key: 'pre 2', entries: 0, yes: null } as const
+  const turn = (at: number, now: Partial<Portrait>, said: readonly Note[] = []): Event => ({
+    is: 'turn',
+    at,
+    node: 'ana',
+    heard: [],
+    said,
+    now,
+  })
+  const from = pictureOf({ nodes: [drawn('ana', { role: 'leader', leader: 'ana', deadline: null }), drawn('ben')] })
+  const again = [1_700, 2_500, 3_300, 4_100].flatMap((at) => [
+    turn(at, { role: 'pre-candidate' }, [asks]),
+    turn(at + 50, { role: 'follower' }),
+  ])
+  const events = [turn(1_000, { role: 'follower', leader: null, deadline: 1_200 }), ...again]
+  expect(tellAll({ version: 1, crew: CREW, from, events }).map(({ text }) => text)).toEqual([
+    'Ana was not answered by a majority, and becomes a follower.',
+    'Ana heard no leader for 700 ms. It asks whether it could win term 2.',
+    'A majority has not said yes to Ana. It asks again whether it could win term 2.',
+  ])
+})
+
+test('a node that is back has not missed a leader while it was away', () => {
+  const from = pictureOf({ nodes: [drawn('ana', { leader: 'ben' }), drawn('ben', { role: 'leader', deadline: null })] })
+  const heard = { type: 'AppendEntries', from: 'ben', to: 'ana', term: 1, key: '1 0', entries: 0, yes: null } as const
+  const asks = { type: 'RequestVote', from: 'ana', to: 'ben', term: 2, key: '2', entries: 0, yes: null } as const
+  const { id: _, timerSince: _since, state: _state, ...whole } = drawn('ana')
+  const turn = { is: 'turn', node: 'ana', heard: [], said: [] } as const
+  const events: readonly Event[] = [
+    { ...turn, at: 10, heard: [heard], now: { deadline: 200 } },
+    { is: 'gone', at: 20, node: 'ana' },
+    { ...turn, at: 5_000, now: whole },
+    { ...turn, at: 5_200, said: [asks], now: { role: 'candidate', term: 2, votedFor: 'ana' } },
+  ]
+  expect(tellAll({ version: 1, crew: CREW, from, events }).at(-1)?.text).toBe(
+    'Ana heard no leader before its election timer expired. It asks for votes, term 2.',
+  )
+})
+
+test('nobody is said to have heard no leader for 0 ms', () => {
+  const asks = { type: 'RequestVote', from: 'ben', to: 'ana', term: 2, key: 'pre 2', entries: 0, yes: null } as const
+  const turn = { is: 'turn', at: 5, node: 'ben', heard: [] } as const
+  const events = [
+    { ...turn, said: [], now: { leader: 'ana', deadline: 5 } },
+    { ...turn, said: [asks], now: { role: 'pre-candidate', leader: null, deadline: 300 } },
+  ] as const
+  const [last] = tellAll({ version: 1, crew: CREW, from: pictureOf({ nodes: [drawn('ana'), drawn('ben')] }), events }).slice(-1)
+  expect(last?.text).toContain('Ben heard no leader before its election timer expired. It asks whether it could win term 2.')
+})
+
+test('a candidate that did not win says so when it asks whether it could win the next term', () => {
+  const asks = { type: 'RequestVote', from: 'ana', to: 'ben', entries: 0, yes: null } as const
+  const told = { type: 'TimeoutNow', from: 'ben', to: 'ana', term: 1, key: '', entries: 0, yes: null } as const
+  const turn = { is: 'turn', node: 'ana' } as const
+  const events: readonly Event[] = [
+    { ...turn, at: 5, heard: [told], said: [{ ...asks, term: 2, key: '2' }], now: { role: 'candidate', term: 2, deadline: 205 } },
+    { ...turn, at: 205, heard: [], said: [{ ...asks, term: 3, key: 'pre 3' }], now: { role: 'pre-candidate', deadline: 400 } },
+  ]
+  expect(
+    tellAll({ version: 1, crew: CREW, from: pictureOf({ nodes: [drawn('ana'), drawn('ben')] }), events }).map(({ text }) => text),
+  ).toEqual([
+    'Ana is told to lead next. It asks for votes, term 2.',
+    'Ana did not win term 2 within 200 ms. It asks whether it could win term 3.',
+  ])
+})
+
+test('who waits for its turn after the leader said farewell was told so, and did not miss it', () => {
+  const farewell = { type: 'Farewell', from: 'ana', to: 'ben', term: 1, key: '', entries: 0, yes: null } as const
+  const asks = { type: 'RequestVote', from: 'ben', to: 'chi', term: 2, key: 'pre 2', entries: 0, yes: null } as const
+  const turn = { is: 'turn', node: 'ben' } as const
+  const events: readonly Event[] = [
+    { ...turn, at: 60, heard: [farewell], said: [], now: { leader: null, deadline: 110 } },
+    { ...turn, at: 110, heard: [], said: [asks], now: { role: 'pre-candidate', deadline: 300 } },
+  ]
+  const from = pictureOf({ nodes: [drawn('ana', { role: 'leader' }), drawn('ben', { leader: 'ana' }), drawn('chi')] })
+  expect(tellAll({ version: 1, crew: CREW, from, events }).map(({ text }) => text)).toEqual([
+    'Ben was told that Ana is gone. It asks whether it could win term 2.',
+  ])
+})
+
+test('what a tab had before somebody watched it is not told as if it happened then', () => {
+  const rope = { term: 1, kind: 'command', edit: 's.1', text: 'Rope' } as const
+  const from = pictureOf({ nodes: [drawn('ana', { role: 'leader', leader: 'ana', deadline: null }), drawn('ben')] })
+  const { id: _, timerSince: _since, state: _state, ...whole } = from.nodes[0]!
+  const log = { first: 1, cells: [rope] }
+  const turn = { is: 'turn', at: 5_000, node: 'ana', heard: [], said: [] } as const
+  const textsOf = (now: Partial<Portrait>): readonly string[] =>
+    tellAll({ version: 1, crew: CREW, from, events: [{ ...turn, now }] }).map(({ text }) => text)
+  expect(textsOf({ ...whole, log, commitIndex: 1 })).toEqual([])
+  expect(textsOf({ log, commitIndex: 1 })[0]).toContain('Ana writes “Rope” into its log')
+})

@@ -1,0 +1,84 @@
+/** Moving through a recording: to the next new text, and back in the same way. */
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { Playhead } from '../../client/visualizer/playhead.svelte.ts'
+import type { Source, FilmStop } from '../../client/visualizer/source.ts'
+import { Film } from '../../client/visualizer/playback/timeline.ts'
+import { pictureOf } from './fixture.ts'
+
+const stop = (at: number, sentence: number, chapter = 0): FilmStop => ({ at, sentence, chapter, halts: false })
+/** The second text has the same moment as the first. The fourth and fifth stops are repeated rounds of heartbeats. */
+const STOPS = [stop(0, 0), stop(0, 0, 1), stop(10, 1, 1), stop(60, 1, 1), stop(110, 1, 1), stop(130, 2, 1)]
+
+/** Nothing is drawn here. */
+beforeAll(() => {
+  vi.stubGlobal('requestAnimationFrame', () => 0)
+  vi.stubGlobal('cancelAnimationFrame', () => {})
+})
+afterAll(() => vi.unstubAllGlobals())
+
+let playhead: Playhead
+let source: { -readonly [part in keyof Source]: Source[part] }
+beforeEach(() => {
+  const film = new Film({ crew: [], from: pictureOf({}), events: [] })
+  const told = [0, 10, 130].map((at) => ({ at, text: `At ${at}`, nodes: [], kind: 'log' as const }))
+  source = { film, until: 200, stops: STOPS, told, want: () => {} }
+  playhead = new Playhead(source)
+})
+
+const where = (): readonly [at: number, stop: number] => [playhead.at, playhead.stop]
+
+test('Next passes over heartbeats that are told already, and Back goes the same way', () => {
+  const way = [0, 1, 2, 3].map(() => {
+    playhead.next(true)
+    return where()
+  })
+  expect(way.slice(0, 3)).toEqual([
+    [0, 1],
+    [10, 2],
+    [130, 5],
+  ])
+  playhead.pause()
+  const back = [0, 1, 2].map(() => {
+    playhead.back()
+    return where()
+  })
+  expect(back).toEqual([
+    [10, 2],
+    [0, 1],
+    [0, 0],
+  ])
+})
+
+test('one goes only to what was seen, until all is revealed', () => {
+  playhead.next(true)
+  playhead.next(true)
+  playhead.go(150)
+  expect(where()).toEqual([10, 2])
+  playhead.reveal(false)
+  playhead.go(150)
+  expect(where()).toEqual([150, 5])
+})
+
+test('after a deed in the past what came later is not seen any more', () => {
+  for (let presses = 0; presses < 3; presses++) playhead.next(true)
+  playhead.back()
+  playhead.forget()
+  playhead.last()
+  expect(where()).toEqual([10, 2])
+})
+
+test('a film that proves to be a little later shows the same sentence, and whoever is on the way to the next one arrives', () => {
+  const replace = (by: number): void => {
+    source.told = source.told.map((sentence) => ({ ...sentence, at: sentence.at + by }))
+    source.stops = source.stops.map((one) => ({ ...one, at: one.at + by }))
+    playhead.stay()
+  }
+  playhead.next(true)
+  playhead.next(true)
+  playhead.reveal(false)
+  replace(7)
+  expect(where()).toEqual([17, 2])
+  playhead.next()
+  replace(7)
+  expect([playhead.runs, ...where()]).toEqual(['to-next', 24, 2])
+})

@@ -1,0 +1,133 @@
+/** Every scenario reaches its end if the user presses its buttons. */
+import { expect, test } from 'vitest'
+import type { NodeId } from '../../../shared/raft/types.ts'
+import { pictureAt } from '../../../client/visualizer/playback/timeline.ts'
+import { SCENARIOS } from '../../../client/visualizer/practice/scenarios.ts'
+import type { Scenario } from '../../../client/visualizer/practice/scenario-steps.ts'
+import { stagesOf } from '../../../client/visualizer/practice/scenario-progress.ts'
+import type { Stage } from '../../../client/visualizer/practice/scenario-progress.ts'
+import type { PracticeDeed } from '../../../shared/trace/types.ts'
+import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
+import type { Beginning } from '../../../client/visualizer/practice/find-seed.ts'
+import { recordPractice, withDeeds } from '../../../client/visualizer/practice/simulation.ts'
+
+/** How many runs are searched. Split votes are rare. */
+const TIMES: Readonly<Record<Scenario['id'], number>> = {
+  election: 25,
+  'one-edit': 25,
+  'leader-gone': 25,
+  'split-vote': 3,
+  'cut-in-two': 25,
+  'kept-list': 5,
+}
+const LOOK_MS = 500
+const PATIENCE_MS = 5_000
+
+/** Presses the first button of each text as soon as it appears. */
+async function play(scenario: Scenario, { practice, at }: Beginning): Promise<readonly Stage[]> {
+  let done = practice
+  let pressed = 0
+  let stages: readonly Stage[] = []
+  for (let until = at; until < at + PATIENCE_MS; until += LOOK_MS) {
+    stages = stagesOf(scenario, await recordPractice(done, until), at)
+    const { since, offers, isLast } = stages.at(-1)!
+    if (isLast) return stages
+    if (stages.length === pressed) continue
+    pressed = stages.length
+    done = withDeeds(done, since, offers[0]?.deeds ?? [])
+    until = since
+  }
+  return stages
+}
+
+const cases = SCENARIOS.flatMap((scenario) => (['paper', 'ours'] as const).map((rules) => [scenario.id, rules, scenario] as const))
+
+test.each(cases)('%s, by the rules of %s', async (id, rules, scenario) => {
+  const told = new Set<string>()
+  let from = 1
+  for (let time = 0; time < (rules === 'paper' ? TIMES[id] : 3); time++) {
+    const beginning = await findSeed(scenario, rules, from)
+    if (scenario.isOnlyOnPaper === true && rules === 'ours') return expect(beginning).toBeNull()
+    from = beginning!.practice.seed + 1
+    const stages = await play(scenario, beginning!)
+    expect(stages.length, `seed ${from - 1}: ${stages.at(-1)!.text}`).toBe(scenario.steps.length)
+    told.add(stages.map(({ text }) => text).join('\n'))
+  }
+  expect([...told].join('\n')).not.toMatch(/undefined|Nobody|Somebody/)
+})
+
+interface Begun {
+  readonly scenario: Scenario
+  readonly beginning: Beginning
+  /** Who leads, if anybody does, comes first. */
+  readonly nodes: readonly NodeId[]
+}
+
+async function begin(id: Scenario['id']): Promise<Begun> {
+  const scenario = SCENARIOS.find((one) => one.id === id)!
+  const beginning = (await findSeed(scenario, 'paper'))!
+  const { nodes } = pictureAt(await recordPractice(beginning.practice, beginning.at), beginning.at)
+  const inOrder = nodes.toSorted((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'))
+  return { scenario, beginning, nodes: inOrder.map((node) => node.id) }
+}
+
+/** The text of a scenario after something was done at its beginning, and then something else at other times. */
+async function textAfter(
+  { scenario, beginning }: Begun,
+  ...done: readonly (readonly [after: number, deed: PracticeDeed])[]
+): Promise<string> {
+  const { practice, at } = beginning
+  const changed = done.reduce((sum, [after, deed]) => withDeeds(sum, at + after, [deed]), practice)
+  const { nth, text } = stagesOf(scenario, await recordPractice(changed, at + 1_000), at).at(-1)!
+  return `${nth + 1}: ${text}`
+}
+
+test('a leader is gone however it went, and back however it came', async () => {
+  const begun = await begin('leader-gone')
+  const [node = '', ...others] = begun.nodes
+  const cutOff: PracticeDeed = { do: 'cut', some: [node], others }
+  expect(await textAfter(begun, [0, { do: 'crash', node: others[0]! }])).toMatch(/^1: \w+ leads for/)
+  for (const deed of [{ do: 'pause', node }, { do: 'leave', node }, cutOff] as const)
+    expect(await textAfter(begun, [0, deed])).toMatch(/^4: \w+ leads term \d\. Bring \w+ back\.$/)
+  expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(
+    /^5: \w+ is a follower now, and gets what it missed\. Five nodes go on while three/,
+  )
+  expect(await textAfter(begun, [0, { do: 'pause', node }], [60, { do: 'resume', node }])).toMatch(/^5: \w+ is back before/)
+})
+
+test('a node that leaves in good order leaves no other waiting for a timer', async () => {
+  const { scenario, beginning, nodes } = await begin('leader-gone')
+  const { practice, at } = beginning
+  const left = await recordPractice(withDeeds(practice, at, [{ do: 'leave', node: nodes[0]! }]), at + 100)
+  expect(stagesOf(scenario, left, at)[1]?.text).toMatch(
+    /^\w+ said farewell and named who is to lead next\. That node need not wait for its timer\.$/,
+  )
+})
+
+test('a vote that is not split after all, and a cut that is mended early, end their scenarios too', async () => {
+  expect(await textAfter(await begin('split-vote'), [0, { do: 'crash', node: 'ben' }])).toMatch(/^4: \w+ won term 1 at once/)
+  const begun = await begin('cut-in-two')
+  const [leader = '', ...others] = begun.nodes
+  const cutOff: PracticeDeed = { do: 'cut', some: [leader], others }
+  expect(await textAfter(begun, [0, cutOff])).toMatch(/^3: Two leaders/)
+  expect(await textAfter(begun, [0, cutOff], [50, { do: 'mend' }])).toMatch(/^7: .*\w+ still does\.$/)
+  expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(/^7: All follow one leader again/)
+})
+
+test('the texts of a cut name who is concerned', async () => {
+  const scenario = SCENARIOS.find(({ id }) => id === 'cut-in-two')!
+  const stages = await play(scenario, (await findSeed(scenario, 'paper'))!)
+  const times = stages.map(({ since }) => since)
+  expect(times).toEqual(times.toSorted((a, b) => a - b))
+  expect(stages.map(({ text, offers }) => [text, ...offers.map(({ label }) => `[${label}]`)].join(' '))).toMatchInlineSnapshot(`
+    [
+      "Cut the network: the leader and one follower here, three there. [Cut]",
+      "Chi, Dov and Eve hear no heartbeats from Ana. One of their timers will expire.",
+      "Two leaders, in different terms. Add an item on each side. [Add “Rope” and “Kite”]",
+      "“Rope” is committed: a majority of five has stored it. “Kite” is not: 2 of 5 are no majority. Mend the cut. [Mend]",
+      "Ana heard a later term and became a follower. Its log must match the new leader’s.",
+      "“Kite” was rolled back, as only uncommitted entries are. The tab it was typed in has sent it again.",
+      "Both are on every list, once, in one order.",
+    ]
+  `)
+})
