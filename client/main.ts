@@ -82,7 +82,7 @@ function draw(): void {
       get screen() {
         return page.screen
       },
-      onwish: (wish, link) => page.wish(wish, link),
+      onaction: (action, link) => page.action(action, link),
       listPage: () => listPage!,
       parts,
     },

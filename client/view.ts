@@ -1,5 +1,5 @@
 /**
- * The interface between the page and the application. The page draws one immutable `Screen` and calls `onwish` with a `Wish`. A new
+ * The interface between the page and the application. The page draws one immutable `Screen` and calls `onwish` with a `Action`. A new
  * screen is published at most once an animation frame and never changed afterwards. **An `Item` whose fields did not change stays the
  * same object**, because rows are keyed by id and skipped if their object is the same.
  *
@@ -54,7 +54,7 @@ export interface ListScreen {
 export interface View {
   readonly list: ListView
   readonly me: Person
-  readonly fleet: Fleet
+  readonly fleet: ClusterView
   /** All current notices, in any order. The page shows the most important one (`foremost` in notices.ts). */
   readonly notices: readonly Notice[]
   /** In how many tabs the newest agreed change of an item is stored. Null if unknown. Called only when somebody wants to know. */
@@ -73,12 +73,12 @@ export interface View {
   /** Null if the signaling server keeps no lists. */
   readonly onServer: ServerCopy | null
   /** Null if this build cannot go on without a majority. */
-  readonly goingOn: GoingOn | null
+  readonly goingOn: RecoveryView | null
   /** The newest is last. The page shows that one, and sends `{ do: 'dismiss-toast' }` when its time is over. */
   readonly toasts: readonly Toast[]
   readonly returned: readonly Returned[]
   /** What others did, the newest last, with increasing numbers. The page announces each once. The last 50 are enough. */
-  readonly news: readonly News[]
+  readonly news: readonly ActivityEntry[]
   readonly can: {
     /** False while looking, waiting, copying and stopped. True without a majority, because edits are then kept as pending. */
     readonly edit: boolean
@@ -116,7 +116,7 @@ export interface Item {
   /** Sent back with an edit: the revision that the user saw when typing began. */
   readonly revision: number
   readonly done: boolean
-  readonly standing: Standing
+  readonly standing: ItemStatus
   /** The user's own text that somebody replaced without having seen it (`by` is null if unknown). Until `use-other` or `keep-this`. */
   readonly other?: { readonly text: string; readonly by: Person | null }
   /** Missing if nobody has the item. */
@@ -124,7 +124,7 @@ export interface Item {
 }
 
 /** The state of the user's newest edit of an item. `agreed` for all items of others. `needed`: how many voters are a majority. */
-export type Standing =
+export type ItemStatus =
   | { readonly is: 'agreed' }
   /** `since`: when the oldest pending edit was made. It survives a reload. */
   | ({ readonly is: 'pending'; readonly since: Millis; readonly needed: number } & Stored)
@@ -163,7 +163,7 @@ export type Notice =
    */
   | { readonly is: 'read-along'; readonly missing: readonly Person[]; readonly needed: number }
   /** Somebody is in the room, but no connection comes up. `unstored`: waiting edits are lost with this tab. */
-  | { readonly is: 'apart'; readonly unstored?: true; readonly obstacle?: Obstacle }
+  | { readonly is: 'apart'; readonly unstored?: true; readonly obstacle?: IceProblem }
   /** This browser has no WebRTC, or it is switched off. */
   | { readonly is: 'no-links'; readonly unstored?: true }
   /** On a practice list: this person's cluster panel causes faults in this tab. */
@@ -209,7 +209,7 @@ export type Toast = { readonly id: ToastId } & (
 )
 
 /** Everything that the page can ask for. There is no answer; the next screen shows the result. */
-export type Wish =
+export type Action =
   // On the front page.
   /** `name` is trimmed and not empty. Leads to the address of the new list. `practice`: faults can be caused in its tabs. */
   | { readonly do: 'create'; readonly name: string; readonly practice?: boolean }
@@ -257,7 +257,7 @@ export type Wish =
   | { readonly do: 'send-again'; readonly toast: ToastId }
   | { readonly do: 'dismiss-toast'; readonly toast: ToastId }
   | { readonly do: 'dismiss-notice'; readonly notice: Notice['is'] }
-  | GoingOnWish
+  | GoingOnAction
   /** Ends the faults that somebody's cluster panel causes in this tab. */
   | { readonly do: 'end-lab' }
   /** Opens or closes the cluster panel. Opening adds a history entry, and closing goes back if we added one. */
@@ -274,7 +274,7 @@ export type Wish =
  * The cluster as this tab sees it. `tabs`: this tab and every tab that hosts a voter or a learner. A voter that no connected tab hosts is
  * included as a tab with reach `lost`.
  */
-export interface Fleet {
+export interface ClusterView {
   readonly tabs: readonly Tab[]
   /** What tells a tab from others of its person, also a closed one, by its node. */
   readonly boatOf?: (node: string, person: Person) => BoatLook
@@ -282,7 +282,7 @@ export interface Fleet {
   readonly inTouch: number
   readonly leader: TabId | null
   /** Why some are connected indirectly or not at all, if known. */
-  readonly obstacle?: Obstacle | null
+  readonly obstacle?: IceProblem | null
   /** How many own edits are under way. */
   readonly sending: number
   /**
@@ -295,11 +295,11 @@ export interface Fleet {
 }
 
 /** Why direct connections do not come up. `server`: the name and port of the STUN or TURN server that does not work. */
-export type Obstacle = { readonly is: 'off' | 'hidden' } | { readonly is: 'udp' | 'turn-refused' | 'turn-away'; readonly server: string }
+export type IceProblem = { readonly is: 'off' | 'hidden' } | { readonly is: 'udp' | 'turn-refused' | 'turn-away'; readonly server: string }
 
 // What the page knows about going on without a device that is gone, and about its return.
 
-export interface GoingOn {
+export interface RecoveryView {
   /** Null while there is a leader, because everything can then be agreed. */
   readonly copy: OwnCopy | null
   /** Set if `{ do: 'go-on' }` works now. Null if there is no need, or if no connected tab has a copy. */
@@ -377,7 +377,7 @@ export interface ServerCopy {
   readonly isReadOnly?: true
 }
 
-export type GoingOnWish =
+export type GoingOnAction =
   /** Asks the signaling server to keep the list, or to forget it. */
   | { readonly do: 'keep-on-server'; readonly on: boolean }
   /** Sent after the user has confirmed to go on without the missing devices. */
@@ -525,7 +525,7 @@ export interface ListCopy {
 
 // The types of changes by others, and of new items.
 
-export interface News {
+export interface ActivityEntry {
   readonly number: number
   /** Null if unknown. */
   readonly by: Person | null

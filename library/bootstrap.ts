@@ -2,7 +2,7 @@
  * The first state of the nodes that found a cluster. It is the same in all of them, although they have not met yet: the same cluster id
  * and the same first entry.
  */
-import type { Born } from '../shared/host/node-start.ts'
+import type { InitialState } from '../shared/host/node-start.ts'
 import { REPLICA } from '../shared/limits.ts'
 import type { Entry, Member } from '../shared/raft/types.ts'
 import { clusterText } from '../shared/wire/fields.ts'
@@ -18,7 +18,7 @@ export function clusterOf(voters: readonly string[]): ClusterId {
 }
 
 /** Entry 1 has the configuration. It is committed, because every founder begins with it. */
-export function foundingState(voters: readonly string[]): Born {
+export function foundingState(voters: readonly string[]): InitialState {
   const members = inOrder(voters).map((node): Member => ({ node, machine: node, levels: REPLICATION.levels, votes: true }))
   const first: Entry = { index: 1, term: 1, time: 0, body: { type: 'configuration', configuration: { voters: members, learners: [] } } }
   return { term: 1, votedFor: null, commitIndex: 1, entries: [first] }

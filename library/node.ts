@@ -1,6 +1,6 @@
 /** Runs one node of a cluster in this process, with the caller's state machine. */
 import { create, mint, reopen } from '../shared/host/node-start.ts'
-import type { Alive } from '../shared/host/node-start.ts'
+import type { OpenedNode } from '../shared/host/node-start.ts'
 import { Host } from '../shared/host/host.ts'
 import type { Disk, OpenError, Result, Transport } from '../shared/host/ports.ts'
 import { Proposals, type CommandStore } from '../shared/host/proposals.ts'
@@ -62,7 +62,7 @@ export async function openNode<R>(options: NodeOptions<R>): Promise<RunningNode<
   return new EmbeddedNode(options).run(aliveIn(opened, id))
 }
 
-function aliveIn(stored: Result<Alive, OpenError<unknown>>, id: string): Alive {
+function aliveIn(stored: Result<OpenedNode, OpenError<unknown>>, id: string): OpenedNode {
   if (stored.ok) return stored.value
   const { type } = stored.error
   const why =
@@ -96,7 +96,7 @@ class EmbeddedNode<R> implements RunningNode<R> {
       {
         changed() {},
         removed() {},
-        foundCluster: (cluster) => meet(cluster),
+        clusterDiscovered: (cluster) => meet(cluster),
         stopped: (_, { why }) => {
           this.#clock.close()
           end(why)
@@ -105,7 +105,7 @@ class EmbeddedNode<R> implements RunningNode<R> {
     )
   }
 
-  run({ saved, journal }: Alive): this {
+  run({ saved, journal }: OpenedNode): this {
     this.#host.add(saved, journal)
     return this
   }

@@ -9,8 +9,8 @@ import { BROKEN_RULES } from '../tests/explore/mutants.ts'
 import type * as Entry from '../tests/explore/entry.ts'
 import { explore } from '../tests/explore/search.ts'
 import type { Report } from '../tests/explore/search.ts'
-import { WORLDS } from '../tests/explore/configurations.ts'
-import { plantIn } from '../tests/mutants/inject.ts'
+import { MODELS } from '../tests/explore/configurations.ts'
+import { buildWithMutant } from '../tests/mutants/inject.ts'
 
 const { values, positionals } = parseArgs({
   options: { states: { type: 'string' }, rules: { type: 'boolean', default: false } },
@@ -20,14 +20,14 @@ const [wanted = ''] = positionals
 const bound = values.states === undefined ? {} : { statesMax: Number(values.states) }
 
 if (values.rules) await showRules()
-else showWorlds()
+else showModels()
 
-function showWorlds(): void {
+function showModels(): void {
   let all = 0
   const startedAt = performance.now()
-  for (const world of WORLDS.filter(({ name }) => name.includes(wanted))) {
+  for (const model of MODELS.filter(({ name }) => name.includes(wanted))) {
     const before = performance.now()
-    const report = explore(world, bound)
+    const report = explore(model, bound)
     all += report.states
     show(report, (performance.now() - before) / 1_000)
     if (report.violation !== null) process.exitCode = 1
@@ -37,11 +37,11 @@ function showWorlds(): void {
 }
 
 async function showRules(): Promise<void> {
-  for (const { rule, world, patches, laws } of BROKEN_RULES.filter((broken) => broken.world.includes(wanted))) {
-    const { exploreWorld } = await plantIn<typeof Entry>('tests/explore/entry.ts', patches)
+  for (const { rule, model, patches, invariants } of BROKEN_RULES.filter((broken) => broken.model.includes(wanted))) {
+    const { exploreModel } = await buildWithMutant<typeof Entry>('tests/explore/entry.ts', patches)
     const before = performance.now()
     console.log(`WITHOUT: ${rule}`)
-    show(exploreWorld(world, { laws, ...bound }), (performance.now() - before) / 1_000)
+    show(exploreModel(model, { invariants, ...bound }), (performance.now() - before) / 1_000)
   }
 }
 
@@ -56,7 +56,7 @@ function show(
   for (const [event, seen] of Object.entries(events)) console.log(`  ${seen} states: ${event}`)
   if (waitingSchedule !== null)
     console.log(`  ${waiting} states: a living majority waits for somebody who went, first after\n${lines(waitingSchedule)}`)
-  if (violation !== null) console.log(`  ${violation.law}, after ${violation.schedule.length} moves:\n${lines(violation.schedule)}`)
+  if (violation !== null) console.log(`  ${violation.invariant}, after ${violation.schedule.length} moves:\n${lines(violation.schedule)}`)
 }
 
 function lines(schedule: readonly string[]): string {

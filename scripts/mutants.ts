@@ -20,14 +20,14 @@ import { MUTANTS } from '../tests/mutants/list.ts'
 import { misfits } from '../tests/mutants/stale-patches.ts'
 import type { Mutant } from '../tests/mutants/mutant.ts'
 import { SURVIVORS } from '../tests/mutants/survivors.ts'
-import { isInCore, isInWorlds, swarm } from '../tests/mutants/simulations.ts'
-import type { Swarmed, Worlds } from '../tests/mutants/simulations.ts'
+import { isInCore, isInSimulations, swarm } from '../tests/mutants/simulations.ts'
+import type { Swarmed, Simulations } from '../tests/mutants/simulations.ts'
 import { NOT_LOADED, unitTests } from '../tests/mutants/units.ts'
 import type { CaughtByTest } from '../tests/mutants/units.ts'
 
 type Order =
   | { readonly type: 'test'; readonly mutant: Mutant }
-  | { readonly type: 'swarm'; readonly mutant: Mutant; readonly worlds: Worlds; readonly from: number; readonly to: number }
+  | { readonly type: 'swarm'; readonly mutant: Mutant; readonly simulations: Simulations; readonly from: number; readonly to: number }
 type Answer =
   /** A test or a world began or ended, so the process is not stuck. */
   | { readonly type: 'goes on'; readonly title?: string }
@@ -50,7 +50,7 @@ function serve(): void {
   process.on('message', (order: Order) => {
     if (order.type === 'test') void units.then(async (tests) => say({ type: 'tested', test: await tests.run(order.mutant.patches) }))
     else
-      void swarm(order.mutant, order.worlds, order.from, order.to, () => say({ type: 'goes on' })).then((swarm) =>
+      void swarm(order.mutant, order.simulations, order.from, order.to, () => say({ type: 'goes on' })).then((swarm) =>
         say({ type: 'swarmed', swarm }),
       )
   })
@@ -123,7 +123,8 @@ async function main(): Promise<void> {
     const asks = (what: string): boolean => values.only === undefined || values.only === what
     const [whole, bare] = values.on ? [kill.swarm, kill.bare ?? null] : [null, null]
     if (asks('tests') && !(values.on && kill.test !== null)) kill = { ...kill, test: await test(planter, mutant) }
-    if (asks('swarm') && isInWorlds(mutant)) kill = { ...kill, swarm: await search(planter, mutant, 'whole', Number(values.seeds), whole) }
+    if (asks('swarm') && isInSimulations(mutant))
+      kill = { ...kill, swarm: await search(planter, mutant, 'whole', Number(values.seeds), whole) }
     const bareSeeds = BARE_TIMES * Number(values.seeds)
     if (asks('bare') && isInCore(mutant)) kill = { ...kill, bare: await search(planter, mutant, 'bare', bareSeeds, bare) }
     kills.set(mutant.name, kill)
@@ -150,12 +151,12 @@ async function test(planter: Planter, mutant: Mutant): Promise<CaughtByTest | nu
   return answer.type === 'tested' ? answer.test : null
 }
 
-async function search(planter: Planter, mutant: Mutant, worlds: Worlds, to: number, known: Swarmed | null): Promise<Swarmed> {
-  if (known !== null && (known.law !== null || known.seeds >= to)) return known
+async function search(planter: Planter, mutant: Mutant, simulations: Simulations, to: number, known: Swarmed | null): Promise<Swarmed> {
+  if (known !== null && (known.invariant !== null || known.seeds >= to)) return known
   const from = (known?.seeds ?? 0) + 1
-  const answer = await planter.ask({ type: 'swarm', mutant, worlds, from, to })
-  if (answer.type === 'stuck') return { seeds: from + answer.count, law: 'never ends' }
-  return answer.type === 'swarmed' ? answer.swarm : { seeds: 0, law: null }
+  const answer = await planter.ask({ type: 'swarm', mutant, simulations, from, to })
+  if (answer.type === 'stuck') return { seeds: from + answer.count, invariant: 'never ends' }
+  return answer.type === 'swarmed' ? answer.swarm : { seeds: 0, invariant: null }
 }
 
 /** In the order of the list. Mistakes that are no longer planted are removed. */
@@ -170,7 +171,7 @@ function describe({ name, test, swarm, bare }: Kill): string {
   const tested = test === null ? 'no test' : `${test.file} ${test.title.split(' > ').at(-1)}`
   const found = (what: string, swarmed: Swarmed | null | undefined): string => {
     if (swarmed == null) return ''
-    return swarmed.law === null ? `; not in ${swarmed.seeds} ${what}` : `; ${what} ${swarmed.seeds}: ${swarmed.law}`
+    return swarmed.invariant === null ? `; not in ${swarmed.seeds} ${what}` : `; ${what} ${swarmed.seeds}: ${swarmed.invariant}`
   }
   return `${name}: ${tested}${found('worlds', swarm)}${found('bare worlds', bare)}`
 }

@@ -45,7 +45,7 @@ export async function search({ from, count, kind, all, failed, progress }: Searc
         seeds++
         const verdict = 'verdict' in answer ? answer.verdict : null
         events += verdict?.steps ?? 0
-        const why = 'rejected' in answer ? `a promise was rejected: ${answer.rejected}` : (answer.verdict.violation?.law ?? '')
+        const why = 'rejected' in answer ? `a promise was rejected: ${answer.rejected}` : (answer.verdict.violation?.invariant ?? '')
         if (why !== '') {
           failures++
           failed(answer.seed, verdict, why)

@@ -157,5 +157,5 @@ function describe(verdict: AnyVerdict): string {
         ? `${steps} events, ${verdict.clusters} clusters, ${verdict.restored} restores, ${verdict.owed} commands to keep`
         : `${steps} events, ${verdict.commits} entries committed, ${verdict.reigns} leaders, ${verdict.answered} answers`
   if (violation === null) return `seed ${seed}: all laws held; ${numbers}`
-  return `seed ${seed} at ${violation.at.toFixed(3)}: ${violation.law}: ${violation.detail}\n(${numbers})`
+  return `seed ${seed} at ${violation.at.toFixed(3)}: ${violation.invariant}: ${violation.detail}\n(${numbers})`
 }

@@ -8,7 +8,7 @@ import { SERVER_LIMITS } from './signaling/limits.ts'
 import { logNothing } from './log.ts'
 import { pathOf, readLibrary } from './http/static-site.ts'
 import type { SignalingHere } from './signaling/virtual-peers.ts'
-import { Switchboard } from './signaling/socket-server.ts'
+import { SocketServer } from './signaling/socket-server.ts'
 import { takeOff } from './http/listeners.ts'
 
 const OURS = [`${ROOMS}room.js`, `${ROOMS}socket.io/`]
@@ -32,7 +32,7 @@ export function attachSignaling(http: HttpServer, { ice = [], trustProxy = false
   const own = createServer()
   const library = readLibrary(join(createRequire(import.meta.url).resolve('flotilla/package.json'), '../dist'))
   own.on('request', (request, response) => library.serve(request, response))
-  const switchboard = new Switchboard({ http: own, limits: SERVER_LIMITS, ice, stun: null, trustProxy, keeper: null, log: logNothing })
+  const switchboard = new SocketServer({ http: own, limits: SERVER_LIMITS, ice, stun: null, trustProxy, keeper: null, log: logNothing })
   takeOff(ROOMS, own)
   const emit = http.emit.bind(http)
   const divert = (event: string, ...args: unknown[]): boolean => {

@@ -6,14 +6,14 @@ import { addressHere, addressesOutside, isFromHere, localName } from './http/pub
 import { answerJson, Health } from './http/health.ts'
 import type { KeeperLimits } from './keeper/keeper.ts'
 import type { KeeperService } from './keeper/service.ts'
-import type { Neighbours } from './signaling/redis-bridge.ts'
+import type { RedisBridge } from './signaling/redis-bridge.ts'
 import type { TakeSeat } from './signaling/virtual-peers.ts'
 import { SERVER_LIMITS, type ServerLimits } from './signaling/limits.ts'
 import { logNothing, type Logger } from './log.ts'
 import { countingFailures, Problems } from './problems.ts'
 import { contentSecurityPolicy, originsOf, pathOf, readSite, withItsHash } from './http/static-site.ts'
 import { startStun, type StunServer } from './stun.ts'
-import { Switchboard } from './signaling/socket-server.ts'
+import { SocketServer } from './signaling/socket-server.ts'
 import { openHttps, socketsOf, takeOff, type HttpsOptions, type SecureWay } from './http/listeners.ts'
 
 export interface ServerOptions {
@@ -81,7 +81,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   })
   const httpsPort = https?.port ?? null
   const publicUrl = noHttps !== null && isOwnPort(options) ? undefined : options.publicUrl
-  const switchboard: Switchboard = switchboardWith(service, { http, limits, ice, stun: stun?.port ?? null, trustProxy, neighbours, log })
+  const switchboard: SocketServer = switchboardWith(service, { http, limits, ice, stun: stun?.port ?? null, trustProxy, neighbours, log })
   let { port } = options
   const here = (): string => addressHere({ host, port })
   const addresses = (): readonly string[] => addressesOutside({ host, publicUrl, port, httpsPort })
@@ -132,18 +132,18 @@ function isOwnPort({ publicUrl, https }: ServerOptions): boolean {
   return protocol === 'https:' && Number(port || 443) === https?.port
 }
 
-async function findNeighbours({ redis }: ServerOptions, log: Logger): Promise<Neighbours | null> {
+async function findNeighbours({ redis }: ServerOptions, log: Logger): Promise<RedisBridge | null> {
   if (redis === undefined) return null
-  const { Neighbours } = await import('./signaling/redis-bridge.ts')
+  const { RedisBridge: Neighbours } = await import('./signaling/redis-bridge.ts')
   return Neighbours.connect(redis, log)
 }
 
 /** The keeper may come later than the switchboard, when its folder has become usable. */
 function switchboardWith(
   service: KeeperService | null,
-  options: Omit<ConstructorParameters<typeof Switchboard>[0], 'keeper'>,
-): Switchboard {
-  const switchboard = new Switchboard({
+  options: Omit<ConstructorParameters<typeof SocketServer>[0], 'keeper'>,
+): SocketServer {
+  const switchboard = new SocketServer({
     ...options,
     get keeper() {
       return service?.keeper ?? null
@@ -159,9 +159,9 @@ function switchboardWith(
 interface KeeperContext {
   readonly log: Logger
   readonly problems: Problems
-  readonly neighbours: Neighbours | null
+  readonly neighbours: RedisBridge | null
   /** It is created after the keeper, which needs it only once a tab has come. */
-  readonly switchboard: () => Switchboard
+  readonly switchboard: () => SocketServer
 }
 
 /** Its code is loaded only where a folder is named. */
@@ -195,7 +195,7 @@ interface Served extends ServerOptions {
   readonly addresses: () => readonly string[]
 }
 
-function serveHttp(http: HttpServer, switchboard: Switchboard, health: Health, options: Served): void {
+function serveHttp(http: HttpServer, switchboard: SocketServer, health: Health, options: Served): void {
   const { dist = '', connectTo = [], publicUrl, folder, httpsPort, here, addresses } = options
   const secure = publicUrl?.startsWith('https:') === true ? publicUrl : httpsPort
   const site = readSite(dist, contentSecurityPolicy(connectTo), { signaling: originsOf(connectTo)[0] ?? null, secure })

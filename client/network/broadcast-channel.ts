@@ -1,6 +1,6 @@
 /** Connects the tabs of one browser without a network. Only this file uses BroadcastChannel. */
 import type { TabId } from '../../shared/host/ports.ts'
-import type { Near, NearEvents } from '../../shared/mesh/types.ts'
+import type { LocalChannel, NearEvents } from '../../shared/mesh/types.ts'
 
 /** A note without a piece asks whether a tab is there. With `isAnswer` it says so. */
 interface Note {
@@ -11,7 +11,7 @@ interface Note {
   readonly piece: Uint8Array | null
 }
 
-export function openNear(room: string, tab: TabId, events: NearEvents): Near {
+export function openNear(room: string, tab: TabId, events: NearEvents): LocalChannel {
   const channel = new BroadcastChannel(`flotilla:room:${room}`)
   const post = (note: Omit<Note, 'from'>): void => {
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel reaches its own origin only

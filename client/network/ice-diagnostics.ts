@@ -6,7 +6,7 @@ import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { IceServer } from '../../shared/signaling.ts'
 
 /** `server` is the name and port in its URL. */
-export type Obstacle =
+export type IceProblem =
   /** `off`: there is no WebRTC. `hidden`: the browser reports no address, perhaps because of a setting, an add-on or a VPN. */
   | { readonly is: 'off' | 'hidden' }
   /** `udp`: the STUN server does not answer. `turn-away`: the TURN server does not answer, or refuses without a reason. */
@@ -29,7 +29,7 @@ const REFUSED = { from: 400, below: 700 } as const
 export class Obstacles {
   readonly #clock: Clock
   readonly #found: () => void
-  #last: Obstacle | null = null
+  #last: IceProblem | null = null
   #lookedAt: Millis = -Infinity
 
   constructor(clock: Clock, found: () => void) {
@@ -38,7 +38,7 @@ export class Obstacles {
   }
 
   /** Call this while a tab has no direct link. `found` is called when the result may have changed. */
-  look(ice: readonly IceServer[]): Obstacle | null {
+  look(ice: readonly IceServer[]): IceProblem | null {
     const now = this.#clock.now()
     if (now - this.#lookedAt >= LOOK_EVERY) {
       this.#lookedAt = now
@@ -54,7 +54,7 @@ export class Obstacles {
   }
 }
 
-export function obstacleIn({ candidates, errors, isOver }: Gathered, ice: readonly IceServer[]): Obstacle | null {
+export function obstacleIn({ candidates, errors, isOver }: Gathered, ice: readonly IceServer[]): IceProblem | null {
   const urls = ice.flatMap((server) => server.urls)
   const turn = urls.find(isTurn)
   const stun = urls.find((url) => !isTurn(url) && !isThisComputer(url))

@@ -10,27 +10,27 @@ import type { OpenMeshOptions } from './open-mesh.ts'
 import type { Reach } from '../../shared/mesh/options.ts'
 import { mintTab } from '../../shared/mesh/tab-id.ts'
 import { retryDelay } from '../../shared/mesh/backoff.ts'
-import type { Way } from '../../shared/mesh/types.ts'
+import type { PeerPath } from '../../shared/mesh/types.ts'
 
 export type OpenMesh = (options: OpenMeshOptions) => Promise<Mesh>
 
 /** The mesh of this page. It tries again at once when the browser reports that the network is back. */
-export function openMeshLater(options: OpenMeshOptions, open: OpenMesh): LaterMesh {
+export function openMeshLater(options: OpenMeshOptions, open: OpenMesh): LazyMesh {
   const unheard = new AbortController()
-  const mesh = new LaterMesh(
+  const mesh = new LazyMesh(
     () => open(options),
     options.clock,
     () => unheard.abort(),
   )
-  const hurry = () => mesh.hurry()
+  const retryNow = () => mesh.retryNow()
   const { signal } = unheard
-  addEventListener('online', hurry, { signal })
-  addEventListener('pageshow', hurry, { signal })
-  document.addEventListener('visibilitychange', () => document.visibilityState === 'visible' && hurry(), { signal })
+  addEventListener('online', retryNow, { signal })
+  addEventListener('pageshow', retryNow, { signal })
+  document.addEventListener('visibilitychange', () => document.visibilityState === 'visible' && retryNow(), { signal })
   return mesh
 }
 
-export class LaterMesh implements Transport {
+export class LazyMesh implements Transport {
   onKeepStatus = (): void => {}
   readonly #load: () => Promise<Mesh>
   readonly #clock: Clock
@@ -68,7 +68,7 @@ export class LaterMesh implements Transport {
   keep(request: KeepRequest): Promise<SignalingRefusal | null> {
     return this.#mesh?.keep(request) ?? Promise.resolve('no-keeper')
   }
-  wayTo(tab: TabId): Way {
+  wayTo(tab: TabId): PeerPath {
     return this.#mesh?.wayTo(tab) ?? 'straight'
   }
   get reach(): Reach {
@@ -117,8 +117,8 @@ export class LaterMesh implements Transport {
     this.farewell([])
   }
 
-  hurry(): void {
-    if (this.#mesh !== null) this.#mesh.hurry()
+  retryNow(): void {
+    if (this.#mesh !== null) this.#mesh.retryNow()
     else if (this.#cancelRetry !== null) this.#attempt()
   }
 

@@ -1,15 +1,15 @@
 /** What others did since this page opened. */
 import type { Command } from '../../shared/list/commands.ts'
-import type { ItemId, News, Person } from '../view.ts'
+import type { ItemId, ActivityEntry, Person } from '../view.ts'
 
 const NEWS_MAX = 50
 
 export class NewsOfOthers {
-  #all: readonly News[] = []
+  #all: readonly ActivityEntry[] = []
   #count = 0
 
   /** The newest is last. */
-  get all(): readonly News[] {
+  get all(): readonly ActivityEntry[] {
     return this.#all
   }
 
@@ -29,7 +29,7 @@ export class NewsOfOthers {
 // Describes somebody's command for the page.
 
 /** Null if there is nothing to tell. */
-function deedOf(command: Command): News['did'] | null {
+function deedOf(command: Command): ActivityEntry['did'] | null {
   const did = {
     add: 'added',
     edit: 'edited',

@@ -4,16 +4,16 @@ import type { Status } from '../../shared/host/status.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
 import type { NodeReport } from '../../shared/wire/report.ts'
-import type { Fleet, Tab } from '../view.ts'
+import type { ClusterView, Tab } from '../view.ts'
 import type { People } from './people.ts'
 import type { Missing } from './legacy-preview.ts'
 
 const CODE_LENGTH = 4
 
-type Open = Pick<OpenList, 'life' | 'wayTo' | 'obstacle' | 'faults'>
+type Open = Pick<OpenList, 'client' | 'wayTo' | 'obstacle' | 'faults'>
 
 /** On a practice list, tabs may be cut off though their links are up. They count as out of touch. */
-export function statusIn({ life: { status }, faults }: Pick<Open, 'life' | 'faults'>): Status {
+export function statusIn({ client: { status }, faults }: Pick<Open, 'client' | 'faults'>): Status {
   const cut = faults?.cut ?? []
   if (cut.length === 0) return status
   const peers = status.peers.filter(({ tab }) => !cut.includes(tab))
@@ -21,14 +21,14 @@ export function statusIn({ life: { status }, faults }: Pick<Open, 'life' | 'faul
   return { ...status, peers, majority: 2 * status.voters.filter((node) => there.has(node)).length > status.voters.length }
 }
 
-export function fleetOf(open: Open, status: Status, people: People, me: Known): Fleet {
+export function fleetOf(open: Open, status: Status, people: People, me: Known): ClusterView {
   const { tab, voters, learners, leader, hosted } = status
-  const company = companyOf(open.life)
+  const company = companyOf(open.client)
   const { boats } = people
   const inCluster = company.tabs.filter(({ isInCluster, nodes }) => isInCluster && nodes.length > 0)
   const linked = [...hosted, ...company.tabs.flatMap(({ nodes }) => nodes)]
   const away = voters.filter((node) => !linked.includes(node))
-  boats.follow((mark) => membershipsAfter(open.life, mark))
+  boats.follow((mark) => membershipsAfter(open.client, mark))
   for (const { id, nodes, person } of inCluster) boats.note(nodes[0] ?? id, person.id)
   for (const node of away) boats.note(node, people.ofNode(node).id)
   const isVoter = (nodes: readonly string[]): boolean => nodes.some((node) => voters.includes(node))
@@ -76,7 +76,7 @@ export function fleetOf(open: Open, status: Status, people: People, me: Known): 
     leader: (status.majority ? tabs.find(({ role }) => role === 'leader')?.id : null) ?? null,
     obstacle: open.obstacle(),
     sending: status.pending,
-    rests: isResting(open.life),
+    rests: isResting(open.client),
     mood: moodOf(status, voters.length + learners.length === 1 && peers.length === 0),
   }
 }
@@ -85,7 +85,7 @@ function codeOf(id: string): string {
   return id.slice(0, CODE_LENGTH)
 }
 
-function moodOf({ majority, leader }: Status, isOnly: boolean): Fleet['mood'] {
+function moodOf({ majority, leader }: Status, isOnly: boolean): ClusterView['mood'] {
   if (!majority) return 'too-few'
   if (leader === null) return 'choosing'
   return isOnly ? 'alone' : 'agree'

@@ -1,17 +1,17 @@
 /** The user's edits: submits commands, keeps undo and redo, and remembers what was refused. */
 import type { PendingCommand } from '../../shared/host/proposals.ts'
-import type { OpenLife } from '../../shared/list-client/queries.ts'
+import type { ListClientApi } from '../../shared/list-client/queries.ts'
 import type { ListReplica } from '../../shared/list-client/list-replica.ts'
 import { underWay } from '../../shared/list-client/pending-commands.ts'
 import { commandId, END, forLevel } from '../../shared/list/commands.ts'
 import type { Back, Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { conditionOf } from '../../shared/list/conditions.ts'
 import { overlay, visibleBefore } from '../../shared/list/optimistic.ts'
-import type { Overlay } from '../../shared/list/optimistic.ts'
+import type { OptimisticList } from '../../shared/list/optimistic.ts'
 import type { List } from '../../shared/list/list.ts'
 import { inverse } from '../../shared/list/undo.ts'
 import { bytesOf } from '../tab/encode-command.ts'
-import type { Item, NewItem, Person, EditRefusal, Returned, Saw, Toast, ToastId, Wish } from '../view.ts'
+import type { Item, NewItem, Person, EditRefusal, Returned, Saw, Toast, ToastId, Action } from '../view.ts'
 import { Deletions, type Submit } from './deletions.ts'
 import { subjectOf } from './items.ts'
 import type { OwnEdit, RefusedItem } from './items.ts'
@@ -40,7 +40,7 @@ interface UndoStep {
 type NewToast = Toast extends infer T ? (T extends Toast ? Omit<T, 'id'> : never) : never
 
 export class Edits {
-  readonly #life: OpenLife
+  readonly #client: ListClientApi
   readonly #deletedBy: (item: ItemId) => Person | null
   readonly #undo: UndoStep[] = []
   #redo: UndoStep[] = []
@@ -57,13 +57,14 @@ export class Edits {
   /** The item that was added last. */
   #added: ItemId | null = null
   returned: readonly Returned[] = []
-  #overlay: { readonly of: ListReplica; readonly key: string; readonly value: Overlay; readonly own: readonly OwnEdit[] } | null = null
+  #overlay: { readonly of: ListReplica; readonly key: string; readonly value: OptimisticList; readonly own: readonly OwnEdit[] } | null =
+    null
 
-  constructor(life: OpenLife, deletedBy: (item: ItemId) => Person | null = () => null, refused = new Refusals()) {
+  constructor(client: ListClientApi, deletedBy: (item: ItemId) => Person | null = () => null, refused = new Refusals()) {
     this.#refused = refused
-    this.#life = life
+    this.#client = client
     this.#deletedBy = deletedBy
-    this.#deletions = new Deletions((session) => life.proposals.isOwn(session))
+    this.#deletions = new Deletions((session) => client.proposals.isOwn(session))
   }
 
   get toasts(): readonly Toast[] {
@@ -84,11 +85,11 @@ export class Edits {
   }
 
   /** The agreed list with own pending commands applied, and the items that these are about. Cached while nothing changes. */
-  look(): { readonly overlay: Overlay; readonly own: readonly OwnEdit[] } {
-    const { replica, proposals } = this.#life
+  look(): { readonly overlay: OptimisticList; readonly own: readonly OwnEdit[] } {
+    const { replica, proposals } = this.#client
     const key = `${replica.lastApplied} ${proposals.nextSeq} ${proposals.count}`
     if (this.#overlay?.key !== key || this.#overlay.of !== replica) {
-      const pending = underWay(this.#life)
+      const pending = underWay(this.#client)
       const own = pending.flatMap(({ command, id, pending: one }) => {
         const item = subjectOf(command, id)
         return item === null ? [] : [{ item, pending: one }]
@@ -119,7 +120,7 @@ export class Edits {
     this.#remember(backs, 'edit', toast, { rows: isSplit && this.#added !== null ? [id, this.#added] : [] })
   }
 
-  join({ id, below, to, revision, was, text }: Omit<Extract<Wish, { do: 'join' }>, 'do'>): void {
+  join({ id, below, to, revision, was, text }: Omit<Extract<Action, { do: 'join' }>, 'do'>): void {
     const rows = [to, id]
     const backs = this.#inTurn((submit) => {
       submit({ type: 'edit', id: to, revision, was, text, if: [conditionOf({ id, text: below, done: false })] })
@@ -228,7 +229,7 @@ export class Edits {
   /** The result of an own command. Typed text that was refused stays on the page until the user has seen it. */
   settled({ session, seq, bytes }: PendingCommand, result: CommandResult): void {
     if (result.ok) return
-    const command = this.#life.replica.readOwn(bytes)
+    const command = this.#client.replica.readOwn(bytes)
     if (command === null) return
     const why = shown(result.reason)
     const id = commandId(session, seq)
@@ -243,7 +244,7 @@ export class Edits {
   #leaveAlone(command: Command, id: CommandId): void {
     this.#unapplied.add(id)
     if (command.type === 'take' && command.back === undefined) return
-    const slot = 'id' in command ? this.#life.replica.agreed.order.find(command.id) : null
+    const slot = 'id' in command ? this.#client.replica.agreed.order.find(command.id) : null
     if (command.type === 'rename') this.toast({ is: 'nothing-to-undo' })
     if (slot === null || (slot.deleted && command.if !== undefined)) return
     const isAsWanted = command.type === 'check' ? slot.item.done === command.done : command.type === 'restore' && !slot.deleted
@@ -271,7 +272,7 @@ export class Edits {
     const text = command.type === 'restore' ? this.#deletions.textOf(command.id) : 'text' in command ? command.text : null
     if (text === null) return
     const item = subjectOf(command, id) ?? id
-    const { agreed } = this.#life.replica
+    const { agreed } = this.#client.replica
     const last = agreed.view().items.at(-1)?.id ?? null
     const wanted = command.type !== 'add' ? visibleBefore(agreed, item) : command.after === END ? last : command.after
     const done = agreed.order.find(item)?.item.done ?? false
@@ -293,7 +294,7 @@ export class Edits {
       if (isBroken) return null
       const command = requiring(rows, wanted, list)
       const { id, back } = this.#submit(command, list)
-      const isApplied = id !== null && list.apply(this.#life.replica.level, command, { id }).ok
+      const isApplied = id !== null && list.apply(this.#client.replica.level, command, { id }).ok
       isBroken = !isApplied && rows.length > 0
       if (back !== null) backs.push(back)
       return id
@@ -303,8 +304,8 @@ export class Edits {
 
   /** `before`: the list as the user sees it. */
   #submit(wanted: Command, before: List): { readonly id: string | null; readonly back: Command | null } {
-    const command = forLevel(this.#life.replica.level, guarded(wanted, before))
-    const given = this.#life.give(bytesOf(command, this.#life.replica.level))
+    const command = forLevel(this.#client.replica.level, guarded(wanted, before))
+    const given = this.#client.enqueue(bytesOf(command, this.#client.replica.level))
     if (given === null) {
       // This command has no number, so its row needs an id that no item can have, and no refused text of an earlier page.
       this.#refuse(command, `unsent.${crypto.getRandomValues(new Uint32Array(3)).join('')}`, 'too-long')

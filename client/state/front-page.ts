@@ -51,7 +51,7 @@ export const EMPTY_FRONT: FrontScreen = {
   copyOf: () => Promise.resolve(null),
 }
 
-export function whyNotFounded(founded: Awaited<ReturnType<Lists['foundList']>>): FrontProblem | null {
+export function whyNotFounded(founded: Awaited<ReturnType<Lists['createList']>>): FrontProblem | null {
   if (founded.ok) return null
   if (founded.error.type !== 'guest') return 'no-room'
   // On a secure page, only a setting of the browser makes a guest.

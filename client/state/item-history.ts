@@ -1,9 +1,9 @@
 /** What the list remembers of one item, as the page tells it. */
 import type { Command, CommandId } from '../../shared/list/commands.ts'
 import { changedBy, type Setters, type Slot } from '../../shared/list/order.ts'
-import type { Past } from '../../shared/list/history.ts'
+import type { ListHistory } from '../../shared/list/history.ts'
 import type { ItemDeed, ItemHistory, Millis, Person, ItemId, View } from '../view.ts'
-import type { OpenLife } from '../../shared/list-client/queries.ts'
+import type { ListClientApi } from '../../shared/list-client/queries.ts'
 import type { People } from './people.ts'
 import { ownerSession } from './overwritten-text.ts'
 
@@ -18,7 +18,7 @@ const CHANGES = {
   returned: 'holder',
 } as const
 
-export function historyOf(slot: Slot, past: Past, personOf: (command: CommandId) => Person | null): ItemHistory {
+export function historyOf(slot: Slot, past: ListHistory, personOf: (command: CommandId) => Person | null): ItemHistory {
   const { id, revision, text: now } = slot.item
   const known = past.of(id)
   const deeds: ItemDeed[] = []
@@ -49,7 +49,7 @@ export function bringingBack({ item, deleted }: Slot, text: string): readonly Co
 }
 
 /** When an item was deleted. Null if unknown. */
-export function deletedAt(past: Past | null, item: CommandId): Millis | null {
+export function deletedAt(past: ListHistory | null, item: CommandId): Millis | null {
   return timeOf(past?.of(item).findLast(({ did }) => did === 'deleted')?.at ?? null)
 }
 
@@ -69,8 +69,8 @@ function timeOf(minutes: number | null): Millis | null {
 
 export type WhoDidWhat = Pick<View, 'deletedBy' | 'deleted' | 'did' | 'history'>
 
-export function whoDidWhat(life: Pick<OpenLife, 'replica'>, people: People): WhoDidWhat {
-  const slotOf = (id: ItemId): Slot | null => life.replica.agreed.order.find(id)
+export function whoDidWhat(client: Pick<ListClientApi, 'replica'>, people: People): WhoDidWhat {
+  const slotOf = (id: ItemId): Slot | null => client.replica.agreed.order.find(id)
   const personOf = (command: CommandId): Person | null => people.ofSession(ownerSession(command))
   const deletedBy = (id: ItemId): Person | null => {
     const slot = slotOf(id)
@@ -79,11 +79,11 @@ export function whoDidWhat(life: Pick<OpenLife, 'replica'>, people: People): Who
   return {
     deletedBy,
     deleted() {
-      const all = [...life.replica.agreed.tombstones].toReversed().flatMap((id) => slotOf(id)?.item ?? [])
-      return all.map(({ id, text, done }) => ({ id, text, done, by: deletedBy(id), at: deletedAt(life.replica.agreed.past, id) }))
+      const all = [...client.replica.agreed.tombstones].toReversed().flatMap((id) => slotOf(id)?.item ?? [])
+      return all.map(({ id, text, done }) => ({ id, text, done, by: deletedBy(id), at: deletedAt(client.replica.agreed.past, id) }))
     },
     history(id) {
-      const { past } = life.replica.agreed
+      const { past } = client.replica.agreed
       const slot = slotOf(id)
       return slot === null || past === null ? null : historyOf(slot, past, personOf)
     },

@@ -4,12 +4,12 @@ import type { Index } from '../../shared/raft/types.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import type { Item as ListItem } from '../../shared/list/list.ts'
-import type { Overlay } from '../../shared/list/optimistic.ts'
+import type { OptimisticList } from '../../shared/list/optimistic.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, CommandId } from '../../shared/list/commands.ts'
-import type { Holder, Item, ItemId, Person, Standing, Stored } from '../view.ts'
+import type { Holder, Item, ItemId, Person, ItemStatus, Stored } from '../view.ts'
 
-const AGREED: Standing = { is: 'agreed' }
+const AGREED: ItemStatus = { is: 'agreed' }
 
 export interface OwnEdit {
   readonly item: ItemId
@@ -63,7 +63,7 @@ export class Items {
     return { storedIn: votersWith(log, index), of: log.upTo.length }
   }
 
-  draw(overlay: Overlay, edits: readonly OwnEdit[], log: StoredIn | null, refused: readonly RefusedItem[]): readonly Item[] {
+  draw(overlay: OptimisticList, edits: readonly OwnEdit[], log: StoredIn | null, refused: readonly RefusedItem[]): readonly Item[] {
     // Usually nothing is pending. The same array is then returned, so that no rows are compared.
     const isAtRest = edits.length === 0 && refused.length === 0
     const { version } = this.#holders
@@ -113,7 +113,7 @@ export class Items {
   }
 
   /** `asked`: the commands that are not agreed yet. */
-  #same(before: Item | undefined, item: ListItem, standing: Standing, asked: ReadonlySet<CommandId>): Item {
+  #same(before: Item | undefined, item: ListItem, standing: ItemStatus, asked: ReadonlySet<CommandId>): Item {
     const { id, text, revision, done, holder: take } = item
     const holder = take === undefined ? {} : { holder: { ...this.#holders.holderBy(take), asked: asked.has(take) } }
     const drawn = { id, text, revision, done, standing, ...holder }
@@ -128,8 +128,8 @@ export function subjectOf(command: Command, id: string): ItemId | null {
 }
 
 /** For each item with pending edits: since when, and in how many voters' tabs the newest edit is stored. */
-function standingsOf(edits: readonly OwnEdit[], log: StoredIn | null): ReadonlyMap<ItemId, Standing> {
-  const standings = new Map<ItemId, Standing>()
+function standingsOf(edits: readonly OwnEdit[], log: StoredIn | null): ReadonlyMap<ItemId, ItemStatus> {
+  const standings = new Map<ItemId, ItemStatus>()
   if (edits.length === 0) return standings
   const of = log?.voters ?? 1
   const places = log?.places()

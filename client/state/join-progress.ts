@@ -1,6 +1,6 @@
 /** How far this tab has come with a list: looks for somebody who has it, waits for them, copies it, has it. */
 import { companyOf, ownCopy } from '../../shared/list-client/queries.ts'
-import type { OpenLife, CopyProgress } from '../../shared/list-client/queries.ts'
+import type { ListClientApi, CopyProgress } from '../../shared/list-client/queries.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Person } from '../../shared/supervisor/ports.ts'
 import type { Alone, Notice } from '../view.ts'
@@ -21,8 +21,8 @@ export type ArrivalStage =
   /** `share` from 0 to 1. */
   | { readonly at: 'copying'; readonly from: Person; readonly share: number }
 
-export class Arrival {
-  readonly #life: OpenLife
+export class JoinProgress {
+  readonly #client: ListClientApi
   readonly #reach: OpenList['reach']
   readonly #hasMetOlder: OpenList['hasMetOlder']
   /** How far the tab had come when the page was last told. */
@@ -31,12 +31,12 @@ export class Arrival {
   readonly #reading: Reading
   #isHere = false
 
-  constructor({ life, reach, hasMetOlder }: Pick<OpenList, 'reach' | 'hasMetOlder'> & { readonly life: OpenLife }, now: number) {
-    this.#life = life
+  constructor({ client, reach, hasMetOlder }: Pick<OpenList, 'reach' | 'hasMetOlder'> & { readonly client: ListClientApi }, now: number) {
+    this.#client = client
     this.#reach = reach
     this.#hasMetOlder = hasMetOlder
     this.#bornAt = now
-    this.#reading = new Reading(life)
+    this.#reading = new Reading(client)
   }
 
   /** If this tab has no copy: the voters without whom there can be no leader. */
@@ -50,7 +50,7 @@ export class Arrival {
   }
 
   look(now: number): ArrivalStage {
-    const copy = ownCopy(this.#life)
+    const copy = ownCopy(this.#client)
     this.#reached = this.#reach()
     this.#isHere ||= copy !== null && this.#hasWhatOthersAgreed(copy)
     if (this.#isHere) return { at: 'here' }
@@ -60,7 +60,7 @@ export class Arrival {
     const from = this.#lender()
     if (copy === null || from === null) return this.#alone(now)
     const target = copy.committedElsewhere
-    return { at: 'copying', from, share: target === 0 ? 0 : Math.min(this.#life.replica.lastApplied / target, 1) }
+    return { at: 'copying', from, share: target === 0 ? 0 : Math.min(this.#client.replica.lastApplied / target, 1) }
   }
 
   /** True if the message on the page can change without any event, just because time passes. */
@@ -74,7 +74,7 @@ export class Arrival {
     if (this.#reached === 'apart') return { at: 'waiting', why: 'networks' }
     if (this.#reached === 'full') return { at: 'waiting', why: 'full' }
     const isSoon = this.#reached === 'trying' || this.#lender() !== null
-    const isIntroduced = this.#life.status.signaling === 'up'
+    const isIntroduced = this.#client.status.signaling === 'up'
     if (now - this.#bornAt < (isIntroduced ? WAITING_AFTER_MS : NO_SERVER_AFTER_MS) || isSoon) return { at: 'looking' }
     if (!isIntroduced) return { at: 'waiting', why: 'server' }
     return { at: 'waiting', why: this.#hasMetOlder() ? 'older' : 'nobody' }
@@ -91,12 +91,12 @@ export class Arrival {
 
   /** A stored list is shown at once, a new copy when it is complete. If there is a leader, this tab must be a member by then. */
   #hasWhatOthersAgreed({ isLed, isMember, committedElsewhere }: CopyProgress): boolean {
-    const { replica, hadStored } = this.#life
+    const { replica, hadStored } = this.#client
     if (replica.lastApplied === 0) return false
     return hadStored || ((!isLed || (isMember && committedElsewhere > 0)) && replica.lastApplied >= committedElsewhere)
   }
 
   #lender(): Person | null {
-    return companyOf(this.#life).tabs.find(({ nodes }) => nodes.length > 0)?.person ?? null
+    return companyOf(this.#client).tabs.find(({ nodes }) => nodes.length > 0)?.person ?? null
   }
 }

@@ -26,25 +26,25 @@ export interface Missing {
 }
 
 export class Reading {
-  readonly #life: Hosting
+  readonly #client: Hosting
   #page: ReadingPage | null = null
   #lent: Lent | null = null
   #items: ReadonlyMap<ItemId, Item> = new Map()
 
-  constructor(life: Hosting) {
-    this.#life = life
+  constructor(client: Hosting) {
+    this.#client = client
   }
 
   /** Null until something was lent. */
   get page(): ReadingPage | null {
-    const { lent } = lentTo(this.#life)
+    const { lent } = lentTo(this.#client)
     if (lent !== null && lent !== this.#lent) this.#take(lent)
     return this.#page
   }
 
   get missing(): Missing {
-    const { voters } = lentTo(this.#life)
-    const nodes = missingOf(this.#life, voters)
+    const { voters } = lentTo(this.#client)
+    const nodes = missingOf(this.#client, voters)
     return { nodes, needed: Math.max(majorityOf(voters.length) - (voters.length - nodes.length), 1) }
   }
 
@@ -60,7 +60,7 @@ export class Reading {
       return isSame ? before : { id, text, revision, done, standing: { is: 'agreed' } }
     })
     this.#items = new Map(drawn.map((item) => [item.id, item]))
-    const from = companyOf(this.#life).tabs.find(({ id }) => id === lent.from)?.person ?? { id: lent.from, name: '' }
+    const from = companyOf(this.#client).tabs.find(({ id }) => id === lent.from)?.person ?? { id: lent.from, name: '' }
     this.#page = { name, items: drawn, from, asOf: replica.time }
   }
 }

@@ -1,69 +1,69 @@
 /** Carries out the wishes about the open list. */
 import { moveCaret } from '../../shared/list-client/queries.ts'
-import type { ItemId, Wish } from '../view.ts'
+import type { ItemId, Action } from '../view.ts'
 import type { Edits } from './edits.ts'
 import { bringingBack } from './item-history.ts'
 import type { ListState } from './list-state.ts'
-import type { PageWish } from './page-actions.ts'
+import type { PageAction } from './page-actions.ts'
 
-export function wishOfList(list: ListState, wish: Exclude<Wish, PageWish>): void {
+export function actionOfList(list: ListState, action: Exclude<Action, PageAction>): void {
   const { edits } = list
-  switch (wish.do) {
+  switch (action.do) {
     case 'add':
-      return edits.add(wish.after, wish.items, wish.stood, wish.follows)
+      return edits.add(action.after, action.items, action.stood, action.follows)
     case 'paste':
-      return edits.paste(wish.id, wish, wish.items, wish.isSplit)
+      return edits.paste(action.id, action, action.items, action.isSplit)
     case 'join':
-      return edits.join(wish)
+      return edits.join(action)
     case 'edit':
-      return edits.do({ type: 'edit', id: wish.id, revision: wish.revision, was: wish.was, text: wish.text }, 'edit')
+      return edits.do({ type: 'edit', id: action.id, revision: action.revision, was: action.was, text: action.text }, 'edit')
     case 'caret':
-      return moveCaret(list.open.life, wish.at)
+      return moveCaret(list.open.client, action.at)
     case 'check':
-      return edits.do({ type: 'check', id: wish.id, done: wish.done }, 'check')
+      return edits.do({ type: 'check', id: action.id, done: action.done }, 'check')
     case 'take':
     case 'give-back':
     case 'seen-first':
-      return list.takes.wish(wish)
+      return list.takes.action(action)
     case 'move':
-      return edits.do({ type: 'move', id: wish.id, after: wish.after }, 'move')
+      return edits.do({ type: 'move', id: action.id, after: action.after }, 'move')
     case 'rename':
-      return edits.do({ type: 'rename', name: wish.name }, 'rename')
+      return edits.do({ type: 'rename', name: action.name }, 'rename')
     case 'untick-done':
     case 'delete-done':
-      return edits.allDone(wish.do)
+      return edits.allDone(action.do)
     case 'delete':
-      return edits.delete(wish.id, wish.was)
+      return edits.delete(action.id, action.was)
     case 'bring-back':
-      return bringBack(edits, wish)
+      return bringBack(edits, action)
     case 'again':
     case 'dismiss':
-      return edits[wish.do](wish.id)
+      return edits[action.do](action.id)
     case 'use-other':
-      return list.useOther(wish.id)
+      return list.useOther(action.id)
     case 'keep-this':
-      return list.replaced.drop(wish.id)
+      return list.replaced.drop(action.id)
     case 'undo':
-      return edits.undo(wish.of)
+      return edits.undo(action.of)
     case 'redo':
       return edits.redo()
     case 'send-again':
-      return edits.sendAgain(wish.toast)
+      return edits.sendAgain(action.toast)
     case 'dismiss-toast':
-      return edits.dismissToast(wish.toast)
+      return edits.dismissToast(action.toast)
     case 'dismiss-notice':
-      return list.dismiss(wish.notice)
+      return list.dismiss(action.notice)
     case 'keep-on-server':
-      return void list.open.onServer.ask(wish.on)
+      return void list.open.onServer.ask(action.on)
     case 'end-lab':
       return list.open.faults?.end()
     case 'go-on':
     case 'use-that':
     case 'fine':
     case 'seen-back':
-      return list.goingOn.wish(wish)
+      return list.goingOn.action(action)
     default:
-      return wish satisfies never
+      return action satisfies never
   }
 }
 

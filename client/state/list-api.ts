@@ -3,11 +3,11 @@
  * front page appears sooner without it.
  */
 import { forgetList } from '../tab/delete-list.ts'
-import { foundList } from '../tab/create-list.ts'
+import { createList } from '../tab/create-list.ts'
 import { retireStored } from '../tab/reset-list.ts'
 import { leaveClosedList, leaveList } from '../tab/leave-list.ts'
 import { ListState } from './list-state.ts'
-import { wishOfList } from './list-actions.ts'
+import { actionOfList } from './list-actions.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { Browser } from '../tab/browser.ts'
@@ -17,8 +17,8 @@ import { Refusals } from './refused-edits.ts'
 
 export const lists = {
   openList: (...given: Parameters<typeof ListState.of>) => ListState.of(...given),
-  wishOfList,
-  foundList,
+  actionOfList,
+  createList,
   retireStored,
   leaveList,
   leaveClosedList,

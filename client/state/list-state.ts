@@ -1,7 +1,7 @@
 /** The state of one open list for the page. It is not reactive: its owner asks for a view once a frame. */
 import type { ListRecord, Person as Known } from '../../shared/supervisor/ports.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
-import type { ListLivesWatch } from '../../shared/list-client/list-client.ts'
+import type { ListClientEvents } from '../../shared/list-client/list-client.ts'
 import {
   callMe,
   companyOf,
@@ -22,7 +22,7 @@ import type { FlotillaEvent } from '../tab/console.ts'
 import { withoutRoom } from '../tab/ports.ts'
 import { openList, type OpenList } from '../tab/open-list.ts'
 import type { ListView, Notice, View, Typist } from '../view.ts'
-import { Arrival } from './join-progress.ts'
+import { JoinProgress } from './join-progress.ts'
 import { Edits } from './edits.ts'
 import { fleetOf, missingTabs, statusIn } from './cluster-view.ts'
 import { GoingOnState } from './recovery.ts'
@@ -52,7 +52,7 @@ export class ListState {
   readonly #who: WhoDidWhat
   /** This browser had no room when the page opened, so the list can only come from other tabs. */
   readonly #isWithoutRoom: boolean
-  readonly #arrival: Arrival
+  readonly #arrival: JoinProgress
   readonly #dismissed = new Set<Notice['is']>()
   #me: Known
   readonly #news = new NewsOfOthers()
@@ -71,20 +71,20 @@ export class ListState {
     this.#people = new People(record ?? {})
     this.#browser = browser
     this.open = open
-    this.#who = whoDidWhat(open.life, this.#people)
-    this.edits = new Edits(open.life, this.#who.deletedBy, new Refusals(open.room))
-    this.goingOn = new GoingOnState(open.life, this.edits, () => browser.clock.now())
+    this.#who = whoDidWhat(open.client, this.#people)
+    this.edits = new Edits(open.client, this.#who.deletedBy, new Refusals(open.room))
+    this.goingOn = new GoingOnState(open.client, this.edits, () => browser.clock.now())
     this.#me = me
     this.takes = new Takes({
-      life: open.life,
+      client: open.client,
       edits: this.edits,
       personOf: (session) => this.#people.ofSession(session),
       isMine: (session) => this.#isMine(session),
       now: () => browser.clock.wall(),
     })
-    this.#items = new Items(open.life.replica.lastApplied, this.takes)
-    this.replaced = new ReplacedWords(open.room, me.id, (session) => open.life.proposals.isOwn(session))
-    this.#arrival = new Arrival(open, browser.clock.now())
+    this.#items = new Items(open.client.replica.lastApplied, this.takes)
+    this.replaced = new ReplacedWords(open.room, me.id, (session) => open.client.proposals.isOwn(session))
+    this.#arrival = new JoinProgress(open, browser.clock.now())
   }
 
   /** `tell` is called often, so handle it at most once a frame. */
@@ -95,7 +95,7 @@ export class ListState {
     const earlier: AppliedCommand[] = []
     const asked = Promise.all([browser.registry.person(), browser.registry.lists()])
     asked.catch(() => {}) // Handled below, where `open` can be closed.
-    const told: ListLivesWatch = {
+    const told: ListClientEvents = {
       settled: (...settled) => void (state === null ? early.push(settled) : state.settled(...settled)),
       applied: (applied) => {
         if (state !== null) state.heard(applied)
@@ -106,13 +106,13 @@ export class ListState {
       united: (united) => state?.united(united),
       transition: (transition) => {
         // If this tab hosts several nodes, only the main one counts.
-        if (state === null || !isMain(state.open.life, transition.node)) return
+        if (state === null || !isMain(state.open.client, transition.node)) return
         for (const id of commandsReceived(transition)) tell({ type: 'received', id })
       },
     }
     const changed = (): void => tell({ type: 'changed' })
     let open = await openList(browser, secret, changed, told)
-    const isWithoutRoom = hasNoRoom(open.life.phase)
+    const isWithoutRoom = hasNoRoom(open.client.phase)
     if (isWithoutRoom) {
       // The stored list cannot be opened, but other tabs may have it.
       open.leave()
@@ -135,23 +135,23 @@ export class ListState {
 
   /** What competes with drawing. */
   get work(): { readonly isElecting: boolean; readonly tabs: number } {
-    return { isElecting: isElecting(this.open.life), tabs: membersIn(this.open.life).length }
+    return { isElecting: isElecting(this.open.client), tabs: membersIn(this.open.client).length }
   }
 
   /** True if the cluster rests because nobody uses the list. */
   get isResting(): boolean {
-    return isResting(this.open.life)
+    return isResting(this.open.client)
   }
 
   settled(command: PendingCommand, result: CommandResult): void {
     this.edits.settled(command, result)
     this.takes.settled(command, result)
-    if (this.open.life.proposals.count === 0) this.#onDrained?.()
+    if (this.open.client.proposals.count === 0) this.#onDrained?.()
   }
 
   /** Gives pending edits a moment to be agreed. Otherwise they wait in the outbox until the list is opened again, and a guest has none. */
   async drain(): Promise<void> {
-    const { pending, leader } = this.open.life.status
+    const { pending, leader } = this.open.client.status
     if (pending === 0 || leader === null) return
     const { clock } = this.#browser
     await new Promise<void>((resolve) => {
@@ -173,7 +173,7 @@ export class ListState {
   callMe(name: string): void {
     this.#me = { ...this.#me, name }
     this.#browser.registry.setPersonName(name).catch(() => {}) // The name then holds for as long as this tab is open.
-    callMe(this.open.life, this.#me)
+    callMe(this.open.client, this.#me)
   }
 
   /** An ordinary edit of the current text. So nobody loses anything, and it can be undone. */
@@ -191,10 +191,10 @@ export class ListState {
   }
 
   view(isPanelOpen = false): View {
-    const [{ life }, status] = [this.open, statusIn(this.open)]
+    const [{ client }, status] = [this.open, statusIn(this.open)]
     const now = this.#browser.clock.now()
-    this.#people.look(companyOf(life), membersIn(life), this.#me, this.#browser.clock.wall())
-    if (!life.isMoving) this.#watchMajority(status.majority, status.pending, now)
+    this.#people.look(companyOf(client), membersIn(client), this.#me, this.#browser.clock.wall())
+    if (!client.isMoving) this.#watchMajority(status.majority, status.pending, now)
     const list = this.#list(now)
     const isLive = list.at === 'here'
     const fleet = fleetOf(this.open, status, this.#people, this.#me)
@@ -206,7 +206,7 @@ export class ListState {
       onServer: this.open.onServer.look(fleet.tabs, isLive),
       missed: this.#people.missed(this.#me, this.#browser.clock.wall()),
       notices: noticesOf({
-        life,
+        client,
         status,
         fleet,
         now,
@@ -232,8 +232,8 @@ export class ListState {
         now,
         wall: this.#browser.clock.wall(),
       }),
-      typing: typistsIn(life, this.#people, this.#me),
-      stored: (item) => this.#items.stored(item, storedIn(life)),
+      typing: typistsIn(client, this.#people, this.#me),
+      stored: (item) => this.#items.stored(item, storedIn(client)),
       ...this.#who,
       toasts: this.edits.toasts,
       returned: this.edits.returned,
@@ -244,17 +244,17 @@ export class ListState {
 
   /** What the front page and the next start need to know. */
   record(): Omit<ListRecord, 'visitedAt'> | null {
-    const { room, secret, life } = this.open
+    const { room, secret, client } = this.open
     if (!this.#arrival.isHere) return null
     // With pending edits, as the list's own page counts them.
     const { name, items } = this.edits.look().overlay
     const { members, isOnlyHere: onlyHere } = this.#people
-    return { room, secret, name, items: items.length, pending: life.proposals.count, agreedAt: this.#agreedAt, onlyHere, members }
+    return { room, secret, name, items: items.length, pending: client.proposals.count, agreedAt: this.#agreedAt, onlyHere, members }
   }
 
   /** Logs why a node stopped, for people who open the console. The page itself explains what that means for the user. */
   #reportStop(): void {
-    const { phase } = this.open.life
+    const { phase } = this.open.client
     if (phase.at !== 'stopped' || this.#hasReported) return
     this.#hasReported = true
     // oxlint-disable-next-line no-console -- a broken invariant must be loud
@@ -262,16 +262,16 @@ export class ListState {
   }
 
   #list(now: number): ListView {
-    const { life } = this.open
+    const { client } = this.open
     const { overlay, own } = this.edits.look()
-    const drawn = this.#items.draw(overlay, own, storedIn(life), this.edits.refused)
+    const drawn = this.#items.draw(overlay, own, storedIn(client), this.edits.refused)
     const items = this.#items.withOthers(drawn, this.replaced.all, (session) => this.#people.ofSession(session))
     const { name } = overlay
     this.#reportStop()
-    if (life.phase.at === 'stopped' && !this.#goesOnInMemory) return { at: 'stopped', name, items }
+    if (client.phase.at === 'stopped' && !this.#goesOnInMemory) return { at: 'stopped', name, items }
     const stage = this.#arrival.look(now)
     this.#arrivalNotices = this.#arrival.notices(stage, this.#people)
-    if (stage.at === 'here') this.#agreedAt ??= lastChangeIn(life)
+    if (stage.at === 'here') this.#agreedAt ??= lastChangeIn(client)
     if (stage.at === 'reading') return { at: 'reading', ...stage.page, from: this.#people.person(stage.page.from) }
     if (stage.at === 'looking' || stage.at === 'waiting') return stage
     return stage.at === 'here' ? { at: 'here', name, items } : { ...stage, from: this.#people.person(stage.from), name, items }
@@ -279,19 +279,19 @@ export class ListState {
 
   /** Without room in this browser, edits are kept as long as this tab is open. */
   get #goesOnInMemory(): boolean {
-    return this.#arrival.isHere && hasNoRoom(this.open.life.phase)
+    return this.#arrival.isHere && hasNoRoom(this.open.client.phase)
   }
 
   #watchMajority(isThere: boolean, pending: number, now: number): void {
     if (!isThere) this.edits.outdate('in-touch-again')
     const agreed = this.#majority.look(isThere, pending, now)
-    const withOthers = companyOf(this.open.life).tabs.length > 0
+    const withOthers = companyOf(this.open.client).tabs.length > 0
     if (agreed > 0) this.edits.toast({ is: 'in-touch-again', agreed, withOthers })
   }
 
   /** Also of another tab of this user. */
   #isMine(session: string): boolean {
-    return this.open.life.proposals.isOwn(session) || isOf(this.#me.id, session)
+    return this.open.client.proposals.isOwn(session) || isOf(this.#me.id, session)
   }
 
   /** A name has no revision, so it is unknown whether the person who replaced it had seen it. The person who gave the old name is told. */
@@ -310,10 +310,10 @@ export class ListState {
     if (result.ok && result.id !== null) this.#items.changed(result.id, index)
     if (this.#arrival.isHere) this.#agreedAt = this.#browser.clock.wall()
     if (command.type === 'rename' && result.ok) this.#heardName(command.name, session)
-    const { life } = this.open
-    if (!this.#arrival.isHere || life.proposals.isOwn(session) || !result.ok) return
-    this.#people.meetAll(companyOf(life).tabs)
-    const text = result.id === null ? null : (life.replica.agreed.order.find(result.id)?.item.text ?? null)
+    const { client } = this.open
+    if (!this.#arrival.isHere || client.proposals.isOwn(session) || !result.ok) return
+    this.#people.meetAll(companyOf(client).tabs)
+    const text = result.id === null ? null : (client.replica.agreed.order.find(result.id)?.item.text ?? null)
     this.#news.add(command, { by: this.#people.ofSession(session), item: result.id, text })
     this.takes.heard(applied)
   }
@@ -357,6 +357,6 @@ function commandsReceived(transition: Transition): readonly CommandId[] {
 
 // Who types where in other tabs, as the page shows it.
 
-function typistsIn(life: Hosting, people: People, me: { readonly id: string }): readonly Typist[] {
-  return theirCarets(life).map(({ tab, person, item, at }) => ({ tab, by: people.person(person), me: person.id === me.id, item, at }))
+function typistsIn(client: Hosting, people: People, me: { readonly id: string }): readonly Typist[] {
+  return theirCarets(client).map(({ tab, person, item, at }) => ({ tab, by: people.person(person), me: person.id === me.id, item, at }))
 }

@@ -1,18 +1,18 @@
 /** What the page must say about the state of things; the page shows one, by rank. */
-import { canOthersAgree, companyOf, isBehind, type OpenLife } from '../../shared/list-client/queries.ts'
+import { canOthersAgree, companyOf, isBehind, type ListClientApi } from '../../shared/list-client/queries.ts'
 import type { Phase } from '../../shared/supervisor/options.ts'
 import type { Status } from '../../shared/host/status.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
-import type { Fleet, Notice, OwnTabsStep, Person } from '../view.ts'
+import type { ClusterView, Notice, OwnTabsStep, Person } from '../view.ts'
 import { read, write } from '../storage/web-storage.ts'
 
 /** Shorter times without a majority are caused by elections and slow links, and are not worth a notice. */
 const TOO_FEW_AFTER_MS = 1_500
 
 export interface NoticeScene {
-  readonly life: OpenLife
+  readonly client: ListClientApi
   readonly status: Status
-  readonly fleet: Fleet
+  readonly fleet: ClusterView
   readonly now: number
   /** Since when there has been no majority, by the same clock as `now`. Null while there is one. */
   readonly withoutMajoritySince: number | null
@@ -37,7 +37,7 @@ export function noticesOf(scene: NoticeScene): readonly Notice[] {
   const { obstacle } = scene.fleet
   const arriving = scene.arriving.map((notice) => (notice.is === 'apart' && obstacle ? { ...notice, obstacle } : notice))
   const notices = [...lasting(scene), ...arriving, ...passing(scene).filter(({ is }) => !scene.dismissed.has(is))]
-  if (!isGuest(scene.life)) return notices
+  if (!isGuest(scene.client)) return notices
   const byHttps = secureLink()
   return notices.map((notice) => {
     if (notice.is === 'too-few') return { ...notice, kept: null, ...(byHttps === null ? {} : { byHttps }) }
@@ -47,7 +47,7 @@ export function noticesOf(scene: NoticeScene): readonly Notice[] {
 
 /** These stay until somebody acts on them. */
 function lasting({
-  life,
+  client,
   status,
   fleet,
   now,
@@ -58,41 +58,41 @@ function lasting({
   hasList,
 }: NoticeScene): readonly Notice[] {
   const notices: Notice[] = []
-  const { phase } = life
+  const { phase } = client
   const isFull = hasNoRoom(phase)
-  const isLost = life.lack === 'lost' || (phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'lost')
+  const isLost = client.lack === 'lost' || (phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'lost')
   if (isLost) notices.push({ is: 'no-storage' })
-  else if (phase.at === 'stopped' && !isFull) notices.push({ is: 'stopped', lend: canLend(life), mends: isCopied(phase) })
+  else if (phase.at === 'stopped' && !isFull) notices.push({ is: 'stopped', lend: canLend(client), mends: isCopied(phase) })
   if (isWithoutRoom) notices.push({ is: 'no-room', lacks: hasList ? 'copy' : 'list' })
-  else if (isFull || life.lack === 'full') notices.push({ is: 'no-room', lacks: 'edits' })
+  else if (isFull || client.lack === 'full') notices.push({ is: 'no-room', lacks: 'edits' })
   if (withoutMajoritySince !== null && now - withoutMajoritySince >= TOO_FEW_AFTER_MS) notices.push(tooFew(fleet, status))
-  if (isTooOld || isBehind(life)) notices.push({ is: 'too-old' })
+  if (isTooOld || isBehind(client)) notices.push({ is: 'too-old' })
   if (heldBy !== null) notices.push({ is: 'lab', by: heldBy })
   return notices
 }
 
 function passing(scene: NoticeScene): readonly Notice[] {
-  const { life, status, fleet, isWithoutRoom, isPrivate, isOutdated, hasList, unnamed, ownTabs } = scene
+  const { client, status, fleet, isWithoutRoom, isPrivate, isOutdated, hasList, unnamed, ownTabs } = scene
   const notices: Notice[] = []
   // On a secure page, only a setting of the browser makes a guest.
-  if (isGuest(life) && !isWithoutRoom)
+  if (isGuest(client) && !isWithoutRoom)
     notices.push(globalThis.isSecureContext ? { is: 'no-storage' } : { is: 'guest', byHttps: secureLink() })
   if (isPrivate) notices.push({ is: 'private-window' })
   if (status.signaling === 'down' && status.peers.length > 0) notices.push({ is: 'no-introductions', others: status.peers.length })
   if (isOutdated) notices.push({ is: 'newer' })
   if (!hasList) return notices
   if (ownTabs !== null) return [...notices, { is: 'own-tabs', ...ownTabs }]
-  const hasTwin = companyOf(life).tabs.some(({ isHere }) => isHere)
+  const hasTwin = companyOf(client).tabs.some(({ isHere }) => isHere)
   if (hasTwin && !isTold('twin')) notices.push({ is: 'twin' })
   if (unnamed === null || isTold('opened')) return notices
   // Somebody who is alone with a list, or with the server that keeps it, needs no name.
   const by = fleet.tabs.find(({ mine, device, reach }) => !mine && device !== 'server' && reach === 'up')?.person ?? null
-  if (!life.hadStored && !hasTwin) notices.push({ is: 'opened', me: unnamed, by: null })
+  if (!client.hadStored && !hasTwin) notices.push({ is: 'opened', me: unnamed, by: null })
   else if (by !== null) notices.push({ is: 'opened', me: unnamed, by })
   return notices
 }
 
-function tooFew({ tabs }: Fleet, { voters, hosted, peers, pending }: Status): Notice {
+function tooFew({ tabs }: ClusterView, { voters, hosted, peers, pending }: Status): Notice {
   const lost = tabs.filter(({ voter, reach }) => voter && reach === 'lost')
   const linked = [...hosted, ...peers.flatMap(({ nodes }) => nodes)]
   const there = voters.filter((voter) => linked.includes(voter)).length
@@ -110,12 +110,12 @@ function isCopied(phase: Phase): boolean {
   return phase.why.why === 'copied' || (phase.why.why === 'damaged' && phase.why.damage.type === 'rolled-back')
 }
 
-const isGuest = (life: OpenLife): boolean => !companyOf(life).own.votes
+const isGuest = (client: ListClientApi): boolean => !companyOf(client).own.votes
 
 /** True if this tab can get a new copy of the whole list from the others. */
-function canLend(life: OpenLife): boolean {
-  const { phase } = life
-  return !(phase.at === 'stopped' && phase.why.why === 'storage') && canOthersAgree(life)
+function canLend(client: ListClientApi): boolean {
+  const { phase } = client
+  return !(phase.at === 'stopped' && phase.why.why === 'storage') && canOthersAgree(client)
 }
 
 /** The https address of this page, as its server says. Null if there is none, or if this page is as secure. */

@@ -1,9 +1,12 @@
 /** Which wishes are about the page, not the list. */
-import type { Wish } from '../view.ts'
+import type { Action } from '../view.ts'
 
-export type PageWish = Extract<Wish, { do: 'create' | 'create-all' | 'open' | 'forget' | 'panel' | 'reload' | 'fresh-copy' | 'call-me' }>
+export type PageAction = Extract<
+  Action,
+  { do: 'create' | 'create-all' | 'open' | 'forget' | 'panel' | 'reload' | 'fresh-copy' | 'call-me' }
+>
 
-const OF_PAGE: ReadonlySet<Wish['do']> = new Set<PageWish['do']>([
+const OF_PAGE: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
   'create',
   'create-all',
   'open',
@@ -14,6 +17,6 @@ const OF_PAGE: ReadonlySet<Wish['do']> = new Set<PageWish['do']>([
   'call-me',
 ])
 
-export function isOfPage(wish: Wish): wish is PageWish {
-  return OF_PAGE.has(wish.do)
+export function isOfPage(action: Action): action is PageAction {
+  return OF_PAGE.has(action.do)
 }

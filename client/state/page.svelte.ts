@@ -1,16 +1,16 @@
 /** The state of the running page as a rune: the screen that the address names, updated at most once an animation frame. */
-import { formatLink, parseFragment, type Link, type LinkPage } from '../../shared/wire/share-link.ts'
+import { formatLink, parseFragment, type ShareLink, type LinkPage } from '../../shared/wire/share-link.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent, Listeners } from '../tab/console.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import { forgetKey } from '../storage/web-storage.ts'
-import type { FrontProblem, FrontScreen, ListCopy, PracticeScreen, Screen, Wish } from '../view.ts'
+import type { FrontProblem, FrontScreen, ListCopy, PracticeScreen, Screen, Action } from '../view.ts'
 import { EMPTY_FRONT, linkTo, personOf, summaries, whyNotFounded } from './front-page.ts'
 import { ListMemory } from './list-metadata.ts'
 import type { ListState } from './list-state.ts'
 import type { Lists } from './list-api.ts'
-import { Pacer, documentFrames } from './render-scheduler.ts'
-import { isOfPage, type PageWish } from './page-actions.ts'
+import { RenderScheduler, documentFrames } from './render-scheduler.ts'
+import { isOfPage, type PageAction } from './page-actions.ts'
 import { cleanFragment, isLink, isLinkAsName, readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
 
 const RESTLESS_MS = 250
@@ -28,7 +28,7 @@ export class Page {
   #screen = $state.raw<Screen | null>(practiceScreen() ?? (isLink(readAddress(location)) ? null : EMPTY_FRONT))
   #front: FrontScreen = EMPTY_FRONT
   #list: ListState | null = null
-  #wishOfList: Lists['wishOfList'] | null = null
+  #actionOfList: Lists['actionOfList'] | null = null
   /** The secret of the list that is open or being opened. */
   #secret: string | null = null
   /** Counts changes of the address. An opening that a later one has overtaken is closed again. */
@@ -36,7 +36,7 @@ export class Page {
   /** Resolves once the lists that were open before have closed. */
   #closed: Promise<unknown> = Promise.resolve()
   #problem: FrontProblem | null = null
-  readonly #pacer = new Pacer(
+  readonly #pacer = new RenderScheduler(
     documentFrames,
     () => this.#publish(),
     () => this.#list?.work ?? null,
@@ -93,38 +93,38 @@ export class Page {
   }
 
   /** `link`: of the list on whose page the user acted. The action reaches that list or none. */
-  wish(wish: Wish, link?: string): void {
+  action(action: Action, link?: string): void {
     const list = this.#list
     if (link !== undefined && (list === null || linkTo(list.open.secret) !== link)) return
     // Only others see the caret, so nothing is drawn here.
-    const isSeen = wish.do !== 'caret'
+    const isSeen = action.do !== 'caret'
     if (isSeen) this.#pacer.hurry()
-    if (isOfPage(wish)) this.#wishOfPage(wish)
-    else if (list !== null) this.#wishOfList?.(list, wish)
+    if (isOfPage(action)) this.#actionOfPage(action)
+    else if (list !== null) this.#actionOfList?.(list, action)
     if (isSeen) this.#pacer.drawSoon()
   }
 
-  #wishOfPage(wish: PageWish): void {
-    switch (wish.do) {
+  #actionOfPage(action: PageAction): void {
+    switch (action.do) {
       case 'create':
-        if (isLinkAsName(wish.name, location)) return this.#openLink(wish.name, false)
-        return this.#run(this.#create(wish.name, wish.practice === true))
+        if (isLinkAsName(action.name, location)) return this.#openLink(action.name, false)
+        return this.#run(this.#create(action.name, action.practice === true))
       case 'create-all':
-        return this.#run(this.#createAll(wish.lists))
+        return this.#run(this.#createAll(action.lists))
       case 'open':
-        return this.#openLink(wish.link, wish.toRename === true)
+        return this.#openLink(action.link, action.toRename === true)
       case 'forget':
-        return this.#run(this.#forget(wish.list))
+        return this.#run(this.#forget(action.list))
       case 'panel':
-        return this.#setPanel(!wish.open ? 'list' : wish.whole === true ? 'lab' : 'cluster')
+        return this.#setPanel(!action.open ? 'list' : action.whole === true ? 'lab' : 'cluster')
       case 'reload':
         return location.reload()
       case 'fresh-copy':
         return this.#run(this.#freshCopy())
       case 'call-me':
-        return this.#run(this.#callMe(wish.name))
+        return this.#run(this.#callMe(action.name))
       default:
-        return wish satisfies never
+        return action satisfies never
     }
   }
 
@@ -170,7 +170,7 @@ export class Page {
     await this.#leaveFor(link)
   }
 
-  async #leaveFor(link: Link | null): Promise<void> {
+  async #leaveFor(link: ShareLink | null): Promise<void> {
     const navigation = ++this.#navigations
     const isOvertaken = (): boolean => navigation !== this.#navigations || this.#secret !== (link?.secret ?? null)
     this.#closeList()
@@ -179,9 +179,9 @@ export class Page {
     await this.#closed
     if (isOvertaken()) return
     if (link === null) return this.#showFront()
-    const { openList, wishOfList } = await this.#lists()
+    const { openList, actionOfList } = await this.#lists()
     if (isOvertaken()) return
-    this.#wishOfList = wishOfList
+    this.#actionOfList = actionOfList
     const list = await openList(this.#browser, link.secret, (event) => {
       this.#tell(event)
       this.#pacer.drawSoon()
@@ -234,8 +234,8 @@ export class Page {
   }
 
   async #create(name: string, isPractice: boolean): Promise<void> {
-    const { foundList } = await this.#lists()
-    const founded = await foundList(this.#browser, name, isPractice)
+    const { createList } = await this.#lists()
+    const founded = await createList(this.#browser, name, isPractice)
     this.#problem = whyNotFounded(founded)
     if (!founded.ok && practiceScreen() !== null) history.replaceState(null, '', location.pathname)
     if (!founded.ok) return this.#showFront()
@@ -243,10 +243,10 @@ export class Page {
   }
 
   async #createAll(lists: readonly ListCopy[]): Promise<void> {
-    const { foundList } = await this.#lists()
+    const { createList } = await this.#lists()
     // The front page begins with the newest one.
     for (const { name, items } of lists.toReversed()) {
-      const founded = await foundList(this.#browser, name, false, items)
+      const founded = await createList(this.#browser, name, false, items)
       this.#problem = whyNotFounded(founded)
       await this.#showFront()
       if (!founded.ok) return

@@ -1,5 +1,5 @@
 /** The people behind tabs and nodes, as their HELLOs say. They are remembered after they have gone, and over a reload of this page. */
-import type { Company, ListMember } from '../../shared/list-client/queries.ts'
+import type { ConnectedTabs, ListMember } from '../../shared/list-client/queries.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { isOf } from '../../shared/replica/session-name.ts'
 import type { KnownMember, ListRecord, Person as Known } from '../../shared/supervisor/ports.ts'
@@ -51,7 +51,7 @@ export class People {
   }
 
   /** Updates who is connected, with the time of the wall clock. Call this before any question. */
-  look({ own, tabs }: Company, members: readonly ListMember[], me: Known, wall: number): void {
+  look({ own, tabs }: ConnectedTabs, members: readonly ListMember[], me: Known, wall: number): void {
     this.meetAll(tabs)
     this.meet([me])
     const at = Math.floor(wall / MINUTE_MS) * MINUTE_MS
@@ -76,7 +76,7 @@ export class People {
   }
 
   /** Takes in the names of everybody in touch. */
-  meetAll(tabs: Company['tabs']): void {
+  meetAll(tabs: ConnectedTabs['tabs']): void {
     this.meet(tabs.map(({ person }) => person))
   }
 

@@ -1,5 +1,5 @@
 /** On a practice list: what to do with one's own tabs to see an election, and whether it was done. */
-import type { Fleet, OwnTabsStep, TabId } from '../view.ts'
+import type { ClusterView, OwnTabsStep, TabId } from '../view.ts'
 
 /** As many as practice shows. */
 const TABS = 5
@@ -14,7 +14,7 @@ export class OwnTabs {
   #former: TabId | null = null
 
   /** Called with every view. */
-  look({ tabs, inTouch, leader }: Fleet, isPanelOpen: boolean): OwnTabsStep {
+  look({ tabs, inTouch, leader }: ClusterView, isPanelOpen: boolean): OwnTabsStep {
     const isGone = (tab: TabId | null): boolean => tab !== null && !tabs.some(({ id, reach }) => id === tab && reach === 'up')
     if (leader !== null) {
       this.#isDone ||= (isGone(this.#leader) || isGone(this.#former)) && inTouch > 1

@@ -1,13 +1,13 @@
 /** What the page shows about going on without a device that is gone. */
 import type { Status } from '../../shared/host/status.ts'
-import type { ListLives } from '../../shared/list-client/list-client.ts'
+import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { companyOf } from '../../shared/list-client/queries.ts'
 import type { United } from '../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../shared/list/conflicts.ts'
 import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import type { List } from '../../shared/list/list.ts'
 import { isOf } from '../../shared/replica/session-name.ts'
-import type { DeviceBack, GoingOn, GoingOnWish, Offer, ShownConflict, Fleet, Tab } from '../view.ts'
+import type { DeviceBack, RecoveryView, GoingOnAction, Offer, ShownConflict, ClusterView, Tab } from '../view.ts'
 import type { Edits } from './edits.ts'
 import type { People } from './people.ts'
 
@@ -21,7 +21,7 @@ const RECONCILED_BY_OTHERS: DeviceBack = { who: null, me: true, changes: 0 }
 
 export interface GoingOnScene {
   readonly status: Status
-  readonly fleet: Fleet
+  readonly fleet: ClusterView
   /** For a tab without a copy: the voters that are not connected. */
   readonly missing: readonly Tab[]
   /** Since when no majority has been connected. Null while one is. */
@@ -33,7 +33,7 @@ export interface GoingOnScene {
 }
 
 export class GoingOnState {
-  readonly #life: ListLives
+  readonly #client: ListClient
   readonly #edits: Edits
   readonly #now: () => number
   #pressedAt = -Infinity
@@ -42,8 +42,8 @@ export class GoingOnState {
   #noticed: ReadonlySet<string> = new Set()
 
   /** `now`: by the same clock as `GoingOnScene.now`. */
-  constructor(life: ListLives, edits: Edits, now: () => number) {
-    this.#life = life
+  constructor(client: ListClient, edits: Edits, now: () => number) {
+    this.#client = client
     this.#edits = edits
     this.#now = now
   }
@@ -53,15 +53,15 @@ export class GoingOnState {
     this.#back = { who: people.ofSession(session), me: isOf(me, session), changes: changes.length }
   }
 
-  view({ status, fleet, missing, unledSince, hasList, agreedAt, now, wall }: GoingOnScene): GoingOn | null {
+  view({ status, fleet, missing, unledSince, hasList, agreedAt, now, wall }: GoingOnScene): RecoveryView | null {
     if (REPLICA.levels.max < UNION_LEVEL) return null
     const lost = hasList ? fleet.tabs.filter(({ reach, voter }) => voter && reach === 'lost') : missing
     // Shorter times without a majority are caused by elections and slow links.
     const isUnled = status.leader === null && (status.majority || now - (unledSince ?? now) >= UNLED_MS)
-    const canGoOn = isUnled && this.#life.canGoOn
+    const canGoOn = isUnled && this.#client.canForceNewCluster
     const isStuck = isUnled && (canGoOn || !status.majority)
-    const isUnderWay = now - this.#pressedAt < UNDER_WAY_MS && (isStuck || this.#life.isMoving)
-    const hasNewConflict = this.#life.conflicts.some(({ id, isOwn }) => isOwn && !this.#noticed.has(id))
+    const isUnderWay = now - this.#pressedAt < UNDER_WAY_MS && (isStuck || this.#client.isMoving)
+    const hasNewConflict = this.#client.conflicts.some(({ id, isOwn }) => isOwn && !this.#noticed.has(id))
     return {
       copy: isStuck && hasList ? { asOf: agreedAt, waitsFor: lost } : null,
       offer: canGoOn && !isUnderWay ? this.#offer(lost, !hasList, wall) : null,
@@ -71,33 +71,33 @@ export class GoingOnState {
     }
   }
 
-  wish(wish: Exclude<GoingOnWish, { do: 'keep-on-server' }>): void {
-    switch (wish.do) {
+  action(action: Exclude<GoingOnAction, { do: 'keep-on-server' }>): void {
+    switch (action.do) {
       case 'go-on':
         this.#pressedAt = this.#now()
-        return void this.#life.goOn()
+        return void this.#client.forceNewCluster()
       case 'use-that': {
-        const conflict = this.#life.conflicts.find(({ id }) => id === wish.conflict)
+        const conflict = this.#client.conflicts.find(({ id }) => id === action.conflict)
         if (conflict !== undefined) this.#edits.use(conflict.use)
-        return void this.#life.decide(wish.conflict, conflict !== undefined)
+        return void this.#client.decide(action.conflict, conflict !== undefined)
       }
       case 'fine':
-        return void this.#life.decide(wish.conflict)
+        return void this.#client.decide(action.conflict)
       case 'seen-back':
         this.#back = null
-        this.#noticed = new Set(this.#life.conflicts.map(({ id }) => id))
+        this.#noticed = new Set(this.#client.conflicts.map(({ id }) => id))
     }
   }
 
   #offer(missing: readonly Tab[], isWithoutList: boolean, wall: number): Offer {
-    const isAwaited = companyOf(this.#life).tabs.some(({ reports }) => reports.every(({ logLength }) => logLength === 0))
+    const isAwaited = companyOf(this.#client).tabs.some(({ reports }) => reports.every(({ logLength }) => logLength === 0))
     const isLong = missing.length > 0 && missing.every(({ lastHere }) => lastHere !== null && wall - lastHere >= DAY_MS)
     return { missing, isDue: isWithoutList || isAwaited || isLong }
   }
 
   #conflicts(): readonly ShownConflict[] {
-    const { agreed } = this.#life.replica
-    return this.#life.conflicts.flatMap((conflict) => {
+    const { agreed } = this.#client.replica
+    return this.#client.conflicts.flatMap((conflict) => {
       const shown = drawn(conflict, agreed)
       return shown === null ? [] : { ...shown, isOfOthers: !conflict.isOwn }
     })

@@ -32,7 +32,7 @@ interface Work {
   readonly tabs: number
 }
 
-export class Pacer {
+export class RenderScheduler {
   readonly #frames: Frames
   readonly #publish: () => void
   readonly #work: () => Work | null

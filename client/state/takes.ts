@@ -1,20 +1,20 @@
 /** Who has which item, as the page shows it, and what becomes of the user's own takes. */
-import type { OpenLife } from '../../shared/list-client/queries.ts'
+import type { ListClientApi } from '../../shared/list-client/queries.ts'
 import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { TAKE_LEVEL } from '../../shared/limits.ts'
 import type { CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
-import type { Holder, Person, Wish } from '../view.ts'
+import type { Holder, Person, Action } from '../view.ts'
 import type { Edits } from './edits.ts'
 import { ownerSession } from './overwritten-text.ts'
 
 /** Whoever waited longer than this for an item is told that they have it. */
 const LATE_MS = 2_000
 
-type TakeWish = Extract<Wish, { do: 'take' | 'give-back' | 'seen-first' }>
+type TakeAction = Extract<Action, { do: 'take' | 'give-back' | 'seen-first' }>
 
 interface TakesOptions {
-  readonly life: Pick<OpenLife, 'replica'>
+  readonly client: Pick<ListClientApi, 'replica'>
   readonly edits: Pick<Edits, 'do' | 'toast'>
   readonly personOf: (session: string) => Person | null
   readonly isMine: (session: string) => boolean
@@ -37,7 +37,7 @@ export class Takes {
 
   /** False while a tab of an older build keeps the list at a level without takes. */
   get can(): boolean {
-    return this.#options.life.replica.level >= TAKE_LEVEL
+    return this.#options.client.replica.level >= TAKE_LEVEL
   }
 
   /** Changes whenever a holder may look different. */
@@ -63,10 +63,10 @@ export class Takes {
     return holder
   }
 
-  wish(wish: TakeWish): void {
-    const { id } = wish
-    if (wish.do !== 'seen-first') {
-      if (this.can) this.#options.edits.do({ type: 'take', id, taken: wish.do === 'take', from: wish.from }, 'take')
+  action(action: TakeAction): void {
+    const { id } = action
+    if (action.do !== 'seen-first') {
+      if (this.can) this.#options.edits.do({ type: 'take', id, taken: action.do === 'take', from: action.from }, 'take')
       return
     }
     const take = this.#itemOf(id)?.holder
@@ -75,8 +75,8 @@ export class Takes {
 
   /** The result of an own command. */
   settled({ bytes, since }: Pick<PendingCommand, 'bytes' | 'since'>, result: CommandResult): void {
-    const { life, edits, now, isMine } = this.#options
-    const command = life.replica.read(bytes)
+    const { client, edits, now, isMine } = this.#options
+    const command = client.replica.read(bytes)
     if (command?.type !== 'take' || !command.taken || command.back !== undefined) return
     const item = this.#itemOf(command.id)
     if (item?.holder === undefined) return
@@ -98,7 +98,7 @@ export class Takes {
   }
 
   #itemOf(id: ItemId): { readonly text: string; readonly holder?: CommandId } | undefined {
-    return this.#options.life.replica.agreed.order.find(id)?.item
+    return this.#options.client.replica.agreed.order.find(id)?.item
   }
 
   #redraw(): void {

@@ -2,7 +2,7 @@
 import type { MachineId, NodeId } from '../../shared/host/ports.ts'
 import { nodesThatAre } from '../../shared/supervisor/node-state.ts'
 import type { ListRecord, NodeRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
-import { mintId } from '../../shared/adapters/random-id.ts'
+import { randomId } from '../../shared/adapters/random-id.ts'
 import { startingWith, type OriginDatabase, type OriginTransaction } from './origin-database.ts'
 
 export class DatabaseRegistry implements Registry {
@@ -92,7 +92,7 @@ async function mintedIn(transaction: OriginTransaction<'readwrite'>, key: 'machi
   const settings = transaction.objectStore('settings')
   const known = await settings.get(key)
   if (known !== undefined) return known
-  const minted = { id: mintId(), name: '' }
+  const minted = { id: randomId(), name: '' }
   await settings.add(minted, key)
   return minted
 }

@@ -69,20 +69,20 @@ export type Listeners = Set<(event: FlotillaEvent) => void>
 export function makeConsole(current: () => OpenList | null, listeners: Listeners, onlookers: Onlookers): Flotilla {
   const submit = async (command: Command): Promise<ConsoleResult> => current()?.submit(command) ?? { ok: false, reason: 'no-list' }
   const find = (id: string): ConsoleItem | undefined => items().find((item) => item.id === id)
-  const items = (): readonly ConsoleItem[] => plainItems(current()?.life.replica.agreed.view().items ?? [])
+  const items = (): readonly ConsoleItem[] => plainItems(current()?.client.replica.agreed.view().items ?? [])
   return {
-    status: () => current()?.life.status ?? null,
+    status: () => current()?.client.status ?? null,
     items,
     read: async (consistency = 'linearizable') => {
       const open = current()
       if (open === null) return { ok: false, reason: 'no-list' }
-      const read = await open.life.read(consistency)
+      const read = await open.client.read(consistency)
       return { ...read, items: plainItems(read.items) }
     },
     pending: () => {
-      const life = current()?.life
-      if (life === undefined) return []
-      return underWay(life).map(({ command, session, seq }) => ({ ...command, session, seq }))
+      const client = current()?.client
+      if (client === undefined) return []
+      return underWay(client).map(({ command, session, seq }) => ({ ...command, session, seq }))
     },
     add: (text, afterId = END) => submit({ type: 'add', after: afterId, text }),
     edit: (id, text) => submit({ type: 'edit', id, revision: find(id)?.revision ?? 1, text }),

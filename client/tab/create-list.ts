@@ -1,7 +1,7 @@
 /** "New list" and "Import" on the front page: the only ways to create one (K4). */
 import type { Result, SaveError } from '../../shared/host/ports.ts'
 import { storeFounder } from '../../shared/supervisor/create-node.ts'
-import type { LifePorts } from '../../shared/supervisor/options.ts'
+import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { LEVELS } from '../../shared/limits.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, ItemId } from '../../shared/list/commands.ts'
@@ -16,18 +16,18 @@ interface FirstItem {
 }
 
 /** The list is durable before anybody learns its secret. A guest stores nothing, so it cannot create a list. */
-export async function foundList(
-  browser: LifePorts,
+export async function createList(
+  browser: SupervisorPorts,
   name: string,
   isPractice: boolean,
   items: readonly FirstItem[] = [],
 ): Promise<Result<string, SaveError | { readonly type: 'guest' }>> {
-  const { disk, registry, locks, mintId, clock, remembered } = browser
+  const { disk, registry, locks, randomId, clock, remembered } = browser
   if (locks === null) return { ok: false, error: { type: 'guest' } }
   const secret = (isPractice ? mintPracticeSecret : mintSecret)(crypto.getRandomValues(new Uint8Array(16)))
   const { room } = keysOf(secret)
-  const session = mintId()
-  const founded = await storeFounder({ ...browser, room }, { cluster: mintId() }, (minting) =>
+  const session = randomId()
+  const founded = await storeFounder({ ...browser, room }, { cluster: randomId() }, (minting) =>
     found(disk, minting, name, session, commandsFor(items, session)),
   )
   if (founded?.ok !== true) return founded ?? { ok: false, error: { type: 'guest' } }

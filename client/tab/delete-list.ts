@@ -1,8 +1,8 @@
 /** Deletes this browser's copy of a list. Journals that another tab hosts stay until that tab is closed. */
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
-import type { LifePorts } from '../../shared/supervisor/options.ts'
+import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 
-export async function forgetList({ registry, locks, disk, remembered }: LifePorts, room: string): Promise<void> {
+export async function forgetList({ registry, locks, disk, remembered }: SupervisorPorts, room: string): Promise<void> {
   const nodes = await registry.nodes(room)
   await registry.forgetList(room)
   remembered.set(room, null)

@@ -23,7 +23,7 @@ interface InCluster {
 
 interface OnServerOptions {
   readonly server: { readonly keepStatus: KeepStatus }
-  readonly life: { readonly status: Pick<Status, 'peers' | 'majority' | 'signaling'> }
+  readonly client: { readonly status: Pick<Status, 'peers' | 'majority' | 'signaling'> }
   readonly requests: Pick<KeepRequests, 'keep' | 'stop' | 'isRecovering'>
   readonly changed: () => void
 }
@@ -55,11 +55,11 @@ export class OnServer {
 
   async ask(on: boolean): Promise<void> {
     if (this.#wanted !== null) return
-    const { life, requests, changed } = this.#options
+    const { client, requests, changed } = this.#options
     this.#wanted = on
     changed()
     const missing = this.#keepers.filter(({ reach }) => reach !== 'up').map(({ id }) => id)
-    const connected = life.status.peers.flatMap(({ tab, nodes }) => (this.#keepers.some(({ id }) => id === tab) ? nodes : []))
+    const connected = client.status.peers.flatMap(({ tab, nodes }) => (this.#keepers.some(({ id }) => id === tab) ? nodes : []))
     const refusal = await (on ? requests.keep(missing) : requests.stop([...missing, ...connected]))
     this.#wanted = null
     if (on) this.#hasMet = false
@@ -69,24 +69,24 @@ export class OnServer {
   }
 
   #withKeeper(tabs: readonly InCluster[], hasList: boolean): ServerCopy['is'] {
-    const { server, life, requests } = this.#options
+    const { server, client, requests } = this.#options
     const { keeps, decidedAt } = server.keepStatus
     // A keeper hands over after Stop. Without a decision here, the list is kept by another server behind the same address.
     if (keeps === false && decidedAt !== undefined) return 'going'
     if (!hasList) return 'on'
-    if (!life.status.majority) return requests.isRecovering ? 'coming' : 'stuck'
+    if (!client.status.majority) return requests.isRecovering ? 'coming' : 'stuck'
     // A17: it leads once it has everything. Beside one other voter, it could agree on nothing after that one has left.
     const leads = tabs.some(({ device, role }) => device === 'server' && role === 'leader')
     return leads && tabs.filter(({ voter }) => voter).length !== 2 ? 'on' : 'coming'
   }
 
   #withoutKeeper(hasList: boolean): ServerCopy['is'] {
-    const { server, life, requests } = this.#options
+    const { server, client, requests } = this.#options
     const { keeps, decidedAt } = server.keepStatus
     if (keeps === true && !this.#hasMet) return hasList ? 'coming' : 'on'
     // An older server does not tell when somebody else presses Stop.
     if (keeps === true) return decidedAt === undefined ? 'off' : 'away'
-    const { majority, signaling } = life.status
+    const { majority, signaling } = client.status
     return this.#keepers.length > 0 && !majority && signaling === 'up' && !requests.isRecovering ? 'lost' : 'off'
   }
 }

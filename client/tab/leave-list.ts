@@ -26,10 +26,10 @@ export async function leaveClosedList(browser: Browser, { room, secret }: Pick<L
 }
 
 /** Says farewell once the others can go on without this browser, or if there is nobody. */
-export async function leaveList({ clock }: { readonly clock: Clock }, open: Pick<OpenList, 'life' | 'leave'>): Promise<void> {
+export async function leaveList({ clock }: { readonly clock: Clock }, open: Pick<OpenList, 'client' | 'leave'>): Promise<void> {
   const began = clock.now()
   const isOver = (): boolean => {
-    const { status, areCopiesIn } = open.life
+    const { status, areCopiesIn } = open.client
     const waited = clock.now() - began
     if (!status.peers.some(({ nodes }) => nodes.length > 0)) return waited >= SEEK_MS
     if (areCopiesIn && canSpare(status)) return true

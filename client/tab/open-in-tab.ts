@@ -1,41 +1,41 @@
 /** Opens what a link leads to in this page. Its nodes are told what happens to the page, and end when it closes. */
-import type { LifeOptions } from '../../shared/supervisor/options.ts'
-import { openLink, type Living, type Opening, type OpenLink } from '../../shared/supervisor/connect.ts'
+import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
+import { openLink, type RunningMember, type Opening, type OpenLink } from '../../shared/supervisor/connect.ts'
 import { BUILD } from '../../shared/limits.ts'
-import { newTab, openMeshLater, type LaterMesh, type OpenMesh } from '../network/lazy-mesh.ts'
+import { newTab, openMeshLater, type LazyMesh, type OpenMesh } from '../network/lazy-mesh.ts'
 import type { OpenMeshOptions } from '../network/open-mesh.ts'
 import type { Ports } from './ports.ts'
 import type { Device } from '../../shared/wire/hello.ts'
 
 interface OpeningInTab
-  extends Pick<OpenMeshOptions, 'admits' | 'signalingUrl'>, Pick<Opening<LaterMesh>, 'secret' | 'replication' | 'settings' | 'shows'> {
+  extends Pick<OpenMeshOptions, 'admits' | 'signalingUrl'>, Pick<Opening<LazyMesh>, 'secret' | 'replication' | 'settings' | 'shows'> {
   readonly openMesh: OpenMesh
 }
 
-export function openInTab<L extends Living>(
+export function openInTab<L extends RunningMember>(
   ports: Ports,
   { openMesh, admits, signalingUrl, ...about }: OpeningInTab,
-  begin: (options: LifeOptions, mesh: LaterMesh) => Promise<L>,
-): Promise<OpenLink<LaterMesh, L>> {
+  begin: (options: SupervisorOptions, mesh: LazyMesh) => Promise<L>,
+): Promise<OpenLink<LazyMesh, L>> {
   const reaching = { clock: ports.clock, admits, ...(signalingUrl === undefined ? {} : { signalingUrl }) }
-  const connect: Opening<LaterMesh>['connect'] = (tab, keys) => openMeshLater({ ...reaching, tab, keys }, openMesh)
+  const connect: Opening<LazyMesh>['connect'] = (tab, keys) => openMeshLater({ ...reaching, tab, keys }, openMesh)
   const page = { ports, newTab, connect, watch: watchPage, build: OWN_BUILD, device: deviceOf(navigator), isSeen }
   return openLink({ ...page, ...about }, begin)
 }
 
 /** Returns what ends the watch. */
-function watchPage(life: () => Living | null, leave: () => void): () => void {
+function watchPage(client: () => RunningMember | null, leave: () => void): () => void {
   const over = new AbortController()
   const { signal } = over
-  document.addEventListener('resume', () => life()?.suspended(), { signal })
-  document.addEventListener('visibilitychange', () => life()?.host.announce(), { signal })
+  document.addEventListener('resume', () => client()?.suspended(), { signal })
+  document.addEventListener('visibilitychange', () => client()?.host.announce(), { signal })
   const hidden = (): void => {
     leave()
     // The nodes of a page in the back-forward cache have said farewell and must never step again (K5).
     addEventListener('pageshow', ({ persisted }: PageTransitionEvent) => persisted && location.reload(), { once: true })
   }
   addEventListener('pagehide', hidden, { signal })
-  const unused = whenUsed(() => life()?.host.resting.use())
+  const unused = whenUsed(() => client()?.host.resting.use())
   return () => {
     over.abort()
     unused()

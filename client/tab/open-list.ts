@@ -1,16 +1,16 @@
 /** An open list in this tab, connected to the others by a real mesh. It ends when the page closes. */
-import { canLink, type LaterMesh } from '../network/lazy-mesh.ts'
+import { canLink, type LazyMesh } from '../network/lazy-mesh.ts'
 import { openLoaded } from '../network/load-mesh.ts'
-import { Obstacles, type Obstacle } from '../network/ice-diagnostics.ts'
+import { Obstacles, type IceProblem } from '../network/ice-diagnostics.ts'
 import type { Reach } from '../../shared/mesh/options.ts'
-import type { Way } from '../../shared/mesh/types.ts'
+import type { PeerPath } from '../../shared/mesh/types.ts'
 import type { Clock, TabId } from '../../shared/host/ports.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import { plainTransition, type Transition } from '../../shared/host/transition.ts'
 import { KeepRequests } from '../../shared/keeper/keep-requests.ts'
-import type { LifeOptions } from '../../shared/supervisor/options.ts'
+import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
-import { ListLives, type ListLivesWatch } from '../../shared/list-client/list-client.ts'
+import { ListClient, type ListClientEvents } from '../../shared/list-client/list-client.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
 import { isPractice } from '../../shared/wire/share-link.ts'
 import type { Browser } from './browser.ts'
@@ -24,8 +24,8 @@ import { decodeHello } from '../../shared/wire/hello.ts'
 export interface OpenList {
   readonly secret: string
   readonly room: string
-  readonly life: ListLives
-  readonly mesh: LaterMesh
+  readonly client: ListClient
+  readonly mesh: LazyMesh
   readonly onServer: OnServer
   /** The clock of the page. Practice faults may delay the one that the nodes use. */
   readonly clock: Clock
@@ -34,9 +34,9 @@ export interface OpenList {
   /** Whether links to other tabs in the room come up. `impossible` in a browser without WebRTC that found no other way. */
   reach(): Reach | 'impossible'
   /** Why frames to a connected tab take a detour or are lost. Null if they do not, or if the reason is unknown. */
-  obstacle(this: void): Obstacle | null
+  obstacle(this: void): IceProblem | null
   /** Whether frames to another tab go directly or over a third one. */
-  wayTo(this: void, tab: TabId): Exclude<Way, 'near'>
+  wayTo(this: void, tab: TabId): Exclude<PeerPath, 'near'>
   /** True if a tab of an older build was here that can be answered only after a reload. It was told so. */
   hasMetOlder(this: void): boolean
   /** True if connected tabs support only newer protocols. */
@@ -48,8 +48,8 @@ export interface OpenList {
 }
 
 /** `changed` is called often, so handle it at most once a frame. */
-export async function openList(browser: Browser, secret: string, changed: () => void, told: ListLivesWatch): Promise<OpenList> {
-  let opened: ListLives | null = null
+export async function openList(browser: Browser, secret: string, changed: () => void, told: ListClientEvents): Promise<OpenList> {
+  let opened: ListClient | null = null
   let faults: Faults | null = null
   let hasMetOlder = false
   const admits = (hello: Uint8Array): boolean => {
@@ -57,17 +57,17 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     hasMetOlder ||= !isMember
     return isMember
   }
-  const watch: ListLivesWatch = { ...told, transition: (transition) => tell(transition, browser, told) }
-  const begin = (options: LifeOptions, mesh: LaterMesh): Promise<ListLives> => {
+  const watch: ListClientEvents = { ...told, transition: (transition) => tell(transition, browser, told) }
+  const begin = (options: SupervisorOptions, mesh: LazyMesh): Promise<ListClient> => {
     faults = isPractice(secret) ? new Faults(browser.clock, mesh, () => opened?.host.cluster ?? null, changed) : null
     const { clock, transport } = faults ?? options
-    return ListLives.open({ ...options, clock, transport }, changed, watch)
+    return ListClient.open({ ...options, clock, transport }, changed, watch)
   }
   const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: openLoaded, admits }
-  const { room, mesh, life, leave } = await openInTab(browser, opening, begin)
-  opened = life
+  const { room, mesh, client, leave } = await openInTab(browser, opening, begin)
+  opened = client
   const obstacles = new Obstacles(browser.clock, changed)
-  const requests = new KeepRequests({ clock: browser.clock, life, server: mesh, secret, stop: rememberedStop(room) })
+  const requests = new KeepRequests({ clock: browser.clock, client, server: mesh, secret, stop: rememberedStop(room) })
   mesh.onKeepStatus = () => {
     requests.update()
     changed()
@@ -76,9 +76,9 @@ export async function openList(browser: Browser, secret: string, changed: () => 
   return {
     secret,
     room,
-    life,
+    client,
     mesh,
-    onServer: new OnServer({ server: mesh, life, requests, changed }),
+    onServer: new OnServer({ server: mesh, client, requests, changed }),
     clock: browser.clock,
     faults,
     reach: () => reachOf(mesh),
@@ -92,8 +92,8 @@ export async function openList(browser: Browser, secret: string, changed: () => 
       return way === 'near' ? 'straight' : way
     },
     hasMetOlder: () => hasMetOlder,
-    isTooOld: () => life.host.refusedBy === 'protocol',
-    submit: (command) => life.submit(bytesOf(command, life.replica.level)),
+    isTooOld: () => client.host.refusedBy === 'protocol',
+    submit: (command) => client.submit(bytesOf(command, client.replica.level)),
     leave() {
       requests.close()
       leave()
@@ -101,21 +101,21 @@ export async function openList(browser: Browser, secret: string, changed: () => 
   }
 }
 
-function reachOf(mesh: LaterMesh): Reach | 'impossible' {
+function reachOf(mesh: LazyMesh): Reach | 'impossible' {
   const { reach } = mesh
   const isLinked = reach === 'linked' && mesh.links().some(({ state }) => state === 'up')
   return canLink() || isLinked || reach === 'trying' ? reach : 'impossible'
 }
 
 /** Tells the owner of the list and the onlookers of the page. */
-function tell(transition: Transition, { onlookers }: Browser, told: ListLivesWatch): void {
+function tell(transition: Transition, { onlookers }: Browser, told: ListClientEvents): void {
   told.transition?.(transition)
   if (onlookers.size === 0) return
   const seen = { ...plainTransition(transition), at: performance.timeOrigin + performance.now() }
   for (const onlooker of onlookers) onlooker(seen)
 }
 
-const isLong = (way: Way): boolean => way !== 'straight' && way !== 'near'
+const isLong = (way: PeerPath): boolean => way !== 'straight' && way !== 'near'
 
 // Tabs of older builds do not prove that they know the link's secret. Some of them are answered all the same.
 

@@ -1,15 +1,15 @@
 /** What the nodes of a page need from this browser: clock, disk, locks and stored data. */
 import { journalDisk } from '../storage/journal.ts'
-import { mintId } from '../../shared/adapters/random-id.ts'
+import { randomId } from '../../shared/adapters/random-id.ts'
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { OriginDatabase } from '../storage/origin-database.ts'
 import { DatabaseOutbox } from '../storage/outbox.ts'
 import { DatabaseRegistry } from '../storage/registry.ts'
-import type { LifePorts } from '../../shared/supervisor/options.ts'
+import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import type { TabClock } from '../../shared/adapters/clock.ts'
 import { WebLocks } from './locks.ts'
 
-export interface Ports extends LifePorts {
+export interface Ports extends SupervisorPorts {
   readonly clock: TabClock
 }
 
@@ -23,7 +23,7 @@ export function portsOfBrowser(clock: TabClock): Ports {
     registry: new DatabaseRegistry(database),
     outbox: new DatabaseOutbox(database),
     locks: new WebLocks(),
-    mintId,
+    randomId,
     remembered: tabMemory(),
   }
 }
@@ -41,15 +41,15 @@ function mayStore(): boolean {
 }
 
 /** The same browser for a page without room for more data. It keeps everything in memory, as a guest does. Stored data stays as it is. */
-export function withoutRoom<B extends LifePorts>(browser: B): B {
+export function withoutRoom<B extends SupervisorPorts>(browser: B): B {
   const memory = portsInMemory(browser.clock)
   memory.registry.machine = () => browser.registry.machine()
   memory.registry.person = () => browser.registry.person()
-  return { ...browser, ...memory, mintId: browser.mintId }
+  return { ...browser, ...memory, randomId: browser.randomId }
 }
 
 /** sessionStorage survives a reload of the tab, and is copied when the tab is duplicated. */
-function tabMemory(): LifePorts['remembered'] {
+function tabMemory(): SupervisorPorts['remembered'] {
   const key = (room: string): string => `flotilla:node:${room}`
   return {
     get: (room) => sessionStorage.getItem(key(room)),

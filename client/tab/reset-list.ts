@@ -4,7 +4,7 @@ import type { Browser } from './browser.ts'
 import type { OpenList } from './open-list.ts'
 
 export function retireStored(browser: Browser, open: OpenList): Promise<void> {
-  const { cluster } = open.life.host
+  const { cluster } = open.client.host
   open.leave()
   return retireNodes(browser, open.room, cluster)
 }

@@ -9,18 +9,18 @@
   import type { LaterParts, ListProps } from './components/lazy-parts.ts'
   import { keepFocus } from './browser/kept-focus.ts'
   import { bearTranslation } from './browser/translation.ts'
-  import type { Screen, Wish } from '../view.ts'
+  import type { Screen, Action } from '../view.ts'
 
   interface Props {
     /** Null while there is nothing to show yet. */
     screen: Screen | null
     /** `link`: of the list on whose page the user acted. */
-    onwish: (wish: Wish, link?: string) => void
+    onaction: (action: Action, link?: string) => void
     parts: LaterParts
     /** Loaded before there is a list to show. */
     listPage: () => Component<ListProps>
   }
-  let { screen, onwish, parts, listPage }: Props = $props()
+  let { screen, onaction, parts, listPage }: Props = $props()
 
   /** The picture in index.html, shown while the page loads. */
   $effect(() => {
@@ -38,10 +38,10 @@
 <svelte:window onkeydowncapture={leaveToInputMethod} onpagehide={leaveTyped} />
 
 {#if screen?.at === 'front'}
-  <Front {screen} {parts} {onwish} />
+  <Front {screen} {parts} {onaction} />
 {:else if screen?.at === 'practice'}
-  <Later load={parts.practice} props={{ scenario: screen.scenario, onwish }} />
+  <Later load={parts.practice} props={{ scenario: screen.scenario, onaction }} />
 {:else if screen !== null}
   {@const ListPage = listPage()}
-  {#key screen.link}<ListPage {screen} {onwish} {parts} />{/key}
+  {#key screen.link}<ListPage {screen} {onaction} {parts} />{/key}
 {/if}

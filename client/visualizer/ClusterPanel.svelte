@@ -8,9 +8,9 @@
   import Spoken from './Localized.svelte'
 
   const props: ClusterProps = $props()
-  const { life } = getContext<() => OpenList | null>(OPEN_LIST)()!
+  const { client } = getContext<() => OpenList | null>(OPEN_LIST)()!
   /** Evaluated with every new view of the fleet, because the list may have gone on in another cluster. */
-  let cluster = $derived(props.fleet && life.host)
+  let cluster = $derived(props.fleet && client.host)
 </script>
 
 <Spoken>

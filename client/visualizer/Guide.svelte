@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The current text of the scenario, the button that it offers, and the other scenarios. */
-  import type { PracticeDeed } from '../../shared/trace/types.ts'
+  import type { UserAction } from '../../shared/trace/types.ts'
   import { SCENARIOS } from './practice/scenarios.ts'
   import type { LessonButton, Scenario } from './practice/scenario-steps.ts'
   import Menu, { type MenuEntry } from '../ui/components/Menu.svelte'
@@ -22,7 +22,7 @@
     /** Scenarios that the user has finished. */
     finished: ReadonlySet<string>
     rules: 'paper' | 'ours'
-    ondeeds: (deeds: readonly PracticeDeed[]) => void
+    onactions: (deeds: readonly UserAction[]) => void
     onrules: (rules: 'paper' | 'ours') => void
     /** Starts the same scenario again. */
     onagain: () => void
@@ -42,7 +42,7 @@
     speed,
     finished,
     rules,
-    ondeeds,
+    onactions,
     onrules,
     onagain,
     onsave,
@@ -100,7 +100,7 @@
     <!-- Of an element that gets the focus, screen readers read its own text, and of a status not even that. -->
     <span role="status"><span tabindex="-1" bind:this={words}>{told}</span></span>
     {#each offers as { label, deeds, done } (label)}
-      <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || ondeeds(deeds)}
+      <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || onactions(deeds)}
         >{label}</button
       >
     {/each}

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Explains how the messages in this picture are drawn. */
-  import type { Picture } from '../../shared/trace/types.ts'
+  import type { ClusterFrame } from '../../shared/trace/types.ts'
   import { explained } from './messages.ts'
   import { messageWords, votesLegend } from './messages-text.ts'
 
-  let { picture }: { picture: Picture } = $props()
+  let { picture }: { picture: ClusterFrame } = $props()
 
   let votes = $derived(votesLegend(picture))
 </script>

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The newest entries of a log, each with its term. */
   import type { Index } from '../../shared/raft/types.ts'
-  import type { Cell, DrawnNode, Picture } from '../../shared/trace/types.ts'
+  import type { Cell, DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
   import { stripOf } from './rows.ts'
   import { entryWords, TABLE } from './messages-text.ts'
 
-  let { node, picture }: { node: DrawnNode; picture: Picture } = $props()
+  let { node, picture }: { node: DrawnNode; picture: ClusterFrame } = $props()
 
   const TERM_COLOURS = 6
   const REM = 16

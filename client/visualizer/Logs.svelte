@@ -1,7 +1,7 @@
 <script lang="ts">
   /** One row for each node: role, term and log. Entries that are not committed are hatched, and the line below ends at the commit index. */
   import { namesOf } from './playback/node-names.ts'
-  import type { Picture, Sailor } from '../../shared/trace/types.ts'
+  import type { ClusterFrame, Participant } from '../../shared/trace/types.ts'
   import Flag from '../ui/cluster/Flag.svelte'
   import Said from '../ui/components/UserText.svelte'
   import { CLUSTER } from '../ui/messages/cluster.ts'
@@ -12,7 +12,7 @@
   import { logOf } from './rows.ts'
   import { roleName, SAYS, TABLE } from './messages-text.ts'
 
-  let { crew, picture }: { crew: readonly Sailor[]; picture: Picture } = $props()
+  let { crew, picture }: { crew: readonly Participant[]; picture: ClusterFrame } = $props()
 
   let nameOf = $derived(namesOf(crew, SAYS))
   const flagsOf = flagsHere()

@@ -4,7 +4,7 @@
   import { prefersReducedMotion, Tween } from 'svelte/motion'
   import type { NodeId } from '../../shared/raft/types.ts'
   import { namesOf } from './playback/node-names.ts'
-  import type { Picture, Sailor } from '../../shared/trace/types.ts'
+  import type { ClusterFrame, Participant } from '../../shared/trace/types.ts'
   import Said from '../ui/components/UserText.svelte'
   import { isCrowd, placesInCrowd, radiusInCrowd, sidesInCrowd } from './large-cluster.ts'
   import { huesHere, keepersHere } from './flags.ts'
@@ -17,8 +17,8 @@
   import { waysOf } from './edges.ts'
 
   interface Props {
-    crew: readonly Sailor[]
-    picture: Picture
+    crew: readonly Participant[]
+    picture: ClusterFrame
     moving: boolean
     /** Null if nothing can be done to them. */
     chosen: ReadonlySet<NodeId> | null

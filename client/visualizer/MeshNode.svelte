@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A node as a boat in a ring. The ring shows the time until it campaigns, or the votes that it has. A leader has a thick ring. */
   import type { NodeId } from '../../shared/raft/types.ts'
-  import type { DrawnNode, Picture } from '../../shared/trace/types.ts'
+  import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
   import Boat from '../ui/cluster/Boat.svelte'
   import Said from '../ui/components/UserText.svelte'
   import type { Hue } from '../view.ts'
@@ -13,7 +13,7 @@
 
   interface Props {
     node: DrawnNode
-    picture: Picture
+    picture: ClusterFrame
     nameOf: (id: NodeId) => string
     /** Its name, and what else tells it from others. */
     called: string

@@ -6,12 +6,12 @@
    */
   import { prefersReducedMotion } from 'svelte/motion'
   import type { NodeId } from '../../shared/raft/types.ts'
-  import type { Flight, Picture } from '../../shared/trace/types.ts'
+  import type { Flight, ClusterFrame } from '../../shared/trace/types.ts'
   import type { Place, Space } from './layout.ts'
   import { kindOf, type MessageKind } from './messages.ts'
 
   interface Props {
-    picture: Picture
+    picture: ClusterFrame
     placeOf: (id: NodeId) => Place
     room: Space
     radius: number

@@ -50,7 +50,7 @@
     {playhead}
     place="window"
     {shown}
-    ondeeds={(deeds) => run.do(deeds)}
+    onactions={(deeds) => run.do(deeds)}
     onnext={() => run.next()}
     quiet={chapter.isLast || offers.some(({ done }) => !done)}
     {over}
@@ -68,7 +68,7 @@
         speed={{ isFull: playhead.isFast, toggle: () => (playhead.isFast = !playhead.isFast) }}
         {finished}
         {rules}
-        ondeeds={(deeds) => run.do(deeds)}
+        onactions={(deeds) => run.do(deeds)}
         {onrules}
         {onagain}
         {onopen}

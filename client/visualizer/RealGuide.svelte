@@ -2,13 +2,13 @@
   /** The text beside the picture of real tabs, if the panel fills the window. */
   import Icon from '../ui/components/Icon.svelte'
   import Said from '../ui/components/UserText.svelte'
-  import type { Fleet, Wish } from '../view.ts'
+  import type { ClusterView, Action } from '../view.ts'
   import { fleetAtHelm } from '../ui/messages/cluster.ts'
   import Choice from '../ui/components/Choice.svelte'
   import { REAL, waysToShow, WORDS } from './messages-text.ts'
 
   interface Props {
-    fleet: Fleet
+    fleet: ClusterView
     shown: 'picture' | 'words'
     isLive: boolean
     /** The tools work on these tabs. */
@@ -18,15 +18,15 @@
     onelection: () => void
     onlive: () => void
     onsave: () => void
-    onwish: (wish: Wish) => void
+    onaction: (action: Action) => void
   }
-  let { fleet, shown = $bindable(), isLive, isPractice, isElected, onelection, onlive, onsave, onwish }: Props = $props()
+  let { fleet, shown = $bindable(), isLive, isPractice, isElected, onelection, onlive, onsave, onaction }: Props = $props()
 </script>
 
 <section>
   <header>
     <h1>{REAL.cluster}</h1>
-    <button type="button" class="button square" aria-label={REAL.close} onclick={() => onwish({ do: 'panel', open: false })}>
+    <button type="button" class="button square" aria-label={REAL.close} onclick={() => onaction({ do: 'panel', open: false })}>
       <Icon name="close" />
     </button>
   </header>
@@ -35,7 +35,7 @@
   <div class="acts">
     <button type="button" class="button line small" disabled={!isElected} onclick={onelection}>{REAL.election}</button>
     <button type="button" class="button line small" aria-disabled={isLive} onclick={onlive}>{WORDS.now}</button>
-    <button type="button" class="button line small" onclick={() => onwish({ do: 'panel', open: true })}>{REAL.beside}</button>
+    <button type="button" class="button line small" onclick={() => onaction({ do: 'panel', open: true })}>{REAL.beside}</button>
     <button type="button" class="button line small" onclick={onsave}>{REAL.save}</button>
   </div>
   <footer>
@@ -43,7 +43,11 @@
     {#if !isPractice}
       <div class="acts">
         <a class="button line small" href="#practice">{REAL.practice}</a>
-        <button type="button" class="button line small" onclick={() => onwish({ do: 'create', name: REAL.nameOfPractice, practice: true })}>
+        <button
+          type="button"
+          class="button line small"
+          onclick={() => onaction({ do: 'create', name: REAL.nameOfPractice, practice: true })}
+        >
           {REAL.practiceList}
         </button>
       </div>

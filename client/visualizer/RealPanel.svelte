@@ -7,7 +7,7 @@
   import type { NodeId } from '../../shared/raft/types.ts'
   import { withoutWords, writeRecording } from './playback/recording-file.ts'
   import { namesOf } from './playback/node-names.ts'
-  import type { PracticeDeed, DrawnNode, Sailor } from '../../shared/trace/types.ts'
+  import type { UserAction, DrawnNode, Participant } from '../../shared/trace/types.ts'
   import type { OpenList } from '../tab/open-list.ts'
   import { OPEN_LIST } from '../tab/context-key.ts'
   import type { ClusterProps } from '../ui/components/lazy-parts.ts'
@@ -31,11 +31,11 @@
   import Viewer from './Viewer.svelte'
   import { REAL, SAYS, waysToShow, WORDS } from './messages-text.ts'
 
-  let { fleet, ondrawn, table, whole, onwish }: ClusterProps = $props()
+  let { fleet, ondrawn, table, whole, onaction }: ClusterProps = $props()
 
   const open = getContext<() => OpenList | null>(OPEN_LIST)()!
   const { clock } = open
-  const { host } = open.life
+  const { host } = open.client
   /** Tabs that are gone keep the name and the flag that they had here. */
   const met = new SvelteMap<string, Person>()
   const personOf = new Map<NodeId, string>()
@@ -82,7 +82,7 @@
   }
 
   /** Real time cannot be changed afterwards, so the deeds happen now. */
-  function ondeeds(deeds: readonly PracticeDeed[]): void {
+  function onactions(deeds: readonly UserAction[]): void {
     source.do(deeds)
     goLive()
     faults?.set(source.film.pictureAt(source.film.ends))
@@ -91,7 +91,7 @@
   /** The person at that tab has ended its faults. */
   function free(nodes: readonly NodeId[]): void {
     const deeds = deedsToFree(nodes, source.film.pictureAt(source.film.ends))
-    if (deeds.length > 0) ondeeds(deeds)
+    if (deeds.length > 0) onactions(deeds)
   }
 
   function showElection(): void {
@@ -111,7 +111,7 @@
     return me ? (host.main?.id ?? null) : (host.routes.peer(id)?.hello.hosted[0]?.node ?? id)
   }
 
-  function sailor(node: NodeId): Sailor {
+  function sailor(node: NodeId): Participant {
     const known = host.routes.personOf(node)
     // The list may know the person of a closed tab from another tab.
     const tab = fleet.tabs.find((one) => nodeOf(one) === node) ?? fleet.tabs.find(({ person }) => person.id === known?.id)
@@ -184,7 +184,7 @@
   clock={timeOf}
   side={whole ? undefined : side}
   guide={whole ? guide : undefined}
-  ondeeds={whole && faults !== null ? ondeeds : undefined}
+  onactions={whole && faults !== null ? onactions : undefined}
   without={UNABLE}
 />
 
@@ -200,7 +200,7 @@
     onelection={showElection}
     onlive={goLive}
     onsave={save}
-    {onwish}
+    {onaction}
   />
 {/snippet}
 

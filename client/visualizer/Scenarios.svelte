@@ -13,7 +13,7 @@
   import { GUIDE, REAL, SAYS, waysToShow, WORDS } from './messages-text.ts'
 
   /** `scenario`: the name in the address. An unknown name starts the first one. */
-  let { scenario: id, onwish }: PracticeProps = $props()
+  let { scenario: id, onaction }: PracticeProps = $props()
 
   let scenario = $derived(SCENARIOS.find((one) => one.id === id) ?? SCENARIOS[0]!)
   let shown = $state<'picture' | 'words'>('picture')
@@ -85,7 +85,7 @@
     onrules={(next) => (chosenRules = next)}
     onagain={() => round++}
     onopen={() => chooser.click()}
-    onowntabs={() => onwish({ do: 'create', name: REAL.nameOfPractice, practice: true })}
+    onowntabs={() => onaction({ do: 'create', name: REAL.nameOfPractice, practice: true })}
   />
 {/key}
 

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** What each side of a partition can do, and the state of the newest edits on the side where they were submitted. */
   import Said from '../ui/components/UserText.svelte'
-  import type { Edit, Picture } from '../../shared/trace/types.ts'
+  import type { Edit, ClusterFrame } from '../../shared/trace/types.ts'
   import { partsOf } from './layout.ts'
   import { editStanding, quoted, sideWords } from './messages-text.ts'
 
-  let { picture }: { picture: Picture } = $props()
+  let { picture }: { picture: ClusterFrame } = $props()
 
   const EDITS = 2
 

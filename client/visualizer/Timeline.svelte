@@ -1,6 +1,6 @@
 <script lang="ts">
   /** One lane for each node: when it led and when it campaigned. Drag to go to any moment that was seen. */
-  import type { Film } from './playback/timeline.ts'
+  import type { RecordingTimeline } from './playback/timeline.ts'
   import { namesOf } from './playback/node-names.ts'
   import { editMarks } from './edit-marks.ts'
   import Said from '../ui/components/UserText.svelte'
@@ -9,7 +9,7 @@
   import { SAYS, seconds, WORDS } from './messages-text.ts'
 
   interface Props {
-    film: Film
+    film: RecordingTimeline
     /** The film is complete up to here. The lanes are updated with it. */
     until: number
     playhead: Playhead

@@ -1,21 +1,21 @@
 <script lang="ts">
   /** Buttons for faults and edits. They act on the chosen nodes, at the moment that is shown. */
   import type { NodeId } from '../../shared/raft/types.ts'
-  import type { PracticeDeed, Picture } from '../../shared/trace/types.ts'
+  import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
   import { toolsFor, type Tool } from './tools.ts'
   import Sign from './ToolIcon.svelte'
   import type { SignName } from './icons.ts'
   import { TOOLS } from './messages-text.ts'
 
   interface Props {
-    picture: Picture
+    picture: ClusterFrame
     chosen: ReadonlySet<NodeId>
     /** On a phone they appear at the bottom when they are opened. */
     open: boolean
     without: readonly SignName[]
-    ondeeds: (deeds: readonly PracticeDeed[]) => void
+    onactions: (deeds: readonly UserAction[]) => void
   }
-  let { picture, chosen, open, without, ondeeds }: Props = $props()
+  let { picture, chosen, open, without, onactions }: Props = $props()
 
   let tools = $derived(toolsFor(picture, chosen))
   let ofBoats = $derived(tools.ofBoats.filter(({ sign }) => !without.includes(sign)))
@@ -43,7 +43,7 @@
     aria-disabled={deeds.length === 0}
     {onkeydown}
     onfocus={() => (current = nth)}
-    onclick={() => deeds.length > 0 && ondeeds(deeds)}><Sign name={sign} />{words}</button
+    onclick={() => deeds.length > 0 && onactions(deeds)}><Sign name={sign} />{words}</button
   >
 {/snippet}
 

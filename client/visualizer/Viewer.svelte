@@ -10,7 +10,7 @@
   import { prefersReducedMotion } from 'svelte/motion'
   import { SvelteSet } from 'svelte/reactivity'
   import type { NodeId } from '../../shared/raft/types.ts'
-  import type { PracticeDeed } from '../../shared/trace/types.ts'
+  import type { UserAction } from '../../shared/trace/types.ts'
   import Depths from './Background.svelte'
   import { stepFor } from './keys.ts'
   import Legend from './Legend.svelte'
@@ -32,7 +32,7 @@
     playhead: Playhead
     place: 'window' | 'panel'
     shown: 'picture' | 'words'
-    ondeeds?: ((deeds: readonly PracticeDeed[]) => void) | undefined
+    onactions?: ((deeds: readonly UserAction[]) => void) | undefined
     onnext?: () => void
     /** Tools that are left out. */
     without?: readonly SignName[]
@@ -53,7 +53,7 @@
     playhead,
     place,
     shown,
-    ondeeds,
+    onactions,
     onnext = () => playhead.next(prefersReducedMotion.current),
     without = [],
     guide,
@@ -113,9 +113,9 @@
       <div class="legend"><Legend {picture} /></div>
       <Sides {picture} />
       <div class="chart">
-        <Mesh {crew} {picture} moving={isMoving} chosen={ondeeds === undefined ? null : chosen} {own} onchoose={choose} />
+        <Mesh {crew} {picture} moving={isMoving} chosen={onactions === undefined ? null : chosen} {own} onchoose={choose} />
       </div>
-      {#if ondeeds !== undefined}<Tools {picture} {chosen} open={isToolsOpen} {without} {ondeeds} />{/if}
+      {#if onactions !== undefined}<Tools {picture} {chosen} open={isToolsOpen} {without} {onactions} />{/if}
     {/if}
   </section>
   <div class="run">
@@ -124,7 +124,7 @@
       {quiet}
       {over}
       {onnext}
-      tools={ondeeds === undefined || shown === 'words' ? null : { open: isToolsOpen, toggle: () => (isToolsOpen = !isToolsOpen) }}
+      tools={onactions === undefined || shown === 'words' ? null : { open: isToolsOpen, toggle: () => (isToolsOpen = !isToolsOpen) }}
     />
     <!-- At full speed there are too many sentences, so none are announced. -->
     <p class="moment" role="status" aria-label={WORDS.now} aria-live={isFlying ? 'off' : 'polite'}>

@@ -1,13 +1,13 @@
 /** The fleet at the moment that the picture shows, so that the texts and the table beside the picture always agree with it. */
 import type { NodeId } from '../../shared/raft/types.ts'
 import { leaderIn } from './playback/queries.ts'
-import type { DrawnNode, Picture } from '../../shared/trace/types.ts'
-import type { Fleet, Tab } from '../view.ts'
+import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
+import type { ClusterView, Tab } from '../view.ts'
 import { partsOf } from './layout.ts'
 import { logOf } from './rows.ts'
 
 /** `tabOf`: whose node it is. Null if that is unknown, or if there is nothing to say about it. */
-export function fleetThen(picture: Picture, fleet: Fleet, tabOf: (node: DrawnNode) => Tab | null): Fleet {
+export function fleetThen(picture: ClusterFrame, fleet: ClusterView, tabOf: (node: DrawnNode) => Tab | null): ClusterView {
   const known = picture.nodes.flatMap((node) => {
     const tab = tabOf(node)
     return tab === null ? [] : [{ node, tab: tabThen(tab, node) }]
@@ -35,7 +35,7 @@ function tabThen(tab: Tab, node: DrawnNode): Tab {
   }
 }
 
-function reachesMajority(picture: Picture, { id, voters }: DrawnNode): boolean {
+function reachesMajority(picture: ClusterFrame, { id, voters }: DrawnNode): boolean {
   const side: readonly NodeId[] = partsOf(picture).find((part) => part.includes(id)) ?? []
   const there = picture.nodes.filter((node) => node.state === 'up' && side.includes(node.id) && voters.includes(node.id))
   return there.length > voters.length / 2

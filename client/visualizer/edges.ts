@@ -1,7 +1,7 @@
 /** The lines between the boats: who is connected to whom, who follows whom, and who asks for votes. */
 import type { NodeId } from '../../shared/raft/types.ts'
 import { isCut } from './playback/queries.ts'
-import type { DrawnNode, Picture } from '../../shared/trace/types.ts'
+import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
 
 export interface DrawnWay {
   readonly from: NodeId
@@ -9,7 +9,7 @@ export interface DrawnWay {
   readonly is: 'calm' | 'live' | 'asks' | 'cut' | 'none'
 }
 
-export function waysOf({ nodes, faults }: Picture): readonly DrawnWay[] {
+export function waysOf({ nodes, faults }: ClusterFrame): readonly DrawnWay[] {
   return nodes.flatMap((a, nth) =>
     nodes.slice(nth + 1).map((b): DrawnWay => ({ from: a.id, to: b.id, is: isCut(faults, a.id, b.id) ? 'cut' : kindOf(a, b) })),
   )

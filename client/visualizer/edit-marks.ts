@@ -1,6 +1,6 @@
 /** The edits on the timeline: when each node stored one, and when it learned that it was committed. */
 import type { Index, Millis, NodeId } from '../../shared/raft/types.ts'
-import type { Film } from './playback/timeline.ts'
+import type { RecordingTimeline } from './playback/timeline.ts'
 import { isPortrait } from '../../shared/trace/node-view.ts'
 import type { Cell } from '../../shared/trace/types.ts'
 
@@ -20,7 +20,7 @@ interface KnownLog {
 }
 
 /** In the order of storing. Entries that a node had from the beginning are left out. */
-export function editMarks(film: Film): readonly EditMark[] {
+export function editMarks(film: RecordingTimeline): readonly EditMark[] {
   const marks: EditMark[] = []
   const nodes = new Map<NodeId, KnownLog>()
   for (const { id, log, commitIndex } of film.pictureAt(film.begins).nodes) nodes.set(id, knownFrom(log, commitIndex))

@@ -1,13 +1,13 @@
 /** The flags of the people in a recording and the colours of their tabs: as on the list's page if that is open, otherwise computed. */
 import { getContext, setContext } from 'svelte'
 import type { NodeId } from '../../shared/raft/types.ts'
-import type { Sailor } from '../../shared/trace/types.ts'
+import type { Participant } from '../../shared/trace/types.ts'
 import { flagsOf, hueOfTab } from '../flags.ts'
 import type { Flag, Hue, PersonId } from '../view.ts'
 
 type Flags = (people: readonly PersonId[]) => ReadonlyMap<PersonId, Flag>
 
-type Hues = (crew: readonly Sailor[]) => ReadonlyMap<NodeId, Hue>
+type Hues = (crew: readonly Participant[]) => ReadonlyMap<NodeId, Hue>
 
 const FLAGS = Symbol('flags')
 const HUES = Symbol('hues')
@@ -34,7 +34,7 @@ export function huesHere(): Hues {
 }
 
 /** In the order of the crew, as the numbers in their names are. */
-function huesOf(crew: readonly Sailor[], flags: ReadonlyMap<PersonId, Flag>): ReadonlyMap<NodeId, Hue> {
+function huesOf(crew: readonly Participant[], flags: ReadonlyMap<PersonId, Flag>): ReadonlyMap<NodeId, Hue> {
   return new Map(
     crew.map(({ node, person }) => {
       const number = crew.filter((one) => one.person === person).findIndex((one) => one.node === node) + 1

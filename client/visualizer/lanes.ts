@@ -1,7 +1,7 @@
 /** What the timeline draws: the roles of each node over time, and what people did. */
 import type { Millis, NodeId } from '../../shared/raft/types.ts'
-import type { Film } from './playback/timeline.ts'
-import type { PracticeDeed, Portrait } from '../../shared/trace/types.ts'
+import type { RecordingTimeline } from './playback/timeline.ts'
+import type { UserAction, NodeView } from '../../shared/trace/types.ts'
 import { MARKS } from './messages-text.ts'
 
 export interface Span {
@@ -10,7 +10,7 @@ export interface Span {
   readonly to: Millis
 }
 
-const SHOWN_AS: { readonly [role in Portrait['role']]: Span['is'] } = {
+const SHOWN_AS: { readonly [role in NodeView['role']]: Span['is'] } = {
   follower: 'follower',
   'pre-candidate': 'follower',
   candidate: 'candidate',
@@ -18,7 +18,7 @@ const SHOWN_AS: { readonly [role in Portrait['role']]: Span['is'] } = {
 }
 
 /** One lane for each node, in the order of the crew. */
-export function laneSpans(film: Film, until: Millis): readonly (readonly Span[])[] {
+export function laneSpans(film: RecordingTimeline, until: Millis): readonly (readonly Span[])[] {
   const { nodes } = film.pictureAt(film.begins)
   const open = new Map<NodeId, { is: Span['is']; from: Millis }>()
   const lanes = new Map<NodeId, Span[]>(film.crew.map(({ node }) => [node, []]))
@@ -41,11 +41,11 @@ export function laneSpans(film: Film, until: Millis): readonly (readonly Span[])
 }
 
 /** An added item has marks of its own. */
-function markOf(what: PracticeDeed['do']): string | null {
+function markOf(what: UserAction['do']): string | null {
   return what === 'resume' || what === 'add' ? null : MARKS[what]
 }
 
-export function marksOf(film: Film, until: Millis): readonly { readonly at: Millis; readonly words: string }[] {
+export function marksOf(film: RecordingTimeline, until: Millis): readonly { readonly at: Millis; readonly words: string }[] {
   return film.events.flatMap((event) => {
     const words = event.is === 'deed' && event.at <= until ? markOf(event.deed.do) : null
     return words === null ? [] : [{ at: event.at, words }]

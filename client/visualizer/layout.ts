@@ -1,6 +1,6 @@
 /** The positions of the boats. Each keeps its place whoever leads. A partitioned network is drawn on two sides of a reef. */
 import { isCut } from './playback/queries.ts'
-import type { DrawnNode, Picture } from '../../shared/trace/types.ts'
+import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 
 export interface Place {
@@ -40,7 +40,7 @@ export function reefOf(room: Space): Reef {
 }
 
 /** Groups of nodes that reach each other, directly or over others, the largest first. More than one means a partition. */
-export function partsOf({ nodes, faults }: Picture): readonly (readonly NodeId[])[] {
+export function partsOf({ nodes, faults }: ClusterFrame): readonly (readonly NodeId[])[] {
   const left = new Set(nodes.map(({ id }) => id))
   const parts: NodeId[][] = []
   for (const { id } of nodes) {

@@ -1,7 +1,7 @@
 /** The texts of the viewer: which of them fits a picture. */
 import type { NodeId } from '../../shared/raft/types.ts'
 import { isCut, leaderIn } from './playback/queries.ts'
-import type { Cell, DrawnNode, Edit, Picture } from '../../shared/trace/types.ts'
+import type { Cell, DrawnNode, Edit, ClusterFrame } from '../../shared/trace/types.ts'
 import { sentences } from '../ui/messages/general.ts'
 import { theirs } from '../ui/messages/user-text.ts'
 import type { MessageKind } from './messages.ts'
@@ -55,17 +55,17 @@ export function quoted(sentence: string): string {
 }
 
 /** The text below a boat: its role, and what is important about it now. */
-export function standing(node: DrawnNode, picture: Picture, nameOf: (id: NodeId) => string): string {
+export function standing(node: DrawnNode, picture: ClusterFrame, nameOf: (id: NodeId) => string): string {
   return withNews(node, newsOf(node, picture, nameOf) ?? timeLeft(node, picture))
 }
 
 /** The same without the time that is left, which changes in every frame. */
-export function standingInMotion(node: DrawnNode, picture: Picture, nameOf: (id: NodeId) => string): string {
+export function standingInMotion(node: DrawnNode, picture: ClusterFrame, nameOf: (id: NodeId) => string): string {
   return withNews(node, newsOf(node, picture, nameOf))
 }
 
 /** The same for little room. The picture shows who votes or waits. */
-export function briefStanding(node: DrawnNode, picture: Picture, nameOf: (id: NodeId) => string): string {
+export function briefStanding(node: DrawnNode, picture: ClusterFrame, nameOf: (id: NodeId) => string): string {
   const all = standing(node, picture, nameOf)
   return all.length > BRIEF_MAX && roleOf(node) === 'follower' ? (newsOf(node, picture, nameOf) ?? timeLeft(node, picture)!) : all
 }
@@ -78,7 +78,7 @@ function withNews(node: DrawnNode, news: string | null): string {
 }
 
 /** Null if there is none, or if the node only waits for its timer. */
-function newsOf(node: DrawnNode, { nodes, faults }: Picture, nameOf: (id: NodeId) => string): string | null {
+function newsOf(node: DrawnNode, { nodes, faults }: ClusterFrame, nameOf: (id: NodeId) => string): string | null {
   if (node.state !== 'up') return null
   if (node.role === 'pre-candidate') return STANDING.asks(node.term + 1)
   if (node.role !== 'follower') return STANDING.term(node.term)
@@ -91,12 +91,12 @@ function newsOf(node: DrawnNode, { nodes, faults }: Picture, nameOf: (id: NodeId
   return hasLeader || node.deadline === null ? STANDING.term(node.term) : null
 }
 
-function timeLeft({ state, deadline }: DrawnNode, { at }: Picture): string | null {
+function timeLeft({ state, deadline }: DrawnNode, { at }: ClusterFrame): string | null {
   return state !== 'up' || deadline === null ? null : STANDING.left(Math.max(0, Math.ceil(deadline - at)))
 }
 
 /** The picture in one sentence, for screen readers. */
-export function outline({ nodes }: Picture, nameOf: (id: NodeId) => string): string {
+export function outline({ nodes }: ClusterFrame, nameOf: (id: NodeId) => string): string {
   const leaders = nodes.filter(({ role, state }) => role === 'leader' && state === 'up')
   const candidates = nodes.filter(({ role, state }) => role === 'candidate' && state === 'up')
   const roles = [
@@ -116,14 +116,14 @@ export function entryWords(index: number, { term, kind, text }: Cell, committed:
 }
 
 /** What these, who reach each other, can do without the rest. */
-export function sideWords(picture: Picture, side: readonly NodeId[]): string {
+export function sideWords(picture: ClusterFrame, side: readonly NodeId[]): string {
   const voters = (leaderIn(picture) ?? picture.nodes[0])?.voters ?? []
   const there = picture.nodes.filter(({ id, state }) => state === 'up' && side.includes(id) && voters.includes(id)).length
   return EDITS.side(there, voters.length, there > voters.length / 2)
 }
 
 /** The state at the beginning of a recording. */
-export function openingWords({ nodes }: Picture, name: (id: NodeId) => string): string {
+export function openingWords({ nodes }: ClusterFrame, name: (id: NodeId) => string): string {
   if (nodes.length === 0) return OUTLINE.nobody
   const leader = nodes.find(({ role, state }) => role === 'leader' && state === 'up')
   if (leader !== undefined) return sentences(OUTLINE.count(nodes.length), OUTLINE.leads(name(leader.id), leader.term))
@@ -139,7 +139,7 @@ export function messageWords(is: MessageKind): string {
 }
 
 /** What the triangles mean. A pre-vote is no vote, and promises nothing. Null if nobody asks for either. */
-export function votesLegend({ nodes }: Picture): { readonly asks: string; readonly yes: string; readonly no: string } | null {
+export function votesLegend({ nodes }: ClusterFrame): { readonly asks: string; readonly yes: string; readonly no: string } | null {
   const roles = nodes.filter(({ state }) => state === 'up').map(({ role }) => role)
   if (roles.includes('candidate')) return { asks: LEGEND.asks, yes: LEGEND.gives, no: LEGEND.refuses }
   return roles.includes('pre-candidate') ? { asks: LEGEND.couldWin, yes: LEGEND.yes, no: LEGEND.no } : null

@@ -1,5 +1,5 @@
 /** The kinds of messages that are drawn differently. */
-import type { Flight, Picture } from '../../shared/trace/types.ts'
+import type { Flight, ClusterFrame } from '../../shared/trace/types.ts'
 
 /** `edit`: one that a tab sends to the leader. */
 export type MessageKind = 'entries' | 'beat' | 'stored' | 'ballot' | 'granted' | 'refused' | 'edit' | 'other'
@@ -15,7 +15,7 @@ export function kindOf({ type, yes, entries }: Pick<Flight, 'type' | 'yes' | 'en
 const OF_LEADERS: readonly MessageKind[] = ['beat', 'entries', 'stored']
 
 /** What the legend explains besides votes. It stays the same while messages come and go, except for rare ones. */
-export function explained({ nodes, flights }: Picture): readonly MessageKind[] {
+export function explained({ nodes, flights }: ClusterFrame): readonly MessageKind[] {
   const under = new Set(flights.map(kindOf))
   const isLed = nodes.some(({ state, role }) => state === 'up' && role === 'leader')
   const ofLeaders = isLed || OF_LEADERS.some((kind) => under.has(kind)) ? OF_LEADERS : []

@@ -5,7 +5,7 @@
  */
 import type { Millis } from '../../shared/raft/types.ts'
 import type { Sentence } from './playback/narrator.ts'
-import type { Picture } from '../../shared/trace/types.ts'
+import type { ClusterFrame } from '../../shared/trace/types.ts'
 import type { Source, FilmStop } from './source.ts'
 
 const SEEN_MS = 600
@@ -49,7 +49,7 @@ export class Playhead {
     this.#seen = this.#at
   }
 
-  readonly picture = $derived.by((): Picture => {
+  readonly picture = $derived.by((): ClusterFrame => {
     void this.#source.until
     return this.#source.film.pictureAt(this.#at)
   })

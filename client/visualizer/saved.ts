@@ -1,20 +1,20 @@
 /** A saved recording as a source. It does not grow. */
 import type { Millis } from '../../shared/raft/types.ts'
-import { Film } from './playback/timeline.ts'
+import { RecordingTimeline } from './playback/timeline.ts'
 import type { Sentence } from './playback/narrator.ts'
 import type { Recording } from '../../shared/trace/types.ts'
 import type { Source, FilmStop } from './source.ts'
 import { Story } from './story.ts'
 
 export class SavedSource implements Source {
-  readonly film: Film
+  readonly film: RecordingTimeline
   readonly until: Millis
   readonly told: readonly Sentence[]
   readonly stops: readonly FilmStop[]
   readonly isWhole = true
 
   constructor(recording: Recording) {
-    this.film = new Film(recording)
+    this.film = new RecordingTimeline(recording)
     this.until = this.film.ends
     const story = new Story(this.film, null)
     story.read()

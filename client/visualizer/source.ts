@@ -1,11 +1,11 @@
 /** Where a recording comes from: practice, the tabs of a list, or a file. Its fields are runes or do not change. */
 import type { Millis } from '../../shared/raft/types.ts'
-import type { Film } from './playback/timeline.ts'
+import type { RecordingTimeline } from './playback/timeline.ts'
 import type { Sentence } from './playback/narrator.ts'
 
 export interface Source {
   /** Grows in place. Replaced by another one if the past changes. */
-  readonly film: Film
+  readonly film: RecordingTimeline
   /** The film is complete up to here. A rune, so that drawings follow it. */
   readonly until: Millis
   /** All moments with something new to read, in order. The first is the beginning of the film. */

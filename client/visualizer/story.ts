@@ -1,11 +1,11 @@
 /** A recording as text: a sentence for each important event, and the texts of a scenario when their conditions hold. */
 import type { Millis } from '../../shared/raft/types.ts'
-import type { Film } from './playback/timeline.ts'
+import type { RecordingTimeline } from './playback/timeline.ts'
 import { namesOf, type NodeNames } from './playback/node-names.ts'
 import { Lesson, type Stage } from './practice/scenario-progress.ts'
 import type { Scenario } from './practice/scenario-steps.ts'
-import { Teller, type Sentence } from './playback/narrator.ts'
-import type { Picture } from '../../shared/trace/types.ts'
+import { Narrator, type Sentence } from './playback/narrator.ts'
+import type { ClusterFrame } from '../../shared/trace/types.ts'
 import type { FilmStop } from './source.ts'
 import { openingWords, SAYS } from './messages-text.ts'
 
@@ -14,21 +14,21 @@ const TOGETHER_MS: Millis = 40
 
 /** Continues as the film grows. If the past changes, a new film needs a new story. */
 export class Story {
-  readonly #film: Film
-  readonly #began: Picture
+  readonly #film: RecordingTimeline
+  readonly #began: ClusterFrame
   readonly #name: NodeNames
-  readonly #teller: Teller
+  readonly #teller: Narrator
   readonly #lesson: Lesson
   /** How many of the film's events were read. */
   #read: number
 
   /** Without a scenario, there are only sentences. */
-  constructor(film: Film, scenario: Scenario | null) {
+  constructor(film: RecordingTimeline, scenario: Scenario | null) {
     this.#film = film
     this.#began = film.pictureAt(film.begins)
     this.#read = film.count - film.events.length
     this.#name = namesOf(film.crew, SAYS)
-    this.#teller = new Teller(film.crew, this.#began, SAYS)
+    this.#teller = new Narrator(film.crew, this.#began, SAYS)
     this.#lesson = new Lesson(scenario?.steps ?? [], this.#name, this.#began, SAYS)
   }
 
@@ -79,6 +79,6 @@ function meeting(at: Millis, told: readonly Sentence[]): Millis {
 }
 
 /** The state at the beginning of the film. */
-function openingOf(picture: Picture, name: NodeNames): Sentence {
+function openingOf(picture: ClusterFrame, name: NodeNames): Sentence {
   return { at: picture.at, text: openingWords(picture, name), nodes: [], kind: 'leader' }
 }

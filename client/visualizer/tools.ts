@@ -1,6 +1,6 @@
 /** What the tools do to the chosen nodes. */
 import type { NodeId } from '../../shared/raft/types.ts'
-import type { PracticeDeed, Picture } from '../../shared/trace/types.ts'
+import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
 import { TOOLS } from './messages-text.ts'
 import type { SignName } from './icons.ts'
 
@@ -8,7 +8,7 @@ export interface Tool {
   readonly sign: SignName
   readonly words: string
   /** Empty if the tool cannot be used on these nodes. */
-  readonly deeds: readonly PracticeDeed[]
+  readonly deeds: readonly UserAction[]
 }
 
 const SLOW_MS = 100
@@ -18,7 +18,7 @@ const ITEMS = ['Rope', 'Kite', 'Tent', 'Oats', 'Torch', 'Lamp', 'Soap', 'Salt', 
 
 /** In the order of drawing. Tools that need no boats come last. */
 export function toolsFor(
-  picture: Picture,
+  picture: ClusterFrame,
   chosen: ReadonlySet<NodeId>,
 ): { readonly ofBoats: readonly Tool[]; readonly ofAll: readonly Tool[] } {
   const { nodes, faults } = picture
@@ -32,7 +32,7 @@ export function toolsFor(
   const areSlow = ids.length > 0 && slow.length === ids.length
   const losing = faults.some((fault) => fault.do === 'lose')
   const running = away.length === 0 ? [...up, ...paused] : []
-  const each = (nodes: readonly NodeId[], what: 'pause' | 'resume' | 'crash' | 'leave' | 'open'): readonly PracticeDeed[] =>
+  const each = (nodes: readonly NodeId[], what: 'pause' | 'resume' | 'crash' | 'leave' | 'open'): readonly UserAction[] =>
     nodes.map((node) => ({ do: what, node }))
   return {
     ofBoats: [
@@ -59,7 +59,7 @@ export function toolsFor(
   }
 }
 
-function freshItem({ edits }: Picture, nth: number): string {
+function freshItem({ edits }: ClusterFrame, nth: number): string {
   const unused = ITEMS.filter((item) => edits.every(({ text }) => text !== item))
   return unused[nth] ?? `Item ${edits.length + nth + 1}`
 }

@@ -2,14 +2,14 @@
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
 import type { OpenPorts } from '../../server/keeper/ports.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../server/keeper/headless-member.ts'
-import type { RoomLives } from './open.ts'
+import type { RoomClient } from './open.ts'
 
-export type StartMember = (storage: OpenPorts, inTrouble: (reason: ReasonToClose) => void) => Promise<ServerMember<RoomLives>>
+export type StartMember = (storage: OpenPorts, inTrouble: (reason: ReasonToClose) => void) => Promise<ServerMember<RoomClient>>
 
 export class NodeMember {
   readonly #start: StartMember
   readonly #useFolder: (() => Promise<RoomInFolder>) | null
-  #member!: ServerMember<RoomLives>
+  #member!: ServerMember<RoomClient>
   /** Opened for restarts, and closed with this member. */
   readonly #folders: RoomInFolder[] = []
   #restarting: Promise<void> = Promise.resolve()
@@ -31,8 +31,8 @@ export class NodeMember {
     return this.#member.room
   }
 
-  get life(): RoomLives {
-    return this.#member.life
+  get client(): RoomClient {
+    return this.#member.client
   }
 
   async close(): Promise<void> {
@@ -56,8 +56,8 @@ export class NodeMember {
     const stopped = this.#member
     await stopped.close(0)
     this.#member = await this.#start(folder.opening, this.#handleTrouble)
-    const { proposals, replica, host } = this.life
-    proposals.inherit(stopped.life.proposals)
+    const { proposals, replica, host } = this.client
+    proposals.inherit(stopped.client.proposals)
     proposals.restored(replica, host.options.clock.now())
     host.propose()
     this.#member.goOn()

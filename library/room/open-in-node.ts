@@ -42,8 +42,8 @@ async function open(options: SomeOptions): Promise<SomeRoom> {
       await note(member.room, about.secret)
       return {
         room: member.room,
-        get life() {
-          return member.life
+        get client() {
+          return member.client
         },
         leave: () => member.close().then(close),
       }

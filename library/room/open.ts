@@ -1,7 +1,7 @@
 /** Opens a room, or founds one, wherever the app runs. */
-import { Lives } from '../../shared/recovery/cluster-client.ts'
+import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
-import type { LifeOptions, LifePorts } from '../../shared/supervisor/options.ts'
+import type { SupervisorOptions, SupervisorPorts } from '../../shared/supervisor/options.ts'
 import type { Opening, OpenLink } from '../../shared/supervisor/connect.ts'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
@@ -9,21 +9,21 @@ import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-r
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { roomKind } from '../../shared/room/recovery-strategy.ts'
 import { Names, type Notes } from './known-people.ts'
-import { RoomInUse, type SomeRoom } from './room-handle.ts'
+import { RoomHandle, type SomeRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
-import { Shown } from './presence.ts'
+import { Presence } from './presence.ts'
 import type { Command, RoomOptions } from './types.ts'
 import { beginWith, storeFounder } from '../../shared/supervisor/create-node.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { mintSecret } from '../../shared/wire/share-link.ts'
 
 export type SomeOptions = RoomOptions<object, Record<string, Command<object>>, object>
-export type RoomLives = Lives<RoomAnswer, RoomReplica>
+export type RoomClient = ClusterClient<RoomAnswer, RoomReplica>
 export type AboutRoom = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'shows'>
 
 /** The page or process that opens a room. */
 export interface RoomPlace {
-  readonly ports: LifePorts
+  readonly ports: SupervisorPorts
   readonly notes: Notes
   /** The folder of the signaling server, with a slash at the end. */
   readonly server: string
@@ -31,11 +31,11 @@ export interface RoomPlace {
   readonly secret: string | null
   linkTo(secret: string): string
   /** `begin` may be given somebody else who wants to know that something has changed. */
-  open(about: AboutRoom, begin: (options: LifeOptions, changed?: () => void) => Promise<RoomLives>): Promise<OpenRoom>
+  open(about: AboutRoom, begin: (options: SupervisorOptions, changed?: () => void) => Promise<RoomClient>): Promise<OpenRoom>
 }
 
 /** `life` is replaced if the member starts again (O9). */
-interface OpenRoom extends Pick<OpenLink<unknown, RoomLives>, 'room' | 'life'> {
+interface OpenRoom extends Pick<OpenLink<unknown, RoomClient>, 'room' | 'client'> {
   leave(this: void): Promise<void>
 }
 
@@ -50,16 +50,16 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
   const { clock, registry } = ports
   const rules = rulesOf(options, () => clock.wall())
   const replication = replicationOf(rules.version, REPLICA)
-  const [start, shown] = [plain(options.start, 'start'), new Shown(options.me ?? {})]
-  const secret = place.secret ?? (await foundRoom(ports, new RoomReplica(replication, rules), start))
+  const [start, shown] = [plain(options.start, 'start'), new Presence(options.me ?? {})]
+  const secret = place.secret ?? (await createRoom(ports, new RoomReplica(replication, rules), start))
   const { id: me } = await registry.person()
-  let inUse: RoomInUse | null = null
+  let inUse: RoomHandle | null = null
   const opened = await place.open({ secret, replication, settings: TAIL, shows: () => shown.text }, (given, changed) => {
     const told = (): void => {
       inUse?.changed()
       changed?.()
     }
-    return new Lives(given, roomKind(replication, rules, me), { changed: told }).begin()
+    return new ClusterClient(given, roomKind(replication, rules, me), { changed: told }).begin()
   })
   let hasLeft = false
   const end = (): Promise<void> => {
@@ -67,9 +67,9 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
     return opened.leave()
   }
   const link = place.linkTo(secret)
-  inUse = new RoomInUse({
-    get life() {
-      return opened.life
+  inUse = new RoomHandle({
+    get client() {
+      return opened.client
     },
     rules,
     start,
@@ -80,7 +80,7 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
     link,
     leave: end,
   })
-  clock.wake(clock.now() + SERVER_WITHIN_MS, () => !hasLeft && opened.life.host.signaling === 'down' && warnOfNoServer(server))
+  clock.wake(clock.now() + SERVER_WITHIN_MS, () => !hasLeft && opened.client.host.signaling === 'down' && warnOfNoServer(server))
   await inUse.arrived()
   return inUse.room
 }
@@ -95,8 +95,8 @@ function rulesOf({ commands, version = 1, upgrade }: SomeOptions, wall: () => nu
 // Stores a new room in this browser. Its link exists only afterwards.
 
 /** Returns the secret of its link. */
-async function foundRoom(ports: LifePorts, replica: RoomReplica, start: unknown): Promise<string> {
-  const { clock, disk, locks, mintId, remembered } = ports
+async function createRoom(ports: SupervisorPorts, replica: RoomReplica, start: unknown): Promise<string> {
+  const { clock, disk, locks, randomId, remembered } = ports
   if (locks === null)
     throw new Error(
       'This browser stores nothing for this page, so it cannot begin a room. Open the page by https or at localhost, and allow its data.',
@@ -104,7 +104,7 @@ async function foundRoom(ports: LifePorts, replica: RoomReplica, start: unknown)
   const secret = mintSecret(crypto.getRandomValues(new Uint8Array(16)))
   const { room } = keysOf(secret)
   replica.begin(start, Math.round(clock.wall()))
-  const founded = await storeFounder({ ...ports, room }, { cluster: mintId() }, (minting) => beginWith(disk, minting, replica))
+  const founded = await storeFounder({ ...ports, room }, { cluster: randomId() }, (minting) => beginWith(disk, minting, replica))
   if (founded?.ok !== true) throw new Error('This browser could not store the room. It may have no room left.', { cause: founded?.error })
   remembered.set(room, founded.value)
   return secret

@@ -6,7 +6,7 @@ import { plain } from '../../shared/room/draft.ts'
 /** A cursor moves smoothly, and costs others little. */
 const PAUSE: Millis = 100
 
-export class Shown {
+export class Presence {
   #all: Readonly<Record<string, unknown>> = {}
   #text = '{}'
   #toldAt: Millis = -Infinity

@@ -6,8 +6,8 @@ import { edit, plain, Unfit } from '../../shared/room/draft.ts'
 import { call, type Rules } from '../../shared/room/room-replica.ts'
 import { packGiven, type RoomAnswer } from '../../shared/room/payload.ts'
 import type { Names } from './known-people.ts'
-import type { Shown } from './presence.ts'
-import { Sight, type RoomLife, type RoomView } from './view.ts'
+import type { Presence } from './presence.ts'
+import { RoomViewBuilder, type RoomLife, type RoomView } from './view.ts'
 import type { Room } from './types.ts'
 
 export type SomeRoom = Room<object, object, object>
@@ -15,7 +15,7 @@ type Listener = (room: SomeRoom) => void
 type Acts = Omit<SomeRoom, keyof RoomView>
 
 export interface InUse {
-  readonly life: RoomLife & { submit(bytes: Uint8Array): Promise<RoomAnswer>; goOn(): Promise<boolean> }
+  readonly client: RoomLife & { submit(bytes: Uint8Array): Promise<RoomAnswer>; forceNewCluster(): Promise<boolean> }
   readonly rules: Rules
   readonly start: unknown
   readonly clock: Clock
@@ -23,17 +23,17 @@ export interface InUse {
   readonly link: string
   /** The id of this person, and what they show. */
   readonly me: string
-  readonly shown: Shown
+  readonly shown: Presence
   leave(this: void): Promise<void>
 }
 
 /** If nothing is stored here, the state comes from others, and usually within this time. */
 const STATE_WITHIN_MS = 1_000
 
-export class RoomInUse {
+export class RoomHandle {
   readonly room: SomeRoom
   readonly #in: InUse
-  readonly #sight: Sight
+  readonly #sight: RoomViewBuilder
   readonly #acts: Acts
   readonly #listeners = new Set<Listener>()
   /** What listeners know, and the room that they were given. */
@@ -47,11 +47,11 @@ export class RoomInUse {
   constructor(inUse: InUse) {
     const { rules, link } = inUse
     this.#in = inUse
-    this.#sight = new Sight(inUse, () => this.changed())
+    this.#sight = new RoomViewBuilder(inUse, () => this.changed())
     this.#acts = {
       do: doing(rules.commands, (name, argument) => this.#run(name, argument)),
       show: (more) => this.#show(more),
-      goOn: () => inUse.life.goOn().then(() => {}),
+      goOn: () => inUse.client.forceNewCluster().then(() => {}),
       subscribe: (listener) => this.#subscribe(listener),
       link,
       leave: () => {
@@ -79,11 +79,11 @@ export class RoomInUse {
 
   /** Resolves when the state of the room is known, or nobody seems to have it. */
   async arrived(): Promise<void> {
-    const { clock, life } = this.#in
+    const { clock, client } = this.#in
     let unsubscribe = (): void => {}
     await new Promise<void>((resolve) => {
       clock.wake(clock.now() + STATE_WITHIN_MS, resolve)
-      unsubscribe = this.#subscribe(() => life.replica.lastApplied > 0 && resolve())
+      unsubscribe = this.#subscribe(() => client.replica.lastApplied > 0 && resolve())
     })
     unsubscribe()
   }
@@ -113,23 +113,23 @@ export class RoomInUse {
   }
 
   #show(more: object): void {
-    const { shown, clock, life } = this.#in
+    const { shown, clock, client } = this.#in
     shown.add(more)
-    shown.tell(clock, () => life.host.sayAgain())
+    shown.tell(clock, () => client.host.resendHello())
     this.changed()
   }
 
   async #run(name: string, given: unknown): Promise<unknown> {
     if (this.#hasLeft) throw new Error('This page has left the room. Open it again to change it.')
-    const { me: by, rules, life } = this.#in
+    const { me: by, rules, client } = this.#in
     const argument = plain(given, 'argument')
     const bytes = packGiven({ name, argument, by, version: rules.version })
     if (bytes.length > LIMITS.entryBytes)
       throw new Unfit(
         `${name} was given ${Math.ceil(bytes.length / 1024)} KB, and a command has ${LIMITS.entryBytes / 1024}. Give it less at once.`,
       )
-    if (life.replica.lastApplied > 0) this.#rehearse(name, argument)
-    const [isRefused, answer] = await life.submit(bytes)
+    if (client.replica.lastApplied > 0) this.#rehearse(name, argument)
+    const [isRefused, answer] = await client.submit(bytes)
     if (isRefused === 1) throw new Error(answer)
     return answer
   }
@@ -149,10 +149,10 @@ export class RoomInUse {
 
   /** The first command of a new version brings the state into its shape. */
   #upgrade(): void {
-    const { life, rules, me } = this.#in
-    if (this.#isUpgrading || !life.replica.isOutdated || !isLed(life.host.main)) return
+    const { client, rules, me } = this.#in
+    if (this.#isUpgrading || !client.replica.isOutdated || !isLed(client.host.main)) return
     this.#isUpgrading = true
-    void life.submit(packGiven({ name: '', argument: null, by: me, version: rules.version })).then(([isRefused, why]) => {
+    void client.submit(packGiven({ name: '', argument: null, by: me, version: rules.version })).then(([isRefused, why]) => {
       if (isRefused === 1) leaveUncaught(new Error(`The state could not be upgraded to version ${rules.version}: ${why}`))
     })
   }

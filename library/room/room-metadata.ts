@@ -1,7 +1,7 @@
 /** What this browser remembers of its rooms, outside their databases. */
 import { forgetList } from '../../client/tab/delete-list.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
-import type { LifePorts } from '../../shared/supervisor/options.ts'
+import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { openAt, type Notes } from './known-people.ts'
 
 const KEY = 'flotilla-room:'
@@ -14,7 +14,7 @@ export const notesOfPage: Notes = {
 }
 
 /** Deletes what this browser has of rooms that nobody has opened here for 30 days. */
-export async function forgetUnused(ports: LifePorts): Promise<void> {
+export async function forgetUnused(ports: SupervisorPorts): Promise<void> {
   for (const key of attempt(() => Object.keys(localStorage)) ?? []) {
     if (!key.startsWith(KEY) || Date.now() - openAt(localStorage.getItem(key)) < FORGOTTEN_MS) continue
     const room = key.slice(KEY.length)

@@ -7,4 +7,4 @@ class Deaf {
   receive(): void {}
 }
 
-export { Deaf as Carets, Deaf as Watching }
+export { Deaf as Carets, Deaf as TracePublisher }

@@ -4,7 +4,7 @@ import { isLed } from '../../shared/host/hosted-nodes.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { Proposals } from '../../shared/host/proposals.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
-import type { Lack } from '../../shared/supervisor/storage-errors.ts'
+import type { StorageError } from '../../shared/supervisor/storage-errors.ts'
 import type { Phase } from '../../shared/supervisor/options.ts'
 import { configurationOf } from '../../shared/raft/node.ts'
 import { membersOf } from '../../shared/raft/quorum.ts'
@@ -21,7 +21,7 @@ export interface RoomLife {
   readonly proposals: Proposals<RoomAnswer>
   readonly host: Host
   readonly phase: Phase
-  readonly lack: Lack | null
+  readonly lack: StorageError | null
 }
 
 export interface RoomView {
@@ -32,7 +32,7 @@ export interface RoomView {
 }
 
 interface SightOptions {
-  readonly life: RoomLife
+  readonly client: RoomLife
   readonly clock: Clock
   readonly names: Names
   /** Shown until the room's own state is known. */
@@ -45,7 +45,7 @@ interface SightOptions {
 /** Elections take less. */
 const PATIENCE: Millis = 1_000
 
-export class Sight {
+export class RoomViewBuilder {
   readonly #options: SightOptions
   readonly #changed: () => void
   #seen: RoomView
@@ -63,8 +63,8 @@ export class Sight {
   }
 
   look(): RoomView {
-    const { life, start } = this.#options
-    const { replica, proposals } = life
+    const { client, start } = this.#options
+    const { replica, proposals } = client
     const state = replica.lastApplied === 0 ? start : replica.agreed
     const next = {
       state,
@@ -92,21 +92,21 @@ export class Sight {
 
   /** One for each person: the tab that they look at, if there are several. A server that shows nothing is nobody. */
   #people(): RoomView['people'] {
-    const { life, me, shown, names } = this.#options
-    const { main, routes } = life.host
+    const { client, me, shown, names } = this.#options
+    const { main, routes } = client.host
     const others = new Map<string, PeerTab>()
     for (const peer of routes.peers) {
       const { person, seen, device, shows } = peer.hello
       if (isSomebody(device, shows) && person.id !== me && (seen !== false || !others.has(person.id))) others.set(person.id, peer)
     }
     if (main !== null) names.note(routes.peers, new Set(membersOf(configurationOf(main)).map(({ node }) => node)), nameOf)
-    const own = isSomebody(life.host.options.device, shown.text) ? [{ ...shown.all, id: me, isMe: true }] : []
+    const own = isSomebody(client.host.options.device, shown.text) ? [{ ...shown.all, id: me, isMe: true }] : []
     return [...own, ...[...others].map(([id, peer]) => ({ ...shownBy(peer), id, isMe: false }))]
   }
 
   #waiting(): Waiting | null {
-    const { life, clock } = this.#options
-    const { host, replica, phase, lack } = life
+    const { client, clock } = this.#options
+    const { host, replica, phase, lack } = client
     const { main, routes } = host
     const isOlder =
       replica.stop !== null || host.refusedBy === 'protocol' || routes.peers.some(({ hello }) => hello.levels.max > replica.levels.max)
@@ -124,8 +124,8 @@ export class Sight {
 
   /** The people whose browsers vote, and are not connected. */
   #away(): Extract<Waiting, { for: 'people' }>['people'] {
-    const { names, life } = this.#options
-    const { main, hosted, routes } = life.host
+    const { names, client } = this.#options
+    const { main, hosted, routes } = client.host
     const isHere = (node: string): boolean => hosted.some(({ id }) => id === node) || routes.tabOf(node) !== null
     const away = main === null ? [] : configurationOf(main).voters.filter(({ node }) => !isHere(node))
     const known = away.map(({ node, machine }) => names.of(node) ?? { id: routes.personOf(node)?.id ?? machine })

@@ -3,10 +3,10 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { metricsOf, type MetricSources, type Metrics } from './metrics.ts'
 import { tabCount } from '../signaling/rooms.ts'
 import { pathOf } from './static-site.ts'
-import type { Switchboard } from '../signaling/socket-server.ts'
+import type { SocketServer } from '../signaling/socket-server.ts'
 
 interface HealthOptions extends Pick<MetricSources, 'service' | 'problems' | 'failures'> {
-  readonly switchboard: Switchboard
+  readonly switchboard: SocketServer
 }
 
 export class Health {

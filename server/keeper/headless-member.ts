@@ -3,9 +3,9 @@ import { meshInNode } from '../../shared/adapters/headless-mesh.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
 import { mintKeeper } from '../../shared/mesh/tab-id.ts'
 import type { Introduce } from '../../shared/mesh/types.ts'
-import { HeadlessMember, type HeadlessLife, type HeadlessPorts } from '../../shared/keeper/headless-member.ts'
-import type { LifeOptions } from '../../shared/supervisor/options.ts'
-import { openLink, type Living, type Opening } from '../../shared/supervisor/connect.ts'
+import { HeadlessMember, type HeadlessClient, type HeadlessPorts } from '../../shared/keeper/headless-member.ts'
+import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
+import { openLink, type RunningMember, type Opening } from '../../shared/supervisor/connect.ts'
 import { BUILD } from '../../shared/limits.ts'
 import type { JoinRequest } from '../../shared/signaling.ts'
 import type { OpenPorts } from './ports.ts'
@@ -21,18 +21,18 @@ interface OpeningOnServer extends Pick<Opening<Mesh>, 'secret' | 'replication' |
   readonly keeps: boolean
 }
 
-export class ServerMember<L extends HeadlessLife & Living> extends HeadlessMember<L> {
+export class ServerMember<L extends HeadlessClient & RunningMember> extends HeadlessMember<L> {
   readonly room: string
 
-  private constructor(room: string, life: L, ports: HeadlessPorts) {
-    super(life, ports)
+  private constructor(room: string, client: L, ports: HeadlessPorts) {
+    super(client, ports)
     this.room = room
   }
 
   /** `begin` calls `changed` whenever something may have changed. */
-  static async open<L extends HeadlessLife & Living>(
+  static async open<L extends HeadlessClient & RunningMember>(
     { opening, introduceBy, isInServer, keeps, inTrouble, ...about }: OpeningOnServer,
-    begin: (options: LifeOptions, changed: () => void) => Promise<L>,
+    begin: (options: SupervisorOptions, changed: () => void) => Promise<L>,
   ): Promise<ServerMember<L>> {
     const { ports } = opening
     let member: ServerMember<L> | null = null
@@ -50,7 +50,7 @@ export class ServerMember<L extends HeadlessLife & Living> extends HeadlessMembe
       },
       (options) => begin(options, () => member?.update()),
     )
-    member = new ServerMember(opened.room, opened.life, {
+    member = new ServerMember(opened.room, opened.client, {
       clock: ports.clock,
       inTrouble,
       beginLeaving() {

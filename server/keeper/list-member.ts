@@ -1,6 +1,6 @@
 /** One kept list while tabs have it open. */
 import type { Introduce } from '../../shared/mesh/types.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import { ListRepair } from '../../shared/keeper/list-repair.ts'
 import { REPLICA } from '../../shared/limits.ts'
@@ -10,7 +10,7 @@ import type { EditSecret } from '../../shared/wire/share-link.ts'
 import type { KeeperPorts } from './ports.ts'
 import { ServerMember, type ReasonToClose } from './headless-member.ts'
 
-export type ServedList = ServerMember<ListLives>
+export type ServedList = ServerMember<ListClient>
 
 /**
  * Opens the list, and repairs it if it is damaged. `isInServer`: see MeshOptions. `inTrouble`: see ServerMember. `beforeLoad` is called
@@ -30,7 +30,7 @@ export async function serveList(
   const about = { replication: REPLICA, settings: SETTINGS, keeps: true, inTrouble }
   let list: ServedList | null = null
   list = await ServerMember.open({ ...about, opening, secret, introduceBy, isInServer }, (options, changed) =>
-    ListLives.open(options, () => {
+    ListClient.open(options, () => {
       changed()
       // Later, because the repair may force a new cluster, which must not happen within a node's turn.
       queueMicrotask(() => list !== null && repair.update(list))

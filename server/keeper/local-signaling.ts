@@ -30,6 +30,6 @@ export function seatedBy(takeSeat: TakeSeat, request: JoinRequest, clock: Clock,
     for (const tab of seated.joined.tabs) others.add(tab)
     if (areAlone()) alone()
     clock.wake(clock.now(), () => events.up({ ...seated.joined, tabs: [...others] }))
-    return { signal: (to, bytes) => seated.signal(to, bytes), hurry() {}, close: () => seated.leave() }
+    return { signal: (to, bytes) => seated.signal(to, bytes), retryNow() {}, close: () => seated.leave() }
   }
 }

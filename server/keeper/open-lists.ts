@@ -104,7 +104,7 @@ export class OpenLists {
   /** True while a member that has the list's link is connected to this server's member, or that is still being loaded. */
   isReceiving(room: string): boolean {
     const list = this.#open.get(room)
-    return list !== undefined && (list.member === null || list.member.life.host.routes.peers.length > 0)
+    return list !== undefined && (list.member === null || list.member.client.host.routes.peers.length > 0)
   }
 
   /** Hands every list over to its tabs. Nothing is opened afterwards. */
@@ -153,7 +153,7 @@ export class OpenLists {
     const secret = secretOf(list.room)
     if (secret === undefined || !this.#isOpen(list)) return null
     const opening = this.#openPorts()
-    const measure = (): void => this.#resize(list, disk.bytes + memoryOf(list.member?.life.replica.unfinishedParts ?? []))
+    const measure = (): void => this.#resize(list, disk.bytes + memoryOf(list.member?.client.replica.unfinishedParts ?? []))
     const disk: MeteredDisk = new MeteredDisk(opening.ports.disk, measure)
     const introduceBy = (request: JoinRequest): Introduce =>
       seatedBy(this.#meteredSeat(list), request, this.#clock, () => this.#closeWhenIdle(list))
@@ -280,7 +280,7 @@ export class OpenLists {
       address: list.address,
       bytes: weigh(list),
       isIdle: list.cancelIdleClose !== null,
-      isEmpty: list.member !== null && !hasCopy(list.member.life.host) && !this.isReceiving(list.room),
+      isEmpty: list.member !== null && !hasCopy(list.member.client.host) && !this.isReceiving(list.room),
     }))
   }
 

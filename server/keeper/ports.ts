@@ -1,8 +1,8 @@
 /** What a life needs from its surroundings, on a server: storage in one folder, and locks within this process. */
-import { mintId } from '../../shared/adapters/random-id.ts'
+import { randomId } from '../../shared/adapters/random-id.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 import type { Clock } from '../../shared/host/ports.ts'
-import type { LifePorts } from '../../shared/supervisor/options.ts'
+import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import type { Problems } from '../problems.ts'
 import { KeeperDisk } from './disk.ts'
 import { KeeperOutbox } from './outbox.ts'
@@ -11,7 +11,7 @@ import type { KeeperStorage } from './storage.ts'
 
 /** The ports of one opening of a list. */
 export interface OpenPorts {
-  readonly ports: LifePorts
+  readonly ports: SupervisorPorts
   /** Its locks are free from then on. */
   readonly release: () => void
 }
@@ -28,7 +28,7 @@ export function portsOn(storage: KeeperStorage, clock: Clock): () => KeeperPorts
     disk: new KeeperDisk(storage),
     registry: new KeeperRegistry(storage),
     outbox: new KeeperOutbox(storage),
-    mintId,
+    randomId,
     // Each opening is like a new tab: it takes the node with the newest log.
     remembered: { get: () => null, set() {} },
   }

@@ -1,5 +1,5 @@
 /** The Registry adapter of a keeper. Records are JSON. The lists are those that it keeps. A damaged record affects only its own list. */
-import { mintId } from '../../shared/adapters/random-id.ts'
+import { randomId } from '../../shared/adapters/random-id.ts'
 import { conflictsOf } from '../../shared/recovery/node-records.ts'
 import type { MachineId, NodeId } from '../../shared/host/ports.ts'
 import type { ListRecord, NodeRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
@@ -98,7 +98,7 @@ export class KeeperRegistry implements Registry {
       const person: Unchecked<Person> = known === undefined ? {} : fieldsOf(known)
       if (typeof person.id === 'string' && typeof person.name === 'string') return person as Person
       if (known !== undefined) this.#storage.problems.warn('damaged-record', `the id of the ${key} is replaced by a new one`)
-      const minted = { id: mintId(), name: '' }
+      const minted = { id: randomId(), name: '' }
       await this.#storage.write([put(key, minted)])
       return minted
     })

@@ -102,7 +102,7 @@ export class RemoteList {
     for (;;) {
       await this.#sleep(CHECK_EVERY)
       if (this.#isClosed || hasFailed()) return
-      const { signaling, id, voters, learners } = list.life.status
+      const { signaling, id, voters, learners } = list.client.status
       // The entry that makes this node a member follows everything that the list had before.
       const hasArrived = id !== null && [...voters, ...learners].includes(id)
       if (hasArrived && !isListed) {

@@ -38,7 +38,7 @@ const COMPARE_ALL_EVERY = 20
 /** Rooms in one request to Redis. */
 const BATCH = 500
 
-export class TwoKeepers {
+export class KeeperRedundancy {
   readonly #others: Others
   readonly #decisions: RedisDecisions
   readonly #key = new ServerKey()

@@ -9,7 +9,7 @@ import type { JoinRequest, ServerToClient, RelayedSignal } from '../../shared/si
 import type { Logger } from '../log.ts'
 import type { ListKeeper, Seated } from './virtual-peers.ts'
 import type { Rooms, Seat } from './rooms.ts'
-import { TwoKeepers, type KeeperMessage, type KeepingServer } from './keeper-redundancy.ts'
+import { KeeperRedundancy, type KeeperMessage, type KeepingServer } from './keeper-redundancy.ts'
 
 /** A tab and its address, which limits count on all servers together. */
 export interface Placed {
@@ -82,7 +82,7 @@ const KEEPERS_EVERY = 3
 /** While so many bytes wait for Redis, signals for other servers are dropped. */
 const BUFFERED_MAX = 8 * 1024 * 1024
 
-export class Neighbours {
+export class RedisBridge {
   readonly #id = crypto.randomUUID()
   /** The connection on which other parts may count what all servers share. */
   readonly redis: Redis
@@ -93,7 +93,7 @@ export class Neighbours {
   #io: Bus | null = null
   #switchboard: Board | null = null
   #keeper: ListKeeper | null = null
-  #keepers: TwoKeepers | null = null
+  #keepers: KeeperRedundancy | null = null
   #rounds = 0
   #changes = 0
   #isEnding = false
@@ -106,7 +106,7 @@ export class Neighbours {
   }
 
   /** Rejects if Redis does not answer. If it is lost later, each server goes on with its own tabs until it is back. */
-  static async connect(url: string, log: Logger): Promise<Neighbours> {
+  static async connect(url: string, log: Logger): Promise<RedisBridge> {
     const [speaker, listener] = [new Connection(url, SPEAKER), new Connection(url, CONNECTION)]
     for (const connection of [speaker, listener]) connection.on('error', (error) => log('redis', { why: String(error) }))
     try {
@@ -116,7 +116,7 @@ export class Neighbours {
       const { host } = new URL(url)
       throw new Error(`Redis at ${host} does not answer. REDIS_URL can name another one`, { cause: error })
     }
-    return new Neighbours(speaker, listener, log)
+    return new RedisBridge(speaker, listener, log)
   }
 
   /** Called once, before any tab is seated. */
@@ -170,10 +170,10 @@ export class Neighbours {
     for (const connection of [this.redis, this.#listener]) connection.disconnect()
   }
 
-  #keepersBeside(keeper: ListKeeper, { rooms }: Board): TwoKeepers {
+  #keepersBeside(keeper: ListKeeper, { rooms }: Board): KeeperRedundancy {
     const keepersIn = (room: string): number => [...(rooms.get(room)?.keys() ?? [])].filter(isKeeper).length
     const keeping = (): readonly KeepingServer[] => [...this.#others].flatMap(([id, { keeps, key }]) => (keeps ? [{ id, key }] : []))
-    const keepers = new TwoKeepers({ redis: this.redis, keeper, keepersIn, keeping, send: (message) => this.#say(message) })
+    const keepers = new KeeperRedundancy({ redis: this.redis, keeper, keepersIn, keeping, send: (message) => this.#say(message) })
     void keepers.compareAll()
     for (const connection of [this.redis, this.#listener]) connection.on('ready', () => void keepers.compareAll())
     return keepers

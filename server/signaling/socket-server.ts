@@ -22,7 +22,7 @@ import { Connections, FRAME_BYTES } from './connections.ts'
 import { take, type Bucket } from '../../shared/token-bucket.ts'
 import { AddressRate, type ServerLimits } from './limits.ts'
 import { marker, type Logger } from '../log.ts'
-import type { Neighbours } from './redis-bridge.ts'
+import type { RedisBridge } from './redis-bridge.ts'
 import type { ListKeeper, Seated } from './virtual-peers.ts'
 import { join, leave, route, type Rooms, type Seat } from './rooms.ts'
 import { limitTcp } from '../tcp-limits.ts'
@@ -46,7 +46,7 @@ interface Options {
   /** Null if this server keeps no lists. */
   readonly keeper: ListKeeper | null
   /** Other servers behind the same address. Null if there are none. */
-  readonly neighbours?: Neighbours | null
+  readonly neighbours?: RedisBridge | null
   readonly log: Logger
 }
 
@@ -67,7 +67,7 @@ interface AddressUsage {
   bytes: Bucket | undefined
 }
 
-export class Switchboard {
+export class SocketServer {
   readonly rooms: Rooms = new Map()
   readonly #options: Options
   readonly #io: Io

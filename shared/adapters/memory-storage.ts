@@ -4,16 +4,16 @@
  */
 import type { Clock, Disk, Journal, JournalRecord, JournalStart, MachineId, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
 import type { ListRecord, NodeRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
-import type { LifePorts } from '../supervisor/options.ts'
-import { mintId } from './random-id.ts'
+import type { SupervisorPorts } from '../supervisor/options.ts'
+import { randomId } from './random-id.ts'
 
 type Records = Map<number, Uint8Array>
 
 /** Those of a guest, who stores nothing. */
-export function portsInMemory<C extends Clock>(clock: C): LifePorts & { readonly clock: C } {
+export function portsInMemory<C extends Clock>(clock: C): SupervisorPorts & { readonly clock: C } {
   const storage = new MemoryStorage()
   const [disk, registry, outbox] = [new MemoryDisk(storage), new MemoryRegistry(storage), new MemoryOutbox(storage)]
-  return { clock, disk, registry, outbox, locks: null, mintId, remembered: { get: () => null, set: () => {} } }
+  return { clock, disk, registry, outbox, locks: null, randomId, remembered: { get: () => null, set: () => {} } }
 }
 
 export class MemoryStorage {
@@ -130,17 +130,17 @@ export class MemoryRegistry implements Registry {
   }
 
   async machine(): Promise<MachineId> {
-    this.#storage.machine ??= mintId()
+    this.#storage.machine ??= randomId()
     return this.#storage.machine
   }
 
   async person(): Promise<Person> {
-    this.#storage.person ??= { id: mintId(), name: '' }
+    this.#storage.person ??= { id: randomId(), name: '' }
     return this.#storage.person
   }
 
   async setPersonName(name: string): Promise<void> {
-    this.#storage.person = { id: this.#storage.person?.id ?? mintId(), name }
+    this.#storage.person = { id: this.#storage.person?.id ?? randomId(), name }
   }
 
   async lists(): Promise<readonly ListRecord[]> {

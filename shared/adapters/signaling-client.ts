@@ -18,7 +18,7 @@ import {
   type SignalRequest,
 } from '../signaling.ts'
 import { retryDelay } from '../mesh/backoff.ts'
-import type { Introduce, Introducer, IntroducerEvents } from '../mesh/types.ts'
+import type { Introduce, SignalingClient, IntroducerEvents } from '../mesh/types.ts'
 
 interface Options {
   readonly url: string
@@ -46,7 +46,7 @@ export function introducedAt(url: string, clock: Clock, agent?: object): (reques
   return (request) => (events) => introduce({ url, request, clock, agent }, events)
 }
 
-export function introduce({ url, request, clock, agent }: Options, events: IntroducerEvents): Introducer {
+export function introduce({ url, request, clock, agent }: Options, events: IntroducerEvents): SignalingClient {
   const { origin, pathname, hostname } = new URL(url)
   const socket: Socket<ServerToClient, ClientToServer> = io(origin, {
     path: `${pathname}socket.io/`,
@@ -63,7 +63,7 @@ export function introduce({ url, request, clock, agent }: Options, events: Intro
   const session = new SignalingSession(socket, request, hostname, clock, events)
   return {
     signal: (to, bytes) => session.signal({ to, bytes }),
-    hurry: () => session.hurry(),
+    retryNow: () => session.retryNow(),
     keep: (request) => session.keep(request),
     close: () => session.close(),
   }
@@ -115,7 +115,7 @@ class SignalingSession {
     return this.#flush()
   }
 
-  hurry(): void {
+  retryNow(): void {
     if (this.#isClosed || this.#socket.connected || !this.#isFailing) return
     // Resets the delay between attempts.
     this.#isFailing = false

@@ -5,7 +5,7 @@ import type { Input } from '../raft/step.ts'
 import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command, Index, Millis, NodeId, Term } from '../raft/types.ts'
 import { birthOf } from '../replica/session-name.ts'
-import type { HostedReplica, Completing } from './hosted-replica.ts'
+import type { HostedReplica, LeaderExecution } from './hosted-replica.ts'
 import { commonLevel } from './applier.ts'
 
 type Judge = Pick<HostedReplica<unknown>, 'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing' | 'onDemand'>
@@ -20,7 +20,7 @@ export interface Admitted {
  * Knows the newest seq of each session: from the state machine, and from the part of the log that is not applied yet. That part is read
  * once a term and then as it grows.
  */
-export class Gate {
+export class Admission {
   readonly #replica: Judge
   #term: Term = 0
   #scanned: Index = 0
@@ -127,7 +127,7 @@ export class Gate {
     return onDemand !== undefined && !this.#replica.isValid(bytes) && onDemand.isNeededBy(bytes, commonLevel(node, onDemand.levels))
   }
 
-  #complete(command: Command, completing: Completing<unknown>): Command {
+  #complete(command: Command, completing: LeaderExecution<unknown>): Command {
     const { state, bytes } = completing.complete(this.#states.turn, command.bytes)
     this.#states = { ...this.#states, turn: state }
     return { ...command, bytes }

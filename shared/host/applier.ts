@@ -10,7 +10,7 @@ import type { HostedReplica } from './hosted-replica.ts'
 
 type Served = Pick<HostOptions, 'replica' | 'proposals' | 'clock' | 'snapshotAfter'>
 
-export class Applying {
+export class Applier {
   readonly #options: Served
   /** Bytes of log applied since the last snapshot. */
   #bytes = 0

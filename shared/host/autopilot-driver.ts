@@ -9,7 +9,7 @@ import type { Index } from '../raft/types.ts'
 import type { Hello } from '../wire/hello.ts'
 import { LIMITS, TIMES } from '../limits.ts'
 import type { Clock, Millis, NodeId } from './ports.ts'
-import { Punctuality, STAYS_LATE } from './timer-lag.ts'
+import { TimerLag, STAYS_LATE } from './timer-lag.ts'
 import type { Routes } from './routes.ts'
 import type { Ticks } from './ticker.ts'
 
@@ -17,8 +17,8 @@ const RETRY_MS: Millis = 1_000
 /** Leadership is handed over only after this long without edits, because edits wait during a transfer. */
 const CALM_MS: Millis = 2_000
 
-export class Pilot {
-  readonly #punctuality: Punctuality
+export class AutopilotDriver {
+  readonly #punctuality: TimerLag
   readonly #farewells = new Map<NodeId, Millis>()
   #askedAt: Millis = -Infinity
   /** The last index of the log, and since when it has been the last. */
@@ -27,7 +27,7 @@ export class Pilot {
 
   /** `changed` is called when this tab becomes late or punctual. */
   constructor(clock: Clock, ticks: Ticks, changed: () => void) {
-    this.#punctuality = new Punctuality(clock, ticks, changed)
+    this.#punctuality = new TimerLag(clock, ticks, changed)
   }
 
   get isLate(): boolean {

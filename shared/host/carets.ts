@@ -5,7 +5,7 @@
 import { LIMITS } from '../limits.ts'
 import { decodeEditing, encodeEditing, type Caret } from '../wire/caret-frame.ts'
 import type { Hello } from '../wire/hello.ts'
-import type { InnerHost } from './host-context.ts'
+import type { HostContext } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 
 /** Tabs with this protocol know these frames. */
@@ -28,7 +28,7 @@ export interface TheirCaret extends Caret {
 }
 
 export class Carets {
-  readonly #host: InnerHost
+  readonly #host: HostContext
   readonly #changed: () => void
   /** Whoever came to an item first is before the others there. */
   readonly #shown = new Map<TabId, ShownCaret>()
@@ -38,7 +38,7 @@ export class Carets {
   #isDue = false
   #isWatched = false
 
-  constructor(host: InnerHost, changed: () => void) {
+  constructor(host: HostContext, changed: () => void) {
     this.#host = host
     this.#changed = changed
   }

@@ -6,7 +6,7 @@ import type { Routes } from './routes.ts'
 /** Longer than a HELLO can be under way on a link that counts as up. */
 const SUSPECT_MS = 2 * TIMES.linkLost
 
-export class CopiedProfiles {
+export class CloneDetector {
   readonly #routes: Routes
   readonly #ports: { readonly clock: Clock; readonly transport: Transport }
   readonly #suspected = new Set<TabId>()

@@ -3,22 +3,22 @@ import { leaderOf, type RaftNode } from '../raft/node.ts'
 import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command } from '../raft/types.ts'
 import { TIMES } from '../limits.ts'
-import type { InnerHost } from './host-context.ts'
+import type { HostContext } from './host-context.ts'
 import type { Millis } from './ports.ts'
 import type { Reads } from './reads.ts'
-import type { Runner } from './node-runner.ts'
+import type { NodeRunner } from './node-runner.ts'
 
 /** By then, a tab that came from another cluster of the list has brought in what it has. Others may be away for a month. */
 const BRINGS_MS: Millis = 20_000
 
-type SendingHost = Pick<InnerHost, 'cluster' | 'options' | 'routes'> & { readonly reads: Reads }
+type SendingHost = Pick<HostContext, 'cluster' | 'options' | 'routes'> & { readonly reads: Reads }
 
 export class CommandSender {
   readonly #host: SendingHost
   readonly #mayPropose: (node: RaftNode) => boolean
   #cancelResend: (() => void) | null = null
   /** The node that sends again once a linearizable read has answered. Null if none is in flight. */
-  #awaitsRead: Runner | null = null
+  #awaitsRead: NodeRunner | null = null
 
   /** While `mayPropose` is false, commands wait as they do without a leader. */
   constructor(host: SendingHost, mayPropose: (node: RaftNode) => boolean) {
@@ -48,7 +48,7 @@ export class CommandSender {
   }
 
   /** `isCurrent`: a linearizable read has just answered. */
-  send(runner: Runner, isCurrent = false): void {
+  send(runner: NodeRunner, isCurrent = false): void {
     const { reads, options } = this.#host
     const { replica, proposals, clock } = options
     reads.ask(runner)
@@ -70,7 +70,7 @@ export class CommandSender {
    * Conditions that the cluster cannot check are checked here, each time that they are sent (C31). A tab that was offline knows its leader
    * before it has caught up, so such a command and those behind it wait for a linearizable read.
    */
-  #checked(due: readonly Command[], runner: Runner, isCurrent: boolean): readonly Command[] {
+  #checked(due: readonly Command[], runner: NodeRunner, isCurrent: boolean): readonly Command[] {
     const { replica } = this.#host.options
     const first = due.findIndex(({ bytes }) => replica.needsCheck(bytes))
     if (first < 0) return due
@@ -79,7 +79,7 @@ export class CommandSender {
     return due.slice(0, first)
   }
 
-  #sendAfterRead(runner: Runner): void {
+  #sendAfterRead(runner: NodeRunner): void {
     const { reads, options } = this.#host
     const isAsked = this.#awaitsRead !== null
     this.#awaitsRead = runner

@@ -10,7 +10,7 @@ import type { Index, Snapshot, Term } from '../raft/types.ts'
 import { isSameHash, type Checksum } from '../replica/checksum.ts'
 import { decodeChecksum, encodeChecksum } from '../wire/checksum-frame.ts'
 import { DIVERGENCE_PROTOCOL } from '../wire/messages.ts'
-import type { InnerHost } from './host-context.ts'
+import type { HostContext } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 
 interface ChecksumRequest extends Checksum {
@@ -19,7 +19,7 @@ interface ChecksumRequest extends Checksum {
 }
 
 export class DivergenceDetector {
-  readonly #host: InnerHost
+  readonly #host: HostContext
   readonly #onMismatch: (index: Index) => void
   /** The newest hash computed here. A leader gives it to every follower that asks. */
   #own: Checksum | null = null
@@ -30,7 +30,7 @@ export class DivergenceDetector {
   #matchedTerm: Term = 0
 
   /** `onMismatch`: the state after the entry at this index differs from the leader's. */
-  constructor(host: InnerHost, onMismatch: (index: Index) => void) {
+  constructor(host: HostContext, onMismatch: (index: Index) => void) {
     this.#host = host
     this.#onMismatch = onMismatch
   }

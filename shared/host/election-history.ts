@@ -27,7 +27,7 @@ interface Election {
   until: Millis
 }
 
-export class Logbook {
+export class ElectionHistory {
   readonly #words: Words
   readonly #now: () => Millis
   #kept: readonly Election[] = []

@@ -5,7 +5,7 @@ import type { Counts } from './options.ts'
 import type { TabId, Transport } from './ports.ts'
 import type { Routes } from './routes.ts'
 
-export class Traffic {
+export class FrameIo {
   readonly #transport: Transport
   readonly #routes: Routes
   readonly #bytes = { sent: 0, received: 0 }

@@ -2,14 +2,14 @@ import type { RaftNode } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { HostOptions } from './options.ts'
 import type { Routes } from './routes.ts'
-import type { Traffic } from './frame-io.ts'
+import type { FrameIo } from './frame-io.ts'
 
 /** A `Host` as its parts see it. */
-export interface InnerHost {
+export interface HostContext {
   readonly cluster: ClusterId | null
   readonly options: HostOptions
   readonly hosted: readonly RaftNode[]
   readonly main: RaftNode | null
   readonly routes: Routes
-  readonly traffic: Traffic
+  readonly traffic: FrameIo
 }

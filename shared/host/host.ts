@@ -8,28 +8,28 @@ import { isVoter } from '../raft/quorum.ts'
 import { frameKind, type ClusterId } from '../wire/envelope.ts'
 import { decodeHello, encodeHello, type Hello, type HostedNode } from '../wire/hello.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
-import { Applying, LogMarks } from './applier.ts'
-import { Borrowing, Lending } from './state-transfer.ts'
+import { Applier, LogMarks } from './applier.ts'
+import { StateFetcher, StateSender } from './state-transfer.ts'
 import { Carets } from './carets.ts'
-import { CopiedProfiles } from './clone-detector.ts'
+import { CloneDetector } from './clone-detector.ts'
 import { DivergenceDetector } from './divergence.ts'
 import { Elections } from './election-stats.ts'
 import { farewellFrames } from './farewell-frames.ts'
-import { Gate } from './admission.ts'
+import { Admission } from './admission.ts'
 import type { HostEvents, HostOptions } from './options.ts'
 import type { Journal, Millis, NodeId, TabId } from './ports.ts'
 import { isLed, looksSame, makesWay, place, unneeded } from './hosted-nodes.ts'
-import { Pilot, tabsSeen } from './autopilot-driver.ts'
+import { AutopilotDriver, tabsSeen } from './autopilot-driver.ts'
 import { CommandSender } from './command-sender.ts'
 import { Reads } from './reads.ts'
 import { Reports } from './peer-reports.ts'
-import { Resting } from './idle-tracker.ts'
+import { IdleTracker } from './idle-tracker.ts'
 import { Routes } from './routes.ts'
-import { Runner, type Stopped } from './node-runner.ts'
-import { Traffic } from './frame-io.ts'
+import { NodeRunner, type Stopped } from './node-runner.ts'
+import { FrameIo } from './frame-io.ts'
 import type { Transition } from './transition.ts'
 import { TruncatedCommands } from './truncated-commands.ts'
-import { Watching } from './trace-publisher.ts'
+import { TracePublisher } from './trace-publisher.ts'
 import { PROTOCOL, UNION_LEVEL } from '../limits.ts'
 
 export class Host {
@@ -38,31 +38,31 @@ export class Host {
   /** The state of other tabs' nodes as they reported it, for display. */
   readonly reports: Reports = new Reports(this, () => this.#events.changed())
   readonly reads: Reads
-  readonly traffic: Traffic
-  readonly borrowing = new Borrowing(this, (snapshot) => this.#deliverToAll({ type: 'lent', snapshot }))
+  readonly traffic: FrameIo
+  readonly borrowing = new StateFetcher(this, (snapshot) => this.#deliverToAll({ type: 'lent', snapshot }))
   readonly elections = new Elections()
   readonly carets = new Carets(this, () => this.#events.changed())
   readonly #divergence = new DivergenceDetector(this, (index) => this.#handleMismatch(index))
   readonly #hearers = {
-    borrow: new Lending(this),
+    borrow: new StateSender(this),
     lend: this.borrowing,
     editing: this.carets,
     report: this.reports,
     checksum: this.#divergence,
   }
   /** Feeds cluster panels in this tab and in others. */
-  readonly watching: Watching = new Watching(this)
-  readonly resting: Resting
+  readonly watching: TracePublisher = new TracePublisher(this)
+  readonly resting: IdleTracker
   /** Whether the signaling server is connected. */
   signaling: 'up' | 'down' = 'down'
   readonly #events: HostEvents
-  readonly #runners = new Map<NodeId, Runner>()
-  readonly #gate: Gate
-  readonly #applying: Applying
-  readonly #pilot: Pilot
+  readonly #runners = new Map<NodeId, NodeRunner>()
+  readonly #gate: Admission
+  readonly #applying: Applier
+  readonly #pilot: AutopilotDriver
   readonly #marks = new LogMarks()
   readonly #sender: CommandSender
-  readonly #suspects: CopiedProfiles
+  readonly #suspects: CloneDetector
   readonly #truncated: TruncatedCommands
   #cluster: ClusterId | null
   #main: NodeId | null = null
@@ -76,15 +76,15 @@ export class Host {
     this.#cluster = cluster
     this.#events = events
     this.#person = options.person
-    this.#suspects = new CopiedProfiles(this.routes, options)
-    this.traffic = new Traffic(options.transport, this.routes)
-    this.#applying = new Applying(options)
-    this.resting = new Resting(this, () => this.#deliverToAll({ type: 'rouse' }))
-    this.#pilot = new Pilot(options.clock, this.resting.ticks, () => (this.#hasLeft ? undefined : this.sayAgain(true)))
+    this.#suspects = new CloneDetector(this.routes, options)
+    this.traffic = new FrameIo(options.transport, this.routes)
+    this.#applying = new Applier(options)
+    this.resting = new IdleTracker(this, () => this.#deliverToAll({ type: 'rouse' }))
+    this.#pilot = new AutopilotDriver(options.clock, this.resting.ticks, () => (this.#hasLeft ? undefined : this.resendHello(true)))
     this.reads = new Reads(options.clock, () => options.replica.lastApplied)
     this.#sender = new CommandSender(this, (node) => this.#divergence.mayPropose(node))
     this.#truncated = new TruncatedCommands(options)
-    this.#gate = new Gate(options.replica)
+    this.#gate = new Admission(options.replica)
     options.transport.listen({
       up: (tab, hello) => this.#hello(tab, hello, true),
       hello: (tab, hello) => this.#hello(tab, hello, false),
@@ -95,7 +95,7 @@ export class Host {
         this.signaling = state
         this.#events.changed()
       },
-      left: (tab) => this.gone(tab, false),
+      left: (tab) => this.handleTabGone(tab, false),
     })
     this.announce()
   }
@@ -129,7 +129,7 @@ export class Host {
     const isMain = this.#main === saved.node
     if (isMain && saved.compaction !== null) this.#applying.restore(saved.compaction.snapshot)
     const refused = (refusal: RefusedProposal): void => this.#sender.refused(refusal)
-    const runner = new Runner(saved, journal, settings, clock, {
+    const runner = new NodeRunner(saved, journal, settings, clock, {
       admit: (node, inputs) => this.#gate.pass(node, inputs, refused, (message) => this.#send([message])),
       accepts: (before, step) => this.#accepts(before, step),
       send: (messages) => this.#send(messages),
@@ -168,11 +168,11 @@ export class Host {
     this.#divergence.tick()
   }
 
-  get #mainRunner(): Runner | undefined {
+  get #mainRunner(): NodeRunner | undefined {
     return this.#main === null ? undefined : this.#runners.get(this.#main)
   }
 
-  call(person: HostOptions['person']): void {
+  setPerson(person: HostOptions['person']): void {
     this.#person = person
     this.announce()
   }
@@ -180,12 +180,12 @@ export class Host {
   /** Tells all other tabs what runs here. */
   announce(): void {
     this.#hostedSince = this.options.clock.now()
-    this.sayAgain()
+    this.resendHello()
   }
 
   /** Something else in the HELLO changed. `canWait`: only those who vote act upon it. */
-  sayAgain(canWait = false): void {
-    this.options.transport.setHello(encodeHello(this.#say()), canWait)
+  resendHello(canWait = false): void {
+    this.options.transport.setHello(encodeHello(this.#buildHello()), canWait)
     this.#events.changed()
   }
 
@@ -195,7 +195,7 @@ export class Host {
   }
 
   /** A tab is gone. Certain if its page is closed; uncertain if only the signaling server lost its connection. */
-  gone(tab: TabId, isCertain: boolean): void {
+  handleTabGone(tab: TabId, isCertain: boolean): void {
     const nodes = this.routes.hostedBy(tab)
     if (nodes.length > 0) this.#deliverToAll({ type: 'gone', nodes, isCertain })
   }
@@ -219,16 +219,16 @@ export class Host {
     const read = decodeHello(bytes)
     if (!read.ok || read.value.tab !== tab) return this.traffic.count('hello')
     const hello = read.value
-    const refusal = whyRefused(hello, this.#say())
+    const refusal = whyRefused(hello, this.#buildHello())
     if (refusal !== null) return transport.refuse(tab, refusal)
-    if (this.routes.hasMoved(tab, hello)) this.gone(tab, true)
+    if (this.routes.hasMoved(tab, hello)) this.handleTabGone(tab, true)
     const before = this.routes.peer(tab)?.hello
     this.routes.hello(tab, hello, clock.now())
     this.resting.hear(before, hello)
     this.#suspects.look()
     if (this.#cluster === null && hello.cluster !== null) {
       this.#cluster = hello.cluster
-      this.#events.foundCluster(hello.cluster)
+      this.#events.clusterDiscovered(hello.cluster)
     }
     // A tab that came from another cluster has heard nothing of this one.
     if (isNew || before?.cluster !== hello.cluster) {
@@ -293,13 +293,13 @@ export class Host {
     else runner.stop({ why: 'disagrees', index })
   }
 
-  #changed(runner: Runner, before: RaftNode, after: RaftNode): void {
+  #changed(runner: NodeRunner, before: RaftNode, after: RaftNode): void {
     const { replica, clock } = this.options
     const now = clock.now()
     const isMain = after.id === this.#main
     if (isMain) this.elections.look(before, after, now)
     if (isMain && replica.stop?.type === 'checksum') return this.#handleMismatch(replica.stop.index)
-    const tabs = (): ReturnType<typeof tabsSeen> => tabsSeen(this.#say(), this.#hostedSince, this.routes.peers)
+    const tabs = (): ReturnType<typeof tabsSeen> => tabsSeen(this.#buildHello(), this.#hostedSince, this.routes.peers)
     const own = { level: replica.level, completing: replica.completing, editedBy: this.#gate.editedBy, cannotStore: runner.cannotStore }
     const advice = this.#pilot.advise(after, tabs, own, now)
     const mark = this.#marks.due(after, isMain, replica, this.#gate.isLevelNeeded)
@@ -311,12 +311,12 @@ export class Host {
     for (const node of unneeded(after, this.#main, this.#runners.keys())) this.#events.removed(node)
     this.options.transport.vote?.(this.hosted.some((node) => isVoter(configurationOf(node), node.id)))
     if (looksSame(before, after)) return
-    if (isMain && isLed(before) !== isLed(after) && this.#say().led !== undefined) this.reports.ledChanged()
+    if (isMain && isLed(before) !== isLed(after) && this.#buildHello().led !== undefined) this.reports.ledChanged()
     this.reports.soon()
     this.#events.changed()
   }
 
-  #say(): Hello {
+  #buildHello(): Hello {
     const seen = { cluster: this.#cluster, late: this.#pilot.isLate, isLed: this.reports.saysLed, activity: this.resting.activity }
     return ownHello({ ...this.options, ...seen, person: this.#person }, this.options.replica, this.#runners)
   }

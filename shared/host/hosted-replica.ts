@@ -38,7 +38,7 @@ export interface PendingCommand {
 }
 
 /** A state machine whose leader completes each command before it enters the log. `S` is a state, which never changes. */
-export interface Completing<S> {
+export interface LeaderExecution<S> {
   /** The state after everything that was applied here. */
   applied(): S
   /** The state after this command of the log. */
@@ -63,7 +63,7 @@ export const UNKNOWN = Symbol('not known whether it was applied')
 
 export class HostedReplica<R> extends Replica<R> {
   /** If the leader completes commands, those that are not valid wait for another leader. */
-  declare readonly completing?: Completing<unknown>
+  declare readonly completing?: LeaderExecution<unknown>
   declare readonly onDemand?: OnDemand
 
   constructor(machine: StateMachine<R>, { levels, checksumEvery, sessions }: ReplicaSettings) {

@@ -5,7 +5,7 @@
 import { leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
 import type { Activity, Hello } from '../wire/hello.ts'
-import type { InnerHost } from './host-context.ts'
+import type { HostContext } from './host-context.ts'
 import type { HostOptions } from './options.ts'
 import type { Millis } from './ports.ts'
 import { Ticks } from './ticker.ts'
@@ -15,12 +15,12 @@ const REST_AFTER: Millis = 10_000
 /** A leader that has something to do after all is asked again after this time. */
 const ASK_AGAIN: Millis = 1_000
 
-interface RestingHost extends Pick<InnerHost, 'hosted' | 'routes'> {
+interface RestingHost extends Pick<HostContext, 'hosted' | 'routes'> {
   readonly options: Pick<HostOptions, 'clock' | 'transport' | 'restAfter'>
-  sayAgain(canWait: boolean): void
+  resendHello(canWait: boolean): void
 }
 
-export class Resting {
+export class IdleTracker {
   readonly ticks: Ticks
   readonly #host: RestingHost
   readonly #rouse: () => void
@@ -103,7 +103,7 @@ export class Resting {
     if (activity === this.#said) return
     this.#said = activity
     this.ticks.rest(activity === 'resting')
-    this.#host.sayAgain(true)
+    this.#host.resendHello(true)
     this.#restLinks()
   }
 

@@ -47,7 +47,7 @@ export interface RunnerEvents {
   readonly transition?: ((transition: Transition) => void) | undefined
 }
 
-export class Runner {
+export class NodeRunner {
   readonly incarnation: number
   readonly nonce: string
   readonly #born: Pick<Replayed, 'cluster' | 'node' | 'machine' | 'createdAt'>

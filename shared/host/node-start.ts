@@ -8,12 +8,12 @@ import type { Damage, Replayed } from '../wire/journal-replay.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Disk, Journal, MachineId, NodeId, OpenError, Result, SaveError } from './ports.ts'
 
-export interface Alive {
+export interface OpenedNode {
   readonly saved: Replayed
   readonly journal: Journal
 }
 
-export interface Minting {
+export interface NodeIdentity {
   readonly node: NodeId
   readonly machine: MachineId
   readonly cluster: ClusterId
@@ -23,10 +23,10 @@ export interface Minting {
 }
 
 /** What a node has at its first start. */
-export type Born = Pick<Replayed, 'term' | 'votedFor' | 'commitIndex' | 'entries'>
+export type InitialState = Pick<Replayed, 'term' | 'votedFor' | 'commitIndex' | 'entries'>
 
 /** A new node with nothing. It becomes a learner in an existing cluster. */
-export function mint(disk: Disk, minting: Minting): Promise<Result<Alive, SaveError>> {
+export function mint(disk: Disk, minting: NodeIdentity): Promise<Result<OpenedNode, SaveError>> {
   return create(disk, minting, { term: 0, votedFor: null, commitIndex: 0, entries: [] })
 }
 
@@ -37,7 +37,7 @@ export async function reopen(
   nonce: string,
   remembered: number,
   termsToSkip?: (saved: Replayed) => number,
-): Promise<Result<Alive, OpenError<Damage>>> {
+): Promise<Result<OpenedNode, OpenError<Damage>>> {
   let saved: Replayed | null = null
   const opened = await disk.open(node, (records) => {
     const started = beginStart(nonce, remembered, termsToSkip)(records)
@@ -49,12 +49,12 @@ export async function reopen(
 }
 
 /** A new node with a first term and log, durable in one record. */
-export function create(disk: Disk, minting: Minting, born: Born): Promise<Result<Alive, SaveError>> {
+export function create(disk: Disk, minting: NodeIdentity, born: InitialState): Promise<Result<OpenedNode, SaveError>> {
   const { node, machine, cluster, nonce, at: createdAt } = minting
   return store(disk, node, [encodeRecord(1, { kind: 'birth', incarnation: 1, node, machine, cluster, nonce, createdAt, ...born })])
 }
 
-export async function store(disk: Disk, node: NodeId, records: readonly Uint8Array[]): Promise<Result<Alive, SaveError>> {
+export async function store(disk: Disk, node: NodeId, records: readonly Uint8Array[]): Promise<Result<OpenedNode, SaveError>> {
   const created = await disk.create(node, ...records)
   if (!created.ok) return created
   const replayed = replay(records.map((bytes, k) => ({ number: 1 + k, bytes })))

@@ -50,7 +50,7 @@ export interface HostEvents {
   /** Something that `status()` or the page shows may have changed. */
   changed(): void
   /** A connected tab belongs to this cluster, and this tab had none yet. */
-  foundCluster(cluster: ClusterId): void
+  clusterDiscovered(cluster: ClusterId): void
   /** A node hosted here, other than the main one, is no longer a member, and that is committed. */
   removed(node: NodeId): void
   stopped(node: NodeId, stopped: Stopped): void

@@ -4,17 +4,17 @@ import { leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
 import { decodeReport, encodeReport } from '../wire/report.ts'
 import type { NodeReport } from '../wire/report.ts'
-import type { InnerHost } from './host-context.ts'
+import type { HostContext } from './host-context.ts'
 import { isLed } from './hosted-nodes.ts'
 import type { Millis, TabId } from './ports.ts'
-import type { Watching } from './trace-publisher.ts'
+import type { TracePublisher } from './trace-publisher.ts'
 
 /** A tab reports at most this often. */
 const REPORT_MS: Millis = 250
 /** In a large room, a tab says that it has lost its leader only after this time. Otherwise all would tell all of each election. */
 const UNLED_MS: Millis = 8_000
 
-type ReportingHost = InnerHost & { readonly watching: Pick<Watching, 'isWatchedBy'>; sayAgain(): void }
+type ReportingHost = HostContext & { readonly watching: Pick<TracePublisher, 'isWatchedBy'>; resendHello(): void }
 
 interface Told {
   readonly whole: string
@@ -71,7 +71,7 @@ export class Reports {
     if (this.#endWait !== null) {
       this.#endWait()
       this.#endWait = null
-    } else if (isLed(main) || !this.#isLarge) this.#host.sayAgain()
+    } else if (isLed(main) || !this.#isLarge) this.#host.resendHello()
     else this.#endWait = options.clock.wake(options.clock.now() + UNLED_MS, () => this.#staysUnled())
   }
 
@@ -79,7 +79,7 @@ export class Reports {
     this.#endWait = null
     // The tab may have gone on in another cluster, with the same links.
     if (this.#host.hosted.length === 0) return
-    this.#host.sayAgain()
+    this.#host.resendHello()
     this.soon()
   }
 

@@ -40,8 +40,8 @@ export class Proposals<R> {
   readonly #reworded: Reworded
   /** The names under which this page has begun sessions, one for each cluster in which it was. */
   readonly #owners = new Set<string>()
-  #own: SessionLine
-  readonly #older: SessionLine[] = []
+  #own: SessionQueue
+  readonly #older: SessionQueue[] = []
   #sentTo: string | null = null
   #isHeld = false
   #heldUntil: Millis = -Infinity
@@ -70,13 +70,13 @@ export class Proposals<R> {
   }
 
   /** Takes over a session of an earlier page load. Its remaining commands are completed; new commands never use its numbers (C5). */
-  takeOver(kept: KeptSession, appliedUpTo: number, since: Millis, isFirst = false): void {
+  takeOver(kept: StoredSession, appliedUpTo: number, since: Millis, isFirst = false): void {
     const { session } = kept
     // Of a session that was agreed on in another cluster, later commands may be under way here.
     const before = this.#older.find((line) => line.session === session)
     this.abandon(session)
     const last = Math.max(kept.last, appliedUpTo, before?.last ?? 0)
-    const line: SessionLine = { ...lineOf(session), isFirst: isFirst || before?.isFirst === true, settled: kept.settled, last }
+    const line: SessionQueue = { ...lineOf(session), isFirst: isFirst || before?.isFirst === true, settled: kept.settled, last }
     for (const [seq, waiting] of allIn(kept, since, before)) if (seq > appliedUpTo) line.waiting.set(seq, waiting)
     if (line.waiting.size === 0) return this.#store.drop(session)
     // Commands that were never stored are lost. Fill all their numbers now, or the leader would ask for them one by one.
@@ -120,10 +120,10 @@ export class Proposals<R> {
 
   /** See `Submitted`. */
   submit(bytes: Uint8Array, since: Millis): Promise<R> {
-    return this.give(bytes, since).result
+    return this.enqueue(bytes, since).result
   }
 
-  give(bytes: Uint8Array, since: Millis): Submitted<R> {
+  enqueue(bytes: Uint8Array, since: Millis): Submitted<R> {
     const { session } = this.#own
     const seq = ++this.#own.last
     this.#store.put(session, seq, bytes)
@@ -272,19 +272,19 @@ export class Proposals<R> {
     return waiting
   }
 
-  #lineOf(session: string): SessionLine | null {
+  #lineOf(session: string): SessionQueue | null {
     return session === this.#own.session ? this.#own : (this.#older.find((line) => line.session === session) ?? null)
   }
 
   /** No leader takes the command `refused` as it is. The others are reworded at once, so that each need not be refused first. */
-  #reword(line: SessionLine, refused: number): void {
+  #reword(line: SessionQueue, refused: number): void {
     for (const { seq, bytes } of inOrder(line)) {
       const reworded = this.#reworded(bytes)
       if (reworded !== null || seq === refused) this.#fill(line, seq, reworded ?? this.#skip)
     }
   }
 
-  #fill(line: SessionLine, seq: number, bytes = this.#skip): void {
+  #fill(line: SessionQueue, seq: number, bytes = this.#skip): void {
     const before = line.waiting.get(seq)
     const filled = { session: line.session, seq, bytes, since: before?.since ?? 0, sent: false, settle: before?.settle ?? null }
     const others = before === undefined ? inOrder(line).filter((waiting) => waiting.seq > seq) : []
@@ -307,7 +307,7 @@ export interface WaitingCommand extends PendingCommand {
 }
 
 /** The commands of one session that are not agreed yet. */
-export interface KeptSession {
+export interface StoredSession {
   readonly session: string
   /** The client knows all results up to this seq. */
   readonly settled: number
@@ -323,7 +323,7 @@ export interface Early {
 }
 
 /** One session. Its commands are numbered without gaps and applied in that order. */
-export interface SessionLine {
+export interface SessionQueue {
   readonly session: string
   settled: number
   last: number
@@ -336,16 +336,16 @@ export interface SessionLine {
   unconfirmedFrom: number
 }
 
-function lineOf(session: string): SessionLine {
+function lineOf(session: string): SessionQueue {
   return { session, settled: 0, last: 0, waiting: new Map(), lacksSince: null, isFirst: false, unconfirmedFrom: Infinity }
 }
 
 /** A Map keeps insertion order, and commands are inserted in order of seq. */
-function inOrder(line: SessionLine): readonly WaitingCommand[] {
+function inOrder(line: SessionQueue): readonly WaitingCommand[] {
   return [...line.waiting.values()]
 }
 
-function firstOf(line: SessionLine): number {
+function firstOf(line: SessionQueue): number {
   for (const seq of line.waiting.keys()) return seq
   return line.last + 1
 }
@@ -357,7 +357,7 @@ function isHeldBack(waiting: WaitingCommand, { is, patience }: Early, now: Milli
 }
 
 /** The commands of a kept session by number, and those of the same session that were under way here, with their callers. */
-function allIn({ session, commands }: KeptSession, since: Millis, before: SessionLine | undefined): ReadonlyMap<number, WaitingCommand> {
+function allIn({ session, commands }: StoredSession, since: Millis, before: SessionQueue | undefined): ReadonlyMap<number, WaitingCommand> {
   const all = new Map<number, WaitingCommand>()
   for (const { seq, command, place } of commands) all.set(seq, { session, seq, bytes: command, since, sent: false, settle: null, place })
   if (before === undefined) return all
@@ -366,7 +366,7 @@ function allIn({ session, commands }: KeptSession, since: Millis, before: Sessio
 }
 
 /** The commands of these lines, line by line. Those that were agreed in another cluster come in the order that they had there. */
-function inTurn(lines: readonly SessionLine[]): readonly (readonly [SessionLine, Iterable<WaitingCommand>])[] {
+function inTurn(lines: readonly SessionQueue[]): readonly (readonly [SessionQueue, Iterable<WaitingCommand>])[] {
   if (!lines.some((line) => line.isFirst && inOrder(line).some(({ place }) => place !== undefined)))
     return lines.map((line) => [line, line.waiting.values()])
   const placed = lines.flatMap((line) => {

@@ -7,14 +7,14 @@ import { configurationOf, type RaftNode } from '../raft/node.ts'
 import { isMember, isVoter } from '../raft/quorum.ts'
 import type { Index, Snapshot } from '../raft/types.ts'
 import { decodeLend, encodeBorrow, decodeBorrow, encodeLend, type Lend, type Voter, type Borrow } from '../wire/state-transfer.ts'
-import type { InnerHost } from './host-context.ts'
+import type { HostContext } from './host-context.ts'
 import { isLed } from './hosted-nodes.ts'
 import type { Millis, TabId } from './ports.ts'
 import type { Reports } from './peer-reports.ts'
 import type { PeerTab } from './routes.ts'
 import { LIMITS } from '../limits.ts'
 
-type BorrowingHost = InnerHost & { readonly reports: Reports }
+type BorrowingHost = HostContext & { readonly reports: Reports }
 
 /** A state that can only be shown. */
 export interface Lent {
@@ -45,7 +45,7 @@ const SHUNNED: Millis = 10_000
 const PAUSE: Millis = 500
 const PAUSE_PER_BYTE = 1 / 1_000
 
-export class Borrowing {
+export class StateFetcher {
   readonly #host: BorrowingHost
   readonly #take: (snapshot: Snapshot) => void
   #loan: Loan | null = null
@@ -161,13 +161,13 @@ interface LentState extends Pick<Lend, 'index' | 'hash'> {
   readonly covered: NonNullable<Lend['covered']>
 }
 
-export class Lending {
-  readonly #host: InnerHost
+export class StateSender {
+  readonly #host: HostContext
   #state: LentState | null = null
   #forget: (() => void) | null = null
   #served = { since: -Infinity, pieces: new Map<TabId, number>() }
 
-  constructor(host: InnerHost) {
+  constructor(host: HostContext) {
     this.#host = host
   }
 

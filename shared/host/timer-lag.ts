@@ -12,7 +12,7 @@ const SAMPLES = 12
 /** A tab that was late counts as late for this long, so that leadership does not go back and forth. */
 export const STAYS_LATE: Millis = 30_000
 
-export class Punctuality {
+export class TimerLag {
   /** A timer is late after this time: one heartbeat interval, which is longer in a large cluster (E31). */
   tolerance: Millis = TIMES.heartbeat
   readonly #changed: () => void

@@ -3,10 +3,10 @@ import { LIMITS } from '../limits.ts'
 import { decodeSeen, decodeWatch, encodeSeen, type SeenEvents } from '../wire/trace-frames.ts'
 import type { Event } from '../trace/types.ts'
 import { Recorder } from './trace-recorder.ts'
-import type { InnerHost } from './host-context.ts'
-import { Logbook } from './election-history.ts'
+import type { HostContext } from './host-context.ts'
+import { ElectionHistory } from './election-history.ts'
 import type { Millis, TabId } from './ports.ts'
-import type { Resting } from './idle-tracker.ts'
+import type { IdleTracker } from './idle-tracker.ts'
 import type { Transition } from './transition.ts'
 
 /** Panels are told this often, and rarely while the tab rests. */
@@ -17,7 +17,7 @@ const WATCHERS_MAX = 16
 /** More events than a panel could be sent in one pause. */
 const NEWS_MAX = 1_000
 
-type WatchedHost = InnerHost & { readonly resting: Pick<Resting, 'ticks'>; readonly reports: { soon(): void } }
+type WatchedHost = HostContext & { readonly resting: Pick<IdleTracker, 'ticks'>; readonly reports: { soon(): void } }
 
 type Panel = (tab: TabId, seen: SeenEvents) => void
 type EventsToTell = Omit<SeenEvents, 'cluster'>
@@ -30,9 +30,9 @@ interface Watcher {
   past: readonly Uint8Array[]
 }
 
-export class Watching {
+export class TracePublisher {
   readonly #host: WatchedHost
-  readonly #logbook: Logbook
+  readonly #logbook: ElectionHistory
   readonly #recorder: Recorder
   readonly #watchers = new Map<TabId, Watcher>()
   /** Null if there were more events than could be sent. */
@@ -44,7 +44,7 @@ export class Watching {
   constructor(host: WatchedHost) {
     const words = (bytes: Uint8Array): string => host.options.words?.(bytes) ?? ''
     this.#host = host
-    this.#logbook = new Logbook(words, () => host.options.clock.now())
+    this.#logbook = new ElectionHistory(words, () => host.options.clock.now())
     this.#recorder = new Recorder(words)
   }
 

@@ -6,7 +6,7 @@ import type { Command, Millis, NodeId } from '../raft/types.ts'
 import { noteOf } from '../trace/message-summary.ts'
 import { changesOf, portraitOf } from '../trace/node-view.ts'
 import type { Words } from '../trace/node-view.ts'
-import type { Event, Note, Portrait } from '../trace/types.ts'
+import type { Event, MessageSummary, NodeView } from '../trace/types.ts'
 import type { Transition } from './transition.ts'
 
 /** Records the nodes of one tab. All times are by that tab's clock; `shifted` converts them. */
@@ -77,7 +77,7 @@ export function shifted(event: Event, by: Millis): Event {
 }
 
 /** The same portrait by a clock that is ahead by `by`. */
-export function atClock<T extends Partial<Portrait>>(portrait: T, by: Millis): T {
+export function atClock<T extends Partial<NodeView>>(portrait: T, by: Millis): T {
   const { deadline } = portrait
   return typeof deadline === 'number' ? { ...portrait, deadline: toMicrosecond(deadline + by) } : portrait
 }
@@ -87,7 +87,7 @@ function toMicrosecond(time: Millis): Millis {
 }
 
 /** An empty log. The entries that follow are the whole log. */
-const NO_LOG: Portrait['log'] = { first: 1, cells: [] }
+const NO_LOG: NodeView['log'] = { first: 1, cells: [] }
 
 function messageIn(input: Input): readonly Message[] {
   return input.type === 'message' ? [input.message] : []
@@ -101,6 +101,6 @@ function turn(
   now: Extract<Event, { is: 'turn' }>['now'] = {},
 ): readonly Event[] {
   if (heard.length === 0 && said.length === 0 && Object.keys(now).length === 0) return []
-  const notesOf = (messages: readonly Message[]): readonly Note[] => messages.map(noteOf)
+  const notesOf = (messages: readonly Message[]): readonly MessageSummary[] => messages.map(noteOf)
   return [{ at, is: 'turn', node, heard: notesOf(heard), said: notesOf(said), now }]
 }

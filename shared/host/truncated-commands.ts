@@ -9,7 +9,7 @@ import type { Step } from '../raft/step.ts'
 import type { Command } from '../raft/types.ts'
 import type { HostOptions } from './options.ts'
 import type { Millis } from './ports.ts'
-import type { Runner } from './node-runner.ts'
+import type { NodeRunner } from './node-runner.ts'
 
 /** A leader may refuse a command for good, for example at a lower level. */
 const ATTEMPTS_MAX = 30
@@ -33,7 +33,7 @@ export class TruncatedCommands {
   }
 
   /** Call periodically, with the runner of the main node. */
-  tick(main: Runner): void {
+  tick(main: NodeRunner): void {
     const { clock, replica } = this.#options
     if (this.#commands.length === 0) return
     this.#commands = this.#commands.filter(({ header: { session, seq } }) => seq > replica.lastSeq(session) && !replica.isExpired(session))

@@ -3,13 +3,13 @@ import type { Host } from '../host/host.ts'
 import { isLed } from '../host/hosted-nodes.ts'
 import { isLeavingServer } from '../host/autopilot-driver.ts'
 import type { Clock, Millis } from '../host/ports.ts'
-import type { Lack } from '../supervisor/storage-errors.ts'
+import type { StorageError } from '../supervisor/storage-errors.ts'
 import { isCopied, type Phase } from '../supervisor/options.ts'
 import { configurationOf, isChangeInFlight, type RaftNode } from '../raft/node.ts'
 import { isVoter } from '../raft/quorum.ts'
 
 /** Why a member should be closed. `copied`: a tab knows a later start of this node, so its folder was restored from a backup. */
-export type ReasonToClose = Lack | 'copied' | 'stopped'
+export type ReasonToClose = StorageError | 'copied' | 'stopped'
 
 /** A database may fail once and answer again. */
 const STORES_WITHIN: Millis = 2_000
@@ -19,12 +19,12 @@ export const HAND_OVER_WITHIN: Millis = 2_000
 /** The same after Stop, when it never comes back. */
 export const STOP_WITHIN: Millis = 10_000
 
-export interface HeadlessLife {
+export interface HeadlessClient {
   readonly host: Host
-  readonly lack: Lack | null
+  readonly lack: StorageError | null
   readonly phase: Phase
-  readonly canGoOn: boolean
-  goOn(): Promise<boolean>
+  readonly canForceNewCluster: boolean
+  forceNewCluster(): Promise<boolean>
 }
 
 export interface HeadlessPorts {
@@ -37,25 +37,25 @@ export interface HeadlessPorts {
   inTrouble(this: void, trouble: ReasonToClose): void
 }
 
-export class HeadlessMember<L extends HeadlessLife> {
-  readonly life: L
+export class HeadlessMember<L extends HeadlessClient> {
+  readonly client: L
   readonly #ports: HeadlessPorts
   #hasEnded = false
   #cancelLack: (() => void) | null = null
   /** Called once the tabs can go on without this node. */
   #handedOver: (() => void) | null = null
 
-  constructor(life: L, ports: HeadlessPorts) {
-    this.life = life
+  constructor(client: L, ports: HeadlessPorts) {
+    this.client = client
     this.#ports = ports
   }
 
   /** Leaves once the connected tabs can go on, or when `timeout` is over. With 0 nothing is handed over. */
   async close(timeout: Millis): Promise<void> {
-    if (timeout > 0 && isNeeded(this.life.host)) {
+    if (timeout > 0 && isNeeded(this.client.host)) {
       const { clock } = this.#ports
       this.#ports.beginLeaving()
-      this.life.host.announce()
+      this.client.host.announce()
       await new Promise<void>((resolve) => {
         const cancel = clock.wake(clock.now() + timeout, resolve)
         this.#handedOver = () => {
@@ -74,8 +74,8 @@ export class HeadlessMember<L extends HeadlessLife> {
    */
   goOn(): void {
     const { clock } = this.#ports
-    if (this.#hasEnded || isLed(this.life.host.main)) return
-    if (this.life.canGoOn) void this.life.goOn()
+    if (this.#hasEnded || isLed(this.client.host.main)) return
+    if (this.client.canForceNewCluster) void this.client.forceNewCluster()
     clock.wake(clock.now() + GO_ON_EVERY, () => this.goOn())
   }
 
@@ -83,7 +83,7 @@ export class HeadlessMember<L extends HeadlessLife> {
   update(): void {
     if (this.#hasEnded) return
     const { clock } = this.#ports
-    const { lack, phase, host } = this.life
+    const { lack, phase, host } = this.client
     if (phase.at === 'stopped') this.#fail(isCopied(phase) ? 'copied' : 'stopped')
     // Nothing could be agreed while this node leads.
     else if (lack !== null) this.#cancelLack ??= clock.wake(clock.now() + STORES_WITHIN, () => this.#fail(lack))

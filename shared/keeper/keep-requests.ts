@@ -18,7 +18,7 @@ export interface RememberedStop {
 
 interface KeepRequestsPorts {
   readonly clock: Clock
-  readonly life: { readonly host: Host; readonly canGoOn: boolean; goOn(): Promise<boolean> }
+  readonly client: { readonly host: Host; readonly canForceNewCluster: boolean; forceNewCluster(): Promise<boolean> }
   readonly server: {
     /** What the server said last. A new object each time that it says something. */
     readonly keepStatus: KeepStatus
@@ -114,11 +114,11 @@ export class KeepRequests {
 
   /** Goes on if no leader can be elected without the abandoned nodes. Runs until that is done, or no longer needed. */
   #check(): void {
-    const { clock, life } = this.#ports
+    const { clock, client } = this.#ports
     this.#cancelCheck?.()
     const abandoned = this.#abandoned
     if (this.#isClosed || abandoned.length === 0) return
-    const { main, routes } = life.host
+    const { main, routes } = client.host
     const now = clock.now()
     this.#cancelCheck = clock.wake(now + CHECK_EVERY, () => this.#check())
     if (main === null || configurationOf(main).voters.length === 0) return
@@ -126,10 +126,10 @@ export class KeepRequests {
     const areConnected = abandoned.some((node) => routes.tabOf(node) !== null)
     // After Stop a keeper may get a vote for as long as it is connected. After Keep, one that is back was not lost.
     if (this.#replaced.length > 0 ? !needsThem || (areConnected && isLed(main)) : !needsThem && !areConnected) return this.#finish()
-    this.#stuckSince = needsThem && life.canGoOn ? (this.#stuckSince ?? now) : null
+    this.#stuckSince = needsThem && client.canForceNewCluster ? (this.#stuckSince ?? now) : null
     if (this.#stuckSince === null || now - this.#stuckSince < GO_ON_AFTER) return
     this.#stuckSince = null
-    void life.goOn()
+    void client.forceNewCluster()
   }
 
   #finish(): void {

@@ -6,14 +6,14 @@ import type { Host } from '../host/host.ts'
 import { isLed } from '../host/hosted-nodes.ts'
 import type { Disk, JournalRecord, NodeId } from '../host/ports.ts'
 import { stateOf } from '../supervisor/node-state.ts'
-import type { LifePorts } from '../supervisor/options.ts'
+import type { SupervisorPorts } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isMember } from '../raft/quorum.ts'
 import { replay } from '../wire/journal-replay.ts'
 import { rewrite } from '../wire/journal-rewrite.ts'
 
-type RepairPorts = Pick<LifePorts, 'disk' | 'registry'>
+type RepairPorts = Pick<SupervisorPorts, 'disk' | 'registry'>
 
 /** Where the operator learns of damage. */
 interface DamageReports {
@@ -22,7 +22,7 @@ interface DamageReports {
 }
 
 interface RepairedMember {
-  readonly life: { readonly host: Host }
+  readonly client: { readonly host: Host }
   /** Forces a new cluster as soon as that is possible, unless a leader appears first. */
   goOn(): void
 }
@@ -62,7 +62,7 @@ export class ListRepair {
 
   /** Call whenever the member may have changed. */
   update(member: RepairedMember): void {
-    const { host } = member.life
+    const { host } = member.client
     if (isLed(host.main)) {
       this.#isForcing = false
       if (!this.#isRepaired && hasRejoined(host)) this.#finish()

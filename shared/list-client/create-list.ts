@@ -1,6 +1,6 @@
 /** Creates the first node of a new list. */
 import { create } from '../host/node-start.ts'
-import type { Alive, Minting } from '../host/node-start.ts'
+import type { OpenedNode, NodeIdentity } from '../host/node-start.ts'
 import type { Disk, Result, SaveError } from '../host/ports.ts'
 import { LEVELS } from '../limits.ts'
 import type { Body, Entry, Member } from '../raft/types.ts'
@@ -12,11 +12,11 @@ import { packCommand } from '../wire/commands.ts'
  */
 export function found(
   disk: Disk,
-  minting: Minting,
+  minting: NodeIdentity,
   name: string,
   session: string,
   more: readonly Uint8Array[] = [],
-): Promise<Result<Alive, SaveError>> {
+): Promise<Result<OpenedNode, SaveError>> {
   const founder: Member = { node: minting.node, machine: minting.machine, levels: LEVELS, votes: true }
   const commands = [packCommand({ type: 'rename', name }), ...more].map((bytes, before): Body => {
     return { type: 'command', command: { header: { session, seq: before + 1, settled: before }, bytes } }

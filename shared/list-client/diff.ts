@@ -12,7 +12,7 @@ import { LIMITS, TAKE_LEVEL } from '../limits.ts'
 
 export type { Conflict } from '../list/conflicts.ts'
 
-export interface Unseen {
+export interface ListDiff {
   /**
    * To be applied together and in this order. All except the additions have a guard (`Back`): they change only values that are still as
    * they were compared, and leave the marks of the old state.
@@ -28,7 +28,7 @@ export interface Unseen {
  * `shared`: the log time of the last entry that was known to be committed when the two separated. It matters only for forgotten sessions.
  * 0 is always safe.
  */
-export function unseen(old: State, now: State, shared: number): Unseen {
+export function unseen(old: State, now: State, shared: number): ListDiff {
   return new Comparison(old, now, Math.min(shared, old.time, now.time)).result()
 }
 
@@ -63,7 +63,7 @@ class Comparison {
     this.#room = LIMITS.items - now.agreed.size
   }
 
-  result(): Unseen {
+  result(): ListDiff {
     this.#compareNames()
     const [old, now] = [this.#old.agreed.order, this.#now.agreed.order]
     for (let slot = old.first; slot !== null; slot = slot.next) {

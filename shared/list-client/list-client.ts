@@ -1,15 +1,15 @@
 /** One list in one tab, across its clusters, with the conflicts between them. */
 import type { CommandResult } from '../list/commands.ts'
 import type { Conflict, RecordedConflict, Resolve } from '../list/conflicts.ts'
-import type { LifeOptions } from '../supervisor/options.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 import { personOf } from '../replica/session-name.ts'
 import { packCommand } from '../wire/commands.ts'
 import { planConflicts } from './conflict-plan.ts'
 import { asRecorded, conflictsIn, forgetConflict } from './conflicts.ts'
 import { listKind, reachableLevel, type ListWatch } from './recovery-strategy.ts'
-import { Lives, type LivesWatch } from '../recovery/cluster-client.ts'
-import type { OpenLife } from './queries.ts'
+import { ClusterClient, type ClusterClientEvents } from '../recovery/cluster-client.ts'
+import type { ListClientApi } from './queries.ts'
 import type { ListReplica } from './list-replica.ts'
 import { shownTo, type OpenConflict } from './shown-conflicts.ts'
 import { packUnion } from './union-plan.ts'
@@ -17,10 +17,10 @@ import type { Host } from '../host/host.ts'
 import type { Item } from '../list/list.ts'
 import type { Index } from '../raft/types.ts'
 
-export type ListLivesWatch = ListWatch & Pick<LivesWatch, 'moved'>
+export type ListClientEvents = ListWatch & Pick<ClusterClientEvents, 'moved'>
 
-export class ListLives extends Lives<CommandResult, ListReplica> implements OpenLife {
-  readonly #in: Pick<LifeOptions, 'registry' | 'room'>
+export class ListClient extends ClusterClient<CommandResult, ListReplica> implements ListClientApi {
+  readonly #in: Pick<SupervisorOptions, 'registry' | 'room'>
   readonly #changed: () => void
   /** The conflicts in this browser's registry, each as the list would record it. */
   #stored = new Map<Conflict, RecordedConflict>()
@@ -28,21 +28,21 @@ export class ListLives extends Lives<CommandResult, ListReplica> implements Open
   /** True for a keeper that is open, unless it is publishing already. */
   #canPublish = false
 
-  private constructor(options: LifeOptions, changed: () => void, watch: ListLivesWatch) {
+  private constructor(options: SupervisorOptions, changed: () => void, watch: ListClientEvents) {
     super(options, listKind(options.replication, watch), { changed, moved: watch.moved, stored: (records) => this.#note(records) })
     this.#in = options
     this.#changed = changed
   }
 
-  static async open(options: LifeOptions, changed: () => void, watch: ListLivesWatch = {}): Promise<ListLives> {
-    const list = await new ListLives(options, changed, watch).begin()
+  static async open(options: SupervisorOptions, changed: () => void, watch: ListClientEvents = {}): Promise<ListClient> {
+    const list = await new ListClient(options, changed, watch).begin()
     list.#canPublish = options.device === 'server'
     return list
   }
 
   /** See `readList`. A read that waits for a leader continues to wait in another cluster. */
   read(by: Consistency): Promise<ListRead> {
-    return by === 'local' ? readList(this, by) : this.ask((life) => readList(life, by))
+    return by === 'local' ? readList(this, by) : this.ask((client) => readList(client, by))
   }
 
   /** The conflicts that this page shows until its user calls `decide`. The same array until they change. */

@@ -2,7 +2,7 @@
 import type { PendingCommand } from '../host/proposals.ts'
 import { commandId } from '../list/commands.ts'
 import type { Command, CommandId } from '../list/commands.ts'
-import type { OpenLife } from './queries.ts'
+import type { ListClientApi } from './queries.ts'
 
 interface UnderWay {
   readonly id: CommandId
@@ -13,9 +13,9 @@ interface UnderWay {
 }
 
 /** In the order of submission. Commands of a newer build that this one cannot read are left out. */
-export function underWay(life: Pick<OpenLife, 'replica' | 'proposals'>): readonly UnderWay[] {
-  return life.proposals.pending().flatMap((pending) => {
-    const command = life.replica.readOwn(pending.bytes)
+export function underWay(client: Pick<ListClientApi, 'replica' | 'proposals'>): readonly UnderWay[] {
+  return client.proposals.pending().flatMap((pending) => {
+    const command = client.replica.readOwn(pending.bytes)
     const { session, seq } = pending
     return command === null ? [] : [{ id: commandId(session, seq), session, seq, command, pending }]
   })

@@ -14,10 +14,10 @@ import type { Caret } from '../wire/caret-frame.ts'
 import type { Device } from '../wire/hello.ts'
 import type { Voter } from '../wire/state-transfer.ts'
 import type { NodeReport } from '../wire/report.ts'
-import type { ListLife } from './recovery-strategy.ts'
+import type { ListSupervisor } from './recovery-strategy.ts'
 
-export type OpenLife = Pick<ListLife, 'replica' | 'proposals' | 'host' | 'status' | 'phase' | 'hadStored' | 'lack' | 'give'>
-export type Hosting = Pick<OpenLife, 'host'>
+export type ListClientApi = Pick<ListSupervisor, 'replica' | 'proposals' | 'host' | 'status' | 'phase' | 'hadStored' | 'lack' | 'enqueue'>
+export type Hosting = Pick<ListClientApi, 'host'>
 
 interface SomeTab {
   readonly device: Device | null
@@ -44,13 +44,13 @@ interface ConnectedTab extends SomeTab {
   readonly reports: readonly NodeReport[]
 }
 
-export interface Company {
+export interface ConnectedTabs {
   readonly own: OwnTab
   readonly tabs: readonly ConnectedTab[]
 }
 
 /** This tab and the connected ones. */
-export function companyOf({ host }: Hosting): Company {
+export function companyOf({ host }: Hosting): ConnectedTabs {
   const { options, hosted, routes, reports, cluster } = host
   const own = {
     device: options.device ?? null,
@@ -177,7 +177,7 @@ export function canOthersAgree({ host }: Hosting): boolean {
 
 /** Tells the others this user's new name. */
 export function callMe({ host }: Hosting, me: Person): void {
-  host.call(me)
+  host.setPerson(me)
 }
 
 /** Tells the others where somebody types in this tab. Null: nowhere. */
@@ -196,7 +196,7 @@ export function lentTo({ host }: Hosting): { readonly lent: Lent | null; readonl
 }
 
 /** When the newest change was made that is agreed here, by the clock of its device, in ms since 1970. Null if unknown. */
-export function lastChangeIn({ replica }: Pick<OpenLife, 'replica'>): number | null {
+export function lastChangeIn({ replica }: Pick<ListClientApi, 'replica'>): number | null {
   const minutes = replica.agreed.past?.lastAt ?? null
   return minutes === null ? null : minutes * 60_000
 }

@@ -1,10 +1,10 @@
-/** What `Life` and `Lives` have to know about lists: their state machine, and how the copies of two clusters are compared and united. */
+/** What `NodeSupervisor` and `ClusterClient` have to know about lists: their state machine, and how the copies of two clusters are compared and united. */
 import { commonLevel } from '../host/applier.ts'
 import type { Millis } from '../host/ports.ts'
-import type { KeptSession } from '../host/proposals.ts'
+import type { StoredSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
-import type { Bringing, Kind } from '../recovery/strategy.ts'
-import type { Life } from '../supervisor/supervisor.ts'
+import type { ReconcileInput, RecoveryStrategy } from '../recovery/strategy.ts'
+import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import type { Watch } from '../supervisor/options.ts'
 import type { CommandResult } from '../list/commands.ts'
 import { sessionOf } from '../list/commands.ts'
@@ -16,7 +16,7 @@ import { ListReplica, SKIP, type AppliedCommand, type United } from './list-repl
 import { unionOf } from './union-plan.ts'
 import { unseen } from './diff.ts'
 
-export type ListLife = Life<CommandResult, ListReplica>
+export type ListSupervisor = NodeSupervisor<CommandResult, ListReplica>
 
 /** Events for the page, besides the general notice that something changed. */
 export interface ListWatch extends Watch<CommandResult> {
@@ -31,7 +31,7 @@ export interface ListWatch extends Watch<CommandResult> {
  */
 const MEMBERS_FIRST_MS: Millis = 10_000
 
-export function listKind(replication: ReplicaSettings, watch: ListWatch): Kind<CommandResult, ListReplica> {
+export function listKind(replication: ReplicaSettings, watch: ListWatch): RecoveryStrategy<CommandResult, ListReplica> {
   return {
     empty: () => new ListReplica(replication),
     content(news) {
@@ -40,14 +40,14 @@ export function listKind(replication: ReplicaSettings, watch: ListWatch): Kind<C
       const replica = new ListReplica(replication, applied, united)
       return { ...watch, replica, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, wordsOf }
     },
-    raising,
+    advanceTimeCommand: raising,
     hasAll: (now, { replica }) => unseen(replica, now, 0).commands.length === 0,
-    bring,
+    missingCommands: bring,
   }
 }
 
 /** The level of the list once a union with conflicts has been proposed (C32). */
-export function reachableLevel({ host: { main }, replica }: Pick<ListLife, 'host' | 'replica'>): number {
+export function reachableLevel({ host: { main }, replica }: Pick<ListSupervisor, 'host' | 'replica'>): number {
   return main === null ? replica.level : Math.max(replica.level, commonLevel(main, replica.levels))
 }
 
@@ -62,15 +62,20 @@ async function bring({
   replica: old,
   isSecondHand,
   options,
-  life,
+  supervisor,
   enteredAt,
   newSession,
-}: Bringing<CommandResult, ListReplica>): Promise<readonly KeptSession[] | null> {
+}: ReconcileInput<CommandResult, ListReplica>): Promise<readonly StoredSession[] | null> {
   const { clock, registry, room } = options
-  const { replica, proposals, host } = life
+  const { replica, proposals, host } = supervisor
   const person = await registry.person()
-  const { commands, retakes, unrecorded: conflicts, conflicting } = unionOf(old, replica, 0, isSecondHand, person.id, reachableLevel(life))
-  if (commands.length === 0) for (const { use } of retakes) for (const take of use) void life.submit(packCommand(take))
+  const {
+    commands,
+    retakes,
+    unrecorded: conflicts,
+    conflicting,
+  } = unionOf(old, replica, 0, isSecondHand, person.id, reachableLevel(supervisor))
+  if (commands.length === 0) for (const { use } of retakes) for (const take of use) void supervisor.submit(packCommand(take))
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null
   // Whoever compares the same copy later must find out that these were refused.
   if (isSecondHand) for (const id of conflicting) proposals.keepResult(...sessionOf(id)!)

@@ -5,11 +5,11 @@
 import { TIMES } from '../limits.ts'
 import { commandId } from '../list/commands.ts'
 import { overlay } from '../list/optimistic.ts'
-import type { Overlay, Pending } from '../list/optimistic.ts'
+import type { OptimisticList, Pending } from '../list/optimistic.ts'
 import { compareLogs, isAllHere } from '../supervisor/adoption.ts'
 import { nodeLock } from '../supervisor/held-locks.ts'
 import { latest, nodesThatAre } from '../supervisor/node-state.ts'
-import type { LifeOptions } from '../supervisor/options.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 import type { Entry, Index } from '../raft/types.ts'
 import { birthOf, isOf } from '../replica/session-name.ts'
@@ -19,7 +19,7 @@ import { afterLog, agreedLog, configurationIn, lastOf, readJournal, storedLog } 
 import { listKind } from './recovery-strategy.ts'
 import type { ListReplica } from './list-replica.ts'
 
-type StoredListOptions = Pick<LifeOptions, 'registry' | 'disk' | 'outbox' | 'locks' | 'clock' | 'replication'>
+type StoredListOptions = Pick<SupervisorOptions, 'registry' | 'disk' | 'outbox' | 'locks' | 'clock' | 'replication'>
 
 /** The newest log of a cluster that this browser has. */
 interface StoredCopy {
@@ -35,7 +35,7 @@ const READABLE = { isFree: () => Promise.resolve(true) }
 const SETTLED_MS = TIMES.commitHintPause + 200
 
 /** Null if this browser has no copy, or none that this build can read. */
-export async function storedList(stored: StoredListOptions, room: string): Promise<Overlay | null> {
+export async function storedList(stored: StoredListOptions, room: string): Promise<OptimisticList | null> {
   const kind = listKind(stored.replication, {})
   const copy = await settledCopy(stored, room)
   const agreed = copy === null ? null : afterLog(kind.empty(), agreedLog({ ...copy.log, commitIndex: copy.commitIndex }))

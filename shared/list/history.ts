@@ -11,7 +11,7 @@ import { isCount, isFields, isId, isWellFormed } from './parse.ts'
 /** In the order of their numbers in a snapshot. New ones come last. */
 const DEEDS = ['edited', 'finished', 'reopened', 'deleted', 'restored', 'took', 'returned'] as const
 
-export interface Deed {
+export interface HistoryEvent {
   readonly item: ItemId
   readonly did: (typeof DEEDS)[number]
   readonly by: CommandId
@@ -34,10 +34,10 @@ const TEXT_COST = 16
 
 type DeedKind = 'text' | 'other'
 
-export class Past {
+export class ListHistory {
   readonly #added = new Map<ItemId, Minutes>()
   /** By number, in the order of the log. */
-  readonly #deeds = new Map<number, Deed>()
+  readonly #deeds = new Map<number, HistoryEvent>()
   #next = 0
   /** The numbers of the deeds of each item. */
   readonly #ofItem = new Map<ItemId, number[]>()
@@ -53,7 +53,7 @@ export class Past {
   }
 
   /** What happened to an item, the oldest first. */
-  of(item: ItemId): readonly Deed[] {
+  of(item: ItemId): readonly HistoryEvent[] {
     return (this.#ofItem.get(item) ?? []).map((n) => this.#deeds.get(n)!)
   }
 
@@ -86,7 +86,7 @@ export class Past {
   change(before: SeenItem, now: SeenItem, by: CommandId, at: Minutes | null): void {
     const did = deedBetween(before, now)
     if (did === null) return
-    const deed: Deed = { item: now.item.id, did, by, at, was: did === 'edited' ? before.item.text : null }
+    const deed: HistoryEvent = { item: now.item.id, did, by, at, was: did === 'edited' ? before.item.text : null }
     const begun = did === 'edited' ? this.#begunBy(deed) : null
     this.#remember(begun === null ? deed : { ...deed, was: this.#drop(begun).was })
     // Texts have room of their own. Otherwise, whoever unticks a long list would make everybody forget them.
@@ -102,14 +102,14 @@ export class Past {
   }
 
   /** The number of the edit that this one continues. */
-  #begunBy({ item, by, at }: Deed): number | null {
+  #begunBy({ item, by, at }: HistoryEvent): number | null {
     const n = this.#ofItem.get(item)?.findLast((one) => this.#deeds.get(one)!.was !== null)
     const last = n === undefined ? null : this.#deeds.get(n)!
     if (n === undefined || last === null || last.at === null || at === null || Math.abs(at - last.at) > PAUSE) return null
     return sessionOf(last.by)?.[0] === sessionOf(by)?.[0] ? n : null
   }
 
-  #remember(deed: Deed): void {
+  #remember(deed: HistoryEvent): void {
     const n = this.#next++
     this.#deeds.set(n, deed)
     const others = this.#ofItem.get(deed.item)
@@ -118,7 +118,7 @@ export class Past {
     this.#used[kindOf(deed)] += costOf(deed)
   }
 
-  #drop(n: number): Deed {
+  #drop(n: number): HistoryEvent {
     const deed = this.#deeds.get(n)!
     this.#deeds.delete(n)
     const rest = this.#ofItem.get(deed.item)!.filter((one) => one !== n)
@@ -129,7 +129,7 @@ export class Past {
   }
 
   #forgetFirst(kind: DeedKind): void {
-    const isMeant = (deed: Deed | undefined): boolean => deed !== undefined && kindOf(deed) === kind
+    const isMeant = (deed: HistoryEvent | undefined): boolean => deed !== undefined && kindOf(deed) === kind
     while (!isMeant(this.#deeds.get(this.#from[kind]))) this.#from[kind] += 1
     this.#incomplete.add(this.#drop(this.#from[kind]).item)
   }
@@ -155,12 +155,12 @@ export class Past {
   }
 
   /** Null if the value is not a past of these items. */
-  static restore(value: unknown, items: readonly ItemId[]): Past | null {
+  static restore(value: unknown, items: readonly ItemId[]): ListHistory | null {
     if (!isFields(value)) return null
     const { added, sessions, deeds, incomplete } = value
     if (!Array.isArray(added) || added.length !== items.length || !Array.isArray(incomplete)) return null
     if (!Array.isArray(sessions) || !sessions.every(isId) || !Array.isArray(deeds)) return null
-    const past = new Past()
+    const past = new ListHistory()
     for (const place of incomplete) {
       if (!isCount(place) || place >= items.length) return null
       past.#incomplete.add(items[place]!)
@@ -180,10 +180,10 @@ export class Past {
   }
 }
 
-const kindOf = ({ was }: Deed): DeedKind => (was === null ? 'other' : 'text')
-const costOf = ({ was }: Deed): number => (was === null ? 1 : was.length + TEXT_COST)
+const kindOf = ({ was }: HistoryEvent): DeedKind => (was === null ? 'other' : 'text')
+const costOf = ({ was }: HistoryEvent): number => (was === null ? 1 : was.length + TEXT_COST)
 
-function deedBetween(before: SeenItem, now: SeenItem): Deed['did'] | null {
+function deedBetween(before: SeenItem, now: SeenItem): HistoryEvent['did'] | null {
   if (before.deleted !== now.deleted) return now.deleted ? 'deleted' : 'restored'
   if (before.item.text !== now.item.text) return 'edited'
   if (before.item.done !== now.item.done) return now.item.done ? 'finished' : 'reopened'
@@ -206,7 +206,7 @@ type DeedRecord =
   | readonly [item: number, did: number, session: number, seq: number, at: Minutes | null]
   | readonly [item: number, did: number, session: number, seq: number, at: Minutes | null, was: string]
 
-function readDeed(record: unknown, items: readonly ItemId[], sessions: readonly string[], since: Steps): Deed | null {
+function readDeed(record: unknown, items: readonly ItemId[], sessions: readonly string[], since: Steps): HistoryEvent | null {
   if (!Array.isArray(record)) return null
   const [place, did, session, seq, step, was = null] = record as readonly unknown[]
   const at = since.from(step)

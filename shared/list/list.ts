@@ -9,7 +9,7 @@ import type { Given } from './last-writer.ts'
 import { edited } from './text-merge.ts'
 import { Order } from './order.ts'
 import type { Item, Setters, Slot, WentBack } from './order.ts'
-import { Past } from './history.ts'
+import { ListHistory } from './history.ts'
 
 export type { Item } from './order.ts'
 
@@ -35,7 +35,7 @@ export class List {
   /** The ids of deleted items, the earliest deleted first. */
   #tombstones = new Set<ItemId>()
   #size = 0
-  #past: Past | null = new Past()
+  #past: ListHistory | null = new ListHistory()
   #view: ListView | null = null
 
   /** A list from its parts: all `items` in order, including deleted ones, and the ids of the deleted ones, the earliest deleted first. */
@@ -45,7 +45,7 @@ export class List {
     readonly nameWentBackBy?: CommandId | null
     readonly items: readonly Remembered[]
     readonly tombstones: readonly ItemId[]
-    readonly past: Past
+    readonly past: ListHistory
   }): List {
     const list = new List()
     list.#name = was.name
@@ -86,7 +86,7 @@ export class List {
   }
 
   /** What happened to the items, from level 4 on. Null for a clone. */
-  get past(): Past | null {
+  get past(): ListHistory | null {
     return this.#past
   }
 

@@ -9,7 +9,7 @@ export interface Pending {
   readonly command: Command
 }
 
-export interface Overlay {
+export interface OptimisticList {
   readonly name: string
   /** Unchanged items are the same objects as in the agreed view. */
   readonly items: readonly Item[]
@@ -18,7 +18,7 @@ export interface Overlay {
 }
 
 /** `pending` is in the order of submission and has no command that `agreed` has applied. `agreed` does not change. */
-export function overlay(level: number, agreed: List, pending: readonly Pending[]): Overlay {
+export function overlay(level: number, agreed: List, pending: readonly Pending[]): OptimisticList {
   const list = pending.length === 0 ? agreed : agreed.clone()
   for (const { session, seq, command } of pending) list.apply(level, command, { id: commandId(session, seq) })
   return { ...list.view(), list }

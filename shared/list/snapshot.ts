@@ -5,7 +5,7 @@ import type { CommandId, CommandResult, ItemId, Refusal } from './commands.ts'
 import { List } from './list.ts'
 import type { Remembered } from './list.ts'
 import type { Setters, WentBack } from './order.ts'
-import { Past } from './history.ts'
+import { ListHistory } from './history.ts'
 import type { PastSnapshot } from './history.ts'
 import { isCount, isFields, isId, isWellFormed } from './parse.ts'
 
@@ -81,7 +81,7 @@ export function restore(value: unknown): List | null {
   if (!Array.isArray(wentBack) || !wentBack.every((one) => isBackRecord(one, items.length))) return null
   if (!Array.isArray(holders) || !holders.every((one) => isHolderRecord(one, items.length))) return null
   if (!isDistinct(holders.map(([item]) => item))) return null
-  const past = value['past'] === undefined ? new Past() : Past.restore(value['past'], ids)
+  const past = value['past'] === undefined ? new ListHistory() : ListHistory.restore(value['past'], ids)
   if (past === null) return null
   const gone = new Set<number>(deleted)
   const held = new Map<number, HolderRecord>(holders.map((one) => [one[0], one]))

@@ -4,7 +4,7 @@
  * are dropped.
  */
 import type { Millis, TabId } from '../host/ports.ts'
-import { Line, type LastFrame, type LineEvent } from './link.ts'
+import { PeerLink, type LastFrame, type LineEvent } from './link.ts'
 import type { PairEvent, PairOwner, PairState } from './options.ts'
 import { CONNECT_WITHIN, failuresKept, retryDelay } from './backoff.ts'
 import { decodeSignal, encodeSignal, CANDIDATES_MAX, type Candidate, type Signal } from './signals.ts'
@@ -17,7 +17,7 @@ import type { ChannelSignal } from './types.ts'
  */
 const SILENT_PATIENCE: Millis = 30_000
 
-export class Direct {
+export class DirectConnection {
   readonly tab: TabId
   readonly #owner: PairOwner
   readonly #isInitiator: boolean
@@ -26,7 +26,7 @@ export class Direct {
   #presentAt: Millis = Infinity
   /** When the last working link went down. Null before the first. */
   #lostAt: Millis | null = null
-  #live: Line | null = null
+  #live: PeerLink | null = null
   #attempt: Attempt | null = null
   #lastEpoch = 0
   #failures = 0
@@ -68,7 +68,7 @@ export class Direct {
   }
 
   /** The line in use, if messages can be sent. */
-  get line(): Line | null {
+  get line(): PeerLink | null {
     return this.#live?.isUp === true ? this.#live : null
   }
 
@@ -90,10 +90,10 @@ export class Direct {
   }
 
   /** Conditions have improved, so do not wait for the next attempt. */
-  hurry(): void {
+  retryNow(): void {
     const now = this.#owner.now()
     this.#hurriedAt = now
-    this.#live?.hurry()
+    this.#live?.retryNow()
     if (this.#attempt !== null || this.#live?.isUp === true || !this.#isPresent) return
     this.#retryAt = now
     this.#failures = 0
@@ -159,7 +159,7 @@ export class Direct {
     this.#owner.count('attempt:made')
     // Assigned below. A channel calls nothing before its constructor has returned.
     let attempt: Attempt | null = null
-    const line = new Line(
+    const line = new PeerLink(
       {
         now: () => this.#owner.now(),
         hello: () => this.#owner.hello(),
@@ -167,7 +167,7 @@ export class Direct {
         isProven: this.#owner.isProven(this.tab),
         admits: (hello) => this.#owner.admits(hello),
         silence: () => directSilence(this.tab, this.#owner),
-        replan: () => this.#owner.replan(),
+        reschedule: () => this.#owner.reschedule(),
         count: (what) => this.#owner.count(what),
         moved: (bytes) => this.#owner.moved(bytes),
         tell: (event) => this.#heard(line, event),
@@ -182,7 +182,7 @@ export class Direct {
     const candidates = new Candidates((some) => this.#say({ type: 'candidates', epoch, candidates: some }))
     attempt = { epoch, line, deadline, candidates, isAnswered: !initiator }
     this.#attempt = attempt
-    this.#owner.replan()
+    this.#owner.reschedule()
     return attempt
   }
 
@@ -214,21 +214,21 @@ export class Direct {
     if (!this.#isInitiator || !this.#asking.ask(now)) return this.#owner.count('refused:want')
     this.#asking.isAsked = true
     this.#retryAt = now
-    this.#owner.replan()
+    this.#owner.reschedule()
   }
 
   #signal(attempt: Attempt, signal: ChannelSignal): void {
     if (this.#attempt !== attempt) return
     if (signal.type !== 'candidate') return this.#say({ type: signal.type, epoch: attempt.epoch, sdp: signal.sdp })
     attempt.candidates.add(signal.candidate, this.#owner.now())
-    this.#owner.replan()
+    this.#owner.reschedule()
   }
 
   #say(signal: Signal): void {
     this.#owner.signal(this.tab, encodeSignal(signal))
   }
 
-  #heard(line: Line, event: LineEvent): void {
+  #heard(line: PeerLink, event: LineEvent): void {
     if (event.type === 'up' && line !== this.#live) this.#replace(line)
     if (line !== this.#live) {
       // The only event of an attempt is its end.
@@ -251,7 +251,7 @@ export class Direct {
   }
 
   /** Both sides of the attempt have exchanged HELLOs, so it becomes the line. */
-  #replace(line: Line): void {
+  #replace(line: PeerLink): void {
     const old = this.#live
     this.#live = line
     this.#attempt = null
@@ -286,7 +286,7 @@ export class Direct {
   #later(): void {
     this.#retryAt = this.#owner.now() + retryDelay(this.#failures, this.#owner.random())
     this.#failures += 1
-    this.#owner.replan()
+    this.#owner.reschedule()
   }
 
   #over(event: PairEvent): void {
@@ -330,7 +330,7 @@ const RECEIVED_MAX = 4 * CANDIDATES_MAX
 
 export interface Attempt {
   readonly epoch: number
-  readonly line: Line
+  readonly line: PeerLink
   readonly deadline: Millis
   readonly candidates: Candidates
   isAnswered: boolean

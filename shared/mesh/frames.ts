@@ -21,7 +21,7 @@ export type ChannelFrame =
   | { readonly type: 'refuse'; readonly reason: string }
   | { readonly type: 'bye'; readonly message: Uint8Array }
   /** To or from a third tab. Older builds ignore it. */
-  | Carry
+  | RelayFrame
 
 export interface FramePart {
   readonly type: 'part'
@@ -187,7 +187,7 @@ function concat(pieces: readonly Uint8Array[], length: number): Uint8Array {
  */
 const STEPS = ['ask', 'can', 'cannot', 'to', 'from'] as const
 
-export interface Carry {
+export interface RelayFrame {
   readonly type: 'carry'
   readonly step: (typeof STEPS)[number]
   readonly tab: TabId
@@ -197,7 +197,7 @@ export interface Carry {
 const HEADER = 2
 const TAB = /^[A-Za-z0-9_-]{1,64}$/
 
-function encodeCarry({ step, tab, piece }: Carry): Uint8Array {
+function encodeCarry({ step, tab, piece }: RelayFrame): Uint8Array {
   const name = new TextEncoder().encode(tab)
   const bytes = new Uint8Array(HEADER + name.byteLength + piece.byteLength)
   bytes[0] = STEPS.indexOf(step)
@@ -208,7 +208,7 @@ function encodeCarry({ step, tab, piece }: Carry): Uint8Array {
 }
 
 /** The piece is a view of `bytes`. */
-function decodeCarry(bytes: Uint8Array): Carry | null {
+function decodeCarry(bytes: Uint8Array): RelayFrame | null {
   const [code = STEPS.length, length = 0] = bytes
   const step = STEPS[code]
   const end = HEADER + length

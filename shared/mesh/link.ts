@@ -15,7 +15,7 @@ import {
   type Assembly,
   type ChannelFrame,
   type FramePart,
-  type Carry,
+  type RelayFrame,
 } from './frames.ts'
 import { dueAt, greet, hear, pass, said, shorten, wake, type Liveness, type LinkStep } from './link-liveness.ts'
 import type { Channel, ChannelEvents } from './types.ts'
@@ -24,7 +24,7 @@ export type LineEvent =
   | { readonly type: 'up' | 'hello'; readonly hello: Uint8Array }
   | { readonly type: 'down' }
   | { readonly type: 'message'; readonly message: Uint8Array }
-  | Carry
+  | RelayFrame
   | { readonly type: 'refused'; readonly reason: string }
   /** The other page is closing. Its last message may be empty. */
   | { readonly type: 'bye'; readonly message: Uint8Array }
@@ -42,7 +42,7 @@ export interface LineOwner {
   /** The other side counts as lost after this much silence. It may change at any time. */
   silence(): Millis
   /** Something is due earlier than before. */
-  replan(): void
+  reschedule(): void
   count(what: string): void
   /** This many bytes were sent or received, without those carried for others. */
   moved(bytes: number): void
@@ -60,7 +60,7 @@ const QUEUE_BYTES = 2 * LIMITS.messageBytes
 /** The silence that is allowed while both tabs rest. */
 const REST_SILENCE: Millis = 30_000
 
-export class Line {
+export class PeerLink {
   readonly channel: Channel
   readonly #owner: LineOwner
   #link: Liveness | null = null
@@ -125,7 +125,7 @@ export class Line {
     this.#rests = rests
     if (rests || this.#link === null) return
     this.#link = wake(this.#link, this.#owner.now())
-    this.#owner.replan()
+    this.#owner.reschedule()
   }
 
   pass(now: Millis, isLate: boolean): void {
@@ -137,7 +137,7 @@ export class Line {
   }
 
   /** Ask now instead of at the next ping. */
-  hurry(): void {
+  retryNow(): void {
     if (this.#link !== null && !this.isUp && this.#isAdmitted) this.#put({ type: 'ask', hello: this.#owner.hello() })
   }
 
@@ -167,7 +167,7 @@ export class Line {
   }
 
   /** Returns false if this would delay the tab's own messages, or if the frame was not sent. */
-  carry(frame: Carry): boolean {
+  carry(frame: RelayFrame): boolean {
     return this.isUp && this.channel.buffered() <= this.channel.capacity.bulk && this.#put(frame)
   }
 
@@ -192,7 +192,7 @@ export class Line {
     if (this.#isDead || this.#link !== null) return
     this.#link = greet(this.#owner.now())
     this.pass(this.#owner.now(), false)
-    this.#owner.replan()
+    this.#owner.reschedule()
   }
 
   #plead(frame: ChannelFrame): void {

@@ -5,13 +5,13 @@
 import type { Millis, TabId, Transport, TransportListener, Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import type { Joined, KeepRequest, KeepStatus, SignalingRefusal } from '../signaling.ts'
-import { Crowd, CROWD_RULES } from './topology.ts'
+import { Topology, CROWD_RULES } from './topology.ts'
 import { MeshFaults } from './fault-switch.ts'
 import type { MeshOptions, PairEvent, PairOwner, PairState, Reach } from './options.ts'
-import { Pair, worstReach } from './peer.ts'
+import { MeshPeer, worstReach } from './peer.ts'
 import { isKeeper } from './tab-id.ts'
-import type { Introducer, Way } from './types.ts'
-import { Ways } from './relay-router.ts'
+import type { SignalingClient, PeerPath } from './types.ts'
+import { RelayRouter } from './relay-router.ts'
 
 export type LinkState = PairState | 'gone' | 'refused'
 
@@ -20,15 +20,15 @@ const PAIRS_MAX = 2 * LIMITS.roomTabs
 export class Mesh implements Transport {
   readonly #options: MeshOptions
   readonly #owner: PairOwner
-  readonly #pairs = new Map<TabId, Pair>()
+  readonly #pairs = new Map<TabId, MeshPeer>()
   readonly #closed = new ClosedTabs()
   readonly #counts = new Map<string, number>()
   readonly #faults = new MeshFaults()
-  readonly #crowd: Crowd
+  readonly #crowd: Topology
   #hello: Uint8Array | null = null
   #listener: TransportListener | null = null
-  readonly #ways: Ways
-  #introducer: Introducer | null = null
+  readonly #ways: RelayRouter
+  #introducer: SignalingClient | null = null
   /** What the signaling server said when this tab joined. */
   joined: Joined = { tabs: [], ice: [] }
   /** Whether the signaling server keeps the list. It says so at each join, and when that changes. */
@@ -42,7 +42,7 @@ export class Mesh implements Transport {
 
   constructor(options: MeshOptions) {
     this.#options = options
-    this.#crowd = new Crowd(options.crowd ?? CROWD_RULES, this.#pairs)
+    this.#crowd = new Topology(options.crowd ?? CROWD_RULES, this.#pairs)
     this.#owner = {
       tab: options.tab,
       openChannel: options.openChannel,
@@ -65,11 +65,11 @@ export class Mesh implements Transport {
       moved: (bytes) => this.#ways.moved(bytes),
       count: (what) => this.#count(what),
       tell: (tab, event) => this.#tell(tab, event),
-      replan: () => this.#alarm.plan(),
+      reschedule: () => this.#alarm.plan(),
     }
     const dueAt = (): Millis => Math.min(this.#ways.dueAt, this.#crowd.dueAt, ...[...this.#pairs.values()].map((pair) => pair.dueAt))
     this.#alarm = new Alarm(options.clock, dueAt, (now, isLate) => this.#pass(now, isLate))
-    this.#ways = new Ways({
+    this.#ways = new RelayRouter({
       ...this.#owner,
       linked: () => this.#crowd.linked(),
       line: (tab) => this.#pairs.get(tab)?.direct ?? null,
@@ -95,7 +95,7 @@ export class Mesh implements Transport {
     return [...[...this.#pairs.values()].map(({ tab, state }) => ({ tab, state })), ...this.#closed.all]
   }
 
-  /** See `Introducer`. */
+  /** See `SignalingClient`. */
   async keep(request: KeepRequest): Promise<SignalingRefusal | null> {
     const refusal = await (this.#introducer?.keep?.(request) ?? 'no-keeper')
     // An older server sends no status but its answer.
@@ -103,7 +103,7 @@ export class Mesh implements Transport {
     return refusal
   }
 
-  wayTo(tab: TabId): Way {
+  wayTo(tab: TabId): PeerPath {
     return this.#pairs.get(tab)?.way ?? 'straight'
   }
 
@@ -157,7 +157,7 @@ export class Mesh implements Transport {
   }
 
   heal(): void {
-    for (const tab of this.#faults.heal(this.#options.clock.now())) this.#pairs.get(tab)?.hurry()
+    for (const tab of this.#faults.heal(this.#options.clock.now())) this.#pairs.get(tab)?.retryNow()
     this.#alarm.plan()
   }
 
@@ -170,9 +170,9 @@ export class Mesh implements Transport {
   }
 
   /** The network or the page is back, so try everything that is waiting. */
-  hurry(): void {
-    this.#introducer?.hurry()
-    for (const pair of this.#pairs.values()) pair.hurry()
+  retryNow(): void {
+    this.#introducer?.retryNow()
+    for (const pair of this.#pairs.values()) pair.retryNow()
     this.#alarm.plan()
   }
 
@@ -239,11 +239,11 @@ export class Mesh implements Transport {
   }
 
   /** Null for this tab itself, for tabs that never get a link again, and if there are too many tabs. */
-  #pairOf(tab: TabId): Pair | null {
+  #pairOf(tab: TabId): MeshPeer | null {
     const known = this.#pairs.get(tab)
     if (known !== undefined) return known
     if (tab === this.#options.tab || this.#closed.has(tab) || this.#isClosed || this.#pairs.size >= PAIRS_MAX) return null
-    const pair = new Pair(tab, this.#owner)
+    const pair = new MeshPeer(tab, this.#owner)
     this.#pairs.set(tab, pair)
     return pair
   }
@@ -372,7 +372,7 @@ class ClosedTabs {
 const NO_MESSAGE = new Uint8Array(0)
 
 /** Ends and removes all pairs, in the order of `frames`. */
-function sayLastWords(pairs: Map<TabId, Pair>, frames: Parameters<Transport['farewell']>[0]): void {
+function sayLastWords(pairs: Map<TabId, MeshPeer>, frames: Parameters<Transport['farewell']>[0]): void {
   const last = new Map(frames.map(({ tab, message }) => [tab, message]))
   // First to tabs that others carry to, because those links close together with the direct ones.
   for (const isDirect of [false, true]) {

@@ -1,10 +1,10 @@
 /** The parts that a mesh is made of, what its pairs share, and the events that they report. */
 import type { Clock, Millis, TabId } from '../host/ports.ts'
 import type { IceServer } from '../signaling.ts'
-import type { Crowd, CrowdRules } from './topology.ts'
+import type { Topology, CrowdRules } from './topology.ts'
 import type { LineEvent } from './link.ts'
-import type { Ways } from './relay-router.ts'
-import type { Introduce, Near, NearEvents, OpenChannel } from './types.ts'
+import type { RelayRouter } from './relay-router.ts'
+import type { Introduce, LocalChannel, NearEvents, OpenChannel } from './types.ts'
 import type { Seal } from './encryption.ts'
 
 export interface MeshOptions {
@@ -13,7 +13,7 @@ export interface MeshOptions {
   readonly openChannel: OpenChannel
   readonly introduce: Introduce
   /** Null if the tabs of this browser cannot talk to each other. */
-  readonly openNear: ((events: NearEvents) => Near) | null
+  readonly openNear: ((events: NearEvents) => LocalChannel) | null
   /** This mesh runs in the signaling server, which delivers its signals at once and without a limit. */
   readonly isInServer?: boolean
   /** For pieces that other tabs carry. */
@@ -59,17 +59,17 @@ export interface PairOwner {
   ice(): readonly IceServer[]
   /** The signaling server is connected. */
   isIntroduced(): boolean
-  readonly crowd: Crowd
+  readonly crowd: Topology
   /** It is connected, and there are not too many attempts. */
   canStart(): boolean
   nextEpoch(): number
   signal(to: TabId, bytes: Uint8Array): void
   /** Indirect connections, for tabs without a direct link. */
-  ways(): Ways
+  ways(): RelayRouter
   /** This many bytes were sent or received, without those carried for others. */
   moved(bytes: number): void
   count(what: string): void
   tell(tab: TabId, event: PairEvent): void
   /** Something may be due earlier than before. */
-  replan(): void
+  reschedule(): void
 }

@@ -3,8 +3,8 @@
  * has direct links to, so frames never leave the room or travel in circles.
  */
 import type { Millis, TabId } from '../host/ports.ts'
-import type { Carry } from './frames.ts'
-import type { Line } from './link.ts'
+import type { RelayFrame } from './frames.ts'
+import type { PeerLink } from './link.ts'
 import type { Seal } from './encryption.ts'
 
 export interface CarriersOwner {
@@ -13,7 +13,7 @@ export interface CarriersOwner {
   /** Tabs with a direct link that is up. */
   linked(): readonly TabId[]
   /** The direct link to that tab. Null if it is not up. */
-  line(tab: TabId): Line | null
+  line(tab: TabId): PeerLink | null
   /** Encrypts and authenticates pieces between the two ends. */
   readonly seal: Seal
   count(what: string): void
@@ -30,7 +30,7 @@ const SPARE_PER_SECOND = 256 * 1024
 const ALLOWANCE_MAX = 1024 * 1024
 const NOTHING = new Uint8Array(0)
 
-export class Carriers {
+export class PeerRelay {
   readonly #owner: CarriersOwner
   readonly #carriers = new Map<TabId, TabId>()
   #allowance = ALLOWANCE_MAX
@@ -78,7 +78,7 @@ export class Carriers {
     this.#allowance = Math.min(ALLOWANCE_MAX, this.#allowance + bytes)
   }
 
-  hear(from: TabId, { step, tab, piece }: Carry): void {
+  hear(from: TabId, { step, tab, piece }: RelayFrame): void {
     switch (step) {
       case 'ask':
         return void this.#say(from, this.#owner.line(tab) === null ? 'cannot' : 'can', tab)
@@ -120,7 +120,7 @@ export class Carriers {
     this.#owner.count(this.#say(to, 'from', from, piece) ? 'carried' : 'dropped:carried')
   }
 
-  #say(to: TabId, step: Carry['step'], tab: TabId, piece: Uint8Array = NOTHING): boolean {
+  #say(to: TabId, step: RelayFrame['step'], tab: TabId, piece: Uint8Array = NOTHING): boolean {
     return this.#owner.line(to)?.carry({ type: 'carry', step, tab, piece }) ?? false
   }
 }

@@ -3,12 +3,12 @@
  * is up. A change between the two looks like a link that went down and came up again.
  */
 import type { Millis, TabId } from '../host/ports.ts'
-import { Detour } from './relayed-connection.ts'
-import { Direct } from './direct-connection.ts'
-import type { LastFrame, Line, LineEvent } from './link.ts'
+import { RelayedConnection } from './relayed-connection.ts'
+import { DirectConnection } from './direct-connection.ts'
+import type { LastFrame, PeerLink, LineEvent } from './link.ts'
 import type { PairEvent, PairOwner, PairState, Reach } from './options.ts'
 import { detourSilence } from './link-timeouts.ts'
-import type { Way } from './types.ts'
+import type { PeerPath } from './types.ts'
 
 /** A page that is there is linked sooner, even where each way takes a second. */
 const APART_AFTER: Millis = 8_000
@@ -26,16 +26,16 @@ const ALONE_AFTER_EACH: Millis = 500
 const FEW = 4
 
 /** The worst state of several pairs. */
-export function worstReach(pairs: Iterable<Pair>, now: Millis): Reach {
+export function worstReach(pairs: Iterable<MeshPeer>, now: Millis): Reach {
   const all = [...pairs].map((pair) => pair.reach(now))
   return all.includes('apart') ? 'apart' : all.includes('trying') ? 'trying' : 'linked'
 }
 
-export class Pair {
+export class MeshPeer {
   readonly tab: TabId
   readonly #owner: PairOwner
-  readonly #direct: Direct
-  readonly #detour: Detour
+  readonly #direct: DirectConnection
+  readonly #detour: RelayedConnection
   readonly #isServed: boolean
   #isClosed = false
   /** From 0 to 1: how early among the pairs of a large room this one looks for a detour. */
@@ -46,20 +46,20 @@ export class Pair {
     this.#owner = owner
     const isServed = owner.isServed(tab)
     this.#isServed = isServed
-    this.#direct = new Direct(tab, {
+    this.#direct = new DirectConnection(tab, {
       ...owner,
       canStart: () => !isServed && owner.canStart(),
       isCut: () => owner.isCut(tab) || owner.isParted(tab),
       tell: (_, event) => this.#heardDirect(event),
     })
-    this.#detour = new Detour({
+    this.#detour = new RelayedConnection({
       now: () => owner.now(),
       hello: () => owner.hello(),
       isCut: () => owner.isCut(tab),
       // Nobody else could have sealed a piece.
       isProven: true,
       admits: () => false,
-      replan: () => owner.replan(),
+      reschedule: () => owner.reschedule(),
       count: (what) => owner.count(what),
       moved: (bytes) => owner.moved(bytes),
       tell: (event) => this.#heardDetour(event),
@@ -89,17 +89,17 @@ export class Pair {
   }
 
   /** The direct link while it is up. Only this one carries for others. */
-  get direct(): Line | null {
+  get direct(): PeerLink | null {
     return this.#direct.line
   }
 
   /** The line in use, if messages can be sent. */
-  get line(): Line | null {
+  get line(): PeerLink | null {
     const detour = this.#detour.line
     return this.#direct.line ?? (detour?.isUp === true ? detour : null)
   }
 
-  get way(): Way {
+  get way(): PeerPath {
     const isDetour = this.direct === null && !this.#isServed && this.#owner.crowd.wants(this.tab)
     return (isDetour ? this.#owner.ways().to(this.tab) : null) ?? 'straight'
   }
@@ -138,9 +138,9 @@ export class Pair {
   }
 
   /** Conditions have improved, so do not wait for the next attempt. */
-  hurry(): void {
-    this.#direct.hurry()
-    this.#detour.hurry()
+  retryNow(): void {
+    this.#direct.retryNow()
+    this.#detour.retryNow()
   }
 
   /** A signal arrived. Older builds offer a direct link to a keeper, too. */
@@ -151,21 +151,21 @@ export class Pair {
   /** A carrier was found. */
   found(): void {
     if (this.#owner.now() >= this.#detourFrom) this.#detour.begin()
-    this.#owner.replan()
+    this.#owner.reschedule()
   }
 
   /** There is no carrier any more. What it was given last may be lost. */
   lost(): void {
     this.#detour.line?.announceAgain()
-    this.#detour.hurry()
-    this.#owner.replan()
+    this.#detour.retryNow()
+    this.#owner.reschedule()
   }
 
   /** A piece arrived over a carrier. If the direct link is up, the other side does not know that yet. */
   arrived(piece: Uint8Array): void {
     if (this.direct !== null || this.#isClosed) return
     this.#detour.receive(piece)
-    this.#owner.replan()
+    this.#owner.reschedule()
   }
 
   /** Sends the last frame on every open channel, whether or not anybody answers there. */
@@ -206,7 +206,7 @@ export class Pair {
       this.#detour.destroy()
       if (wasUp) this.#tell({ type: 'down' })
     }
-    if (event.type === 'down') this.#detour.hurry()
+    if (event.type === 'down') this.#detour.retryNow()
     if (event.type === 'down') this.#owner.ways().down(this.tab)
     if (event.type === 'gone' || event.type === 'refused') this.#end()
     this.#tell(event)
@@ -224,7 +224,7 @@ export class Pair {
       case 'refused':
         return this.#over(event)
       case 'up':
-        this.#detour.hurry()
+        this.#detour.retryNow()
         return this.#tell(event)
       case 'down':
       case 'hello':

@@ -1,25 +1,25 @@
 /** Indirect connections to tabs without a direct link, the best first: within this browser, over another tab, over the signaling server. */
 import type { Millis, TabId } from '../host/ports.ts'
-import type { Carry } from './frames.ts'
-import { Carriers, type CarriersOwner } from './peer-relay.ts'
-import type { Crowd } from './topology.ts'
-import { framesIn, ServerWay } from './server-relay.ts'
-import type { Near, NearEvents, Way } from './types.ts'
+import type { RelayFrame } from './frames.ts'
+import { PeerRelay, type CarriersOwner } from './peer-relay.ts'
+import type { Topology } from './topology.ts'
+import { framesIn, ServerRelay } from './server-relay.ts'
+import type { LocalChannel, NearEvents, PeerPath } from './types.ts'
 
 export interface WaysOwner extends CarriersOwner {
   /** Null if the browser does not support it. */
-  readonly openNear: ((events: NearEvents) => Near) | null
+  readonly openNear: ((events: NearEvents) => LocalChannel) | null
   /** The tab is in this browser, even if the signaling server does not know it. */
   present(tab: TabId): void
   /** The signaling server is connected. */
   isIntroduced(): boolean
   /** See PairOwner. */
   isServed(tab: TabId): boolean
-  readonly crowd: Crowd
+  readonly crowd: Topology
   readonly isInServer: boolean
   signal(to: TabId, bytes: Uint8Array): void
   /** Something may be due earlier than before. */
-  replan(): void
+  reschedule(): void
 }
 
 /** The server is the last resort, so other tabs are asked this often before. In a large room a link to somebody who votes may take longer. */
@@ -28,19 +28,19 @@ const ASKED_BEFORE_LOOSE = 12
 /** How many tabs are asked at a time. In a small room that is all. In a large one, whoever votes can carry. */
 const ASKED = 4
 
-export class Ways {
+export class RelayRouter {
   readonly #owner: WaysOwner
-  readonly #carriers: Carriers
-  #near: Near | null = null
+  readonly #carriers: PeerRelay
+  #near: LocalChannel | null = null
   readonly #neighbours = new Set<TabId>()
-  readonly #server: ServerWay
+  readonly #server: ServerRelay
   /** How often other tabs were asked without success, for each tab. */
   readonly #asked = new Map<TabId, number>()
 
   constructor(owner: WaysOwner) {
     this.#owner = owner
-    this.#carriers = new Carriers(owner)
-    this.#server = new ServerWay(owner)
+    this.#carriers = new PeerRelay(owner)
+    this.#server = new ServerRelay(owner)
   }
 
   /** Starts to look for tabs of this browser. */
@@ -50,7 +50,7 @@ export class Ways {
   }
 
   /** Null if no way is known. */
-  to(tab: TabId): Way | null {
+  to(tab: TabId): PeerPath | null {
     if (this.#owner.isServed(tab)) return this.#owner.isIntroduced() ? 'server' : null
     if (this.#neighbours.has(tab) && this.#isNearUsed(tab)) return 'near'
     const over = this.#carriers.to(tab)
@@ -113,7 +113,7 @@ export class Ways {
     if (this.#owner.crowd.isLoose(tab)) this.#carriers.withdraw(tab)
   }
 
-  hear(from: TabId, carry: Carry): void {
+  hear(from: TabId, carry: RelayFrame): void {
     this.#carriers.hear(from, carry)
   }
 
@@ -140,7 +140,7 @@ export class Ways {
 
   #byServer(tab: TabId, frame: Uint8Array): boolean {
     const isTaken = this.#server.send(tab, frame)
-    this.#owner.replan()
+    this.#owner.reschedule()
     return isTaken
   }
 

@@ -3,7 +3,7 @@
  * found or the other side sends a greeting, and is given up if nobody answers.
  */
 import type { Millis } from '../host/ports.ts'
-import { Line, type LineOwner } from './link.ts'
+import { PeerLink, type LineOwner } from './link.ts'
 import type { Channel, ChannelEvents, Capacity } from './types.ts'
 
 export interface DetourOwner extends LineOwner, LongWayOwner {
@@ -21,9 +21,9 @@ const SEEK_EVERY = { first: 250, max: 5_000 } as const
 /** After this many silent periods, nobody is there. */
 const PATIENCE = 3
 
-export class Detour {
+export class RelayedConnection {
   readonly #owner: DetourOwner
-  #open: { readonly line: Line; readonly way: LongWay } | null = null
+  #open: { readonly line: PeerLink; readonly way: RelayChannel } | null = null
   #retryAt: Millis
   #tries = 0
 
@@ -33,7 +33,7 @@ export class Detour {
   }
 
   /** Null without a carrier. The line may still be greeting. */
-  get line(): Line | null {
+  get line(): PeerLink | null {
     return this.#open?.line ?? null
   }
 
@@ -63,8 +63,8 @@ export class Detour {
   /** There is a carrier, or the other side has sent a greeting. */
   begin(): void {
     if (this.#open !== null) return
-    let way: LongWay | null = null
-    const line = new Line(this.#owner, (events) => (way = new LongWay(this.#owner, events)))
+    let way: RelayChannel | null = null
+    const line = new PeerLink(this.#owner, (events) => (way = new RelayChannel(this.#owner, events)))
     this.#open = { line, way: way! }
     this.#open.way.open()
   }
@@ -75,7 +75,7 @@ export class Detour {
   }
 
   /** A link or a carrier was lost, or the network may be back. Look for another one at once. */
-  hurry(): void {
+  retryNow(): void {
     this.#retryAt = this.#owner.now()
     this.#tries = 0
   }
@@ -90,7 +90,7 @@ export class Detour {
     this.#tries += 1
   }
 
-  #endOf(line: Line): Millis {
+  #endOf(line: PeerLink): Millis {
     return line.isUp ? Infinity : line.since! + PATIENCE * this.#owner.silence()
   }
 }
@@ -123,7 +123,7 @@ const PACES = {
 const LOOSE_HELLO_PAUSE: Millis = 2_000
 const QUEUE_BYTES = 256 * 1024
 
-export class LongWay implements Channel {
+export class RelayChannel implements Channel {
   readonly #owner: LongWayOwner
   readonly #events: Omit<ChannelEvents, 'signal'>
   /** How many bytes counted as under way at that time. */

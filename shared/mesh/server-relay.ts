@@ -25,7 +25,7 @@ interface ServerWayOwner {
   readonly isInServer: boolean
 }
 
-export class ServerWay {
+export class ServerRelay {
   readonly #owner: ServerWayOwner
   readonly #waiting = new Map<TabId, Uint8Array[]>()
   #nextAt: Millis = -Infinity

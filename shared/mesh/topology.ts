@@ -32,7 +32,7 @@ const PAUSE: Millis = 2_000
 /** For each tab by which a room is larger than a small one. With this, a tab sends about as many pings in a room of any size. */
 const SLACK_FOR_EACH: Millis = 750
 
-export class Crowd {
+export class Topology {
   readonly #rules: CrowdRules
   /** With all other tabs, in the order in which they came into the room. */
   readonly #pairs: ReadonlyMap<TabId, Counted>

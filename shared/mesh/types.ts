@@ -54,11 +54,11 @@ export const DRAINED_BYTES = 32 * 1024
 export type OpenChannel = (options: { readonly initiator: boolean; readonly ice: readonly IceServer[] }, events: ChannelEvents) => Channel
 
 /** The connection to the signaling server. It reconnects by itself. */
-export interface Introducer {
+export interface SignalingClient {
   /** Lost while there is no connection. */
   signal(to: TabId, bytes: Uint8Array): void
   /** The network may be back, so try now. */
-  hurry(): void
+  retryNow(): void
   /** Asks the signaling server to keep the list, or to forget it. Resolves with why it did not, or null. A keeper never asks. */
   keep?(request: KeepRequest): Promise<SignalingRefusal | null>
   close(): void
@@ -79,10 +79,10 @@ export interface IntroducerEvents {
 }
 
 /** How frames reach another tab. `near`: within this browser. */
-export type Way = 'straight' | 'near' | { readonly over: TabId } | 'server'
+export type PeerPath = 'straight' | 'near' | { readonly over: TabId } | 'server'
 
 /** The connection to the other tabs of this browser. */
-export interface Near {
+export interface LocalChannel {
   /** Asks whether that tab is there. Null asks all. */
   call(to: TabId | null): void
   send(to: TabId, piece: Uint8Array): void
@@ -94,4 +94,4 @@ export interface NearEvents {
   arrived(from: TabId, piece: Uint8Array): void
 }
 
-export type Introduce = (events: IntroducerEvents) => Introducer
+export type Introduce = (events: IntroducerEvents) => SignalingClient

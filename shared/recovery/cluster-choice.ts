@@ -49,7 +49,7 @@ interface Attempt {
   readonly tabs: ReadonlySet<TabId>
 }
 
-export class LedClusters {
+export class ClustersWithLeader {
   /** Since when each has been reported. */
   #since: ReadonlyMap<ClusterId, Millis> = new Map()
   readonly #inVain = new Map<ClusterId, Attempt>()
@@ -84,7 +84,7 @@ export class LedClusters {
 /** The longest pause between two looks, at rest. After a longer one, the tab was frozen or the computer slept, and could hear nobody. */
 const PAUSE_MS: Millis = 5_000
 
-export class Unled {
+export class LeaderlessTimer {
   #lasts: Millis = 0
   #lookedAt: Millis = 0
   /** The value of `lasts` when the tab last tried to leave this cluster. */

@@ -14,18 +14,18 @@ import type { Index } from '../raft/types.ts'
 import { isMember, isVoter } from '../raft/quorum.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import { clusterLeft, replicaLeft } from './previous-cluster.ts'
-import { LedClusters, ledPeers, Unled, UNLED_MS, whereTo, canBegin, hasCopy, holderOf } from './cluster-choice.ts'
+import { ClustersWithLeader, ledPeers, LeaderlessTimer, UNLED_MS, whereTo, canBegin, hasCopy, holderOf } from './cluster-choice.ts'
 import { foundNext } from './new-cluster.ts'
 import { logOf } from '../supervisor/stored-log.ts'
-import type { Kind } from './strategy.ts'
-import type { Lack } from '../supervisor/storage-errors.ts'
-import { Life } from '../supervisor/supervisor.ts'
-import { Links } from '../supervisor/switchable-transport.ts'
+import type { RecoveryStrategy } from './strategy.ts'
+import type { StorageError } from '../supervisor/storage-errors.ts'
+import { NodeSupervisor } from '../supervisor/supervisor.ts'
+import { SwitchableTransport } from '../supervisor/switchable-transport.ts'
 import { latest } from '../supervisor/node-state.ts'
-import { OldCopies, type LeftLog } from './reconciler.ts'
-import type { Content, LifeOptions, Phase } from '../supervisor/options.ts'
+import { Reconciler, type LeftLog } from './reconciler.ts'
+import type { ReplicaSetup, SupervisorOptions, Phase } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
-import { Moving } from './cluster-switch.ts'
+import { ClusterSwitch } from './cluster-switch.ts'
 import { storedNodes } from './node-records.ts'
 import type { PeerTab } from '../host/routes.ts'
 
@@ -37,7 +37,7 @@ const ASKED_MS: Millis = 10_000
 /** A checksum that differs again within this time points to a bug in the state machine, which reconciling would repeat for ever. */
 const MISMATCH_MS: Millis = 600_000
 
-export interface LivesWatch {
+export interface ClusterClientEvents {
   /** Something may have changed. */
   readonly changed: () => void
   /**
@@ -49,34 +49,34 @@ export interface LivesWatch {
   readonly stored?: ((records: readonly NodeRecord[]) => void) | undefined
 }
 
-export class Lives<R, M extends HostedReplica<R>> {
-  readonly #options: LifeOptions
-  readonly #kind: Kind<R, M>
-  readonly #watch: LivesWatch
-  readonly #moving: Moving<R, M>
-  #life!: Life<R, M>
-  #copies!: OldCopies<R, M>
+export class ClusterClient<R, M extends HostedReplica<R>> {
+  readonly #options: SupervisorOptions
+  readonly #kind: RecoveryStrategy<R, M>
+  readonly #watch: ClusterClientEvents
+  readonly #moving: ClusterSwitch<R, M>
+  #supervisor!: NodeSupervisor<R, M>
+  #copies!: Reconciler<R, M>
   #epoch = 0
   /** As the other tabs know it. */
   #level = 0
   /** A new cluster is being stored here, or the tab looks for a copy to which it can go back. */
   #isBusy = false
   #hasLeft = false
-  readonly #unled = new Unled()
-  readonly #led = new LedClusters()
+  readonly #unled = new LeaderlessTimer()
+  readonly #led = new ClustersWithLeader()
   /** A person decided here, and that tab has the copy with which to go on. */
   #asked: { readonly tab: TabId; readonly at: Millis } | null = null
   #cancelTick: (() => void) | null = null
   #mismatchAt: Millis = -Infinity
 
   /** Call `begin` before anything else. */
-  constructor(options: LifeOptions, kind: Kind<R, M>, watch: LivesWatch) {
+  constructor(options: SupervisorOptions, kind: RecoveryStrategy<R, M>, watch: ClusterClientEvents) {
     const canReconcile = options.replication.levels.max >= UNION_LEVEL
     const recovery = canReconcile ? { emptyReplica: () => kind.empty(), mayReconcile: () => this.#mayReconcile() } : undefined
-    this.#options = { ...options, transport: new Links(options.transport), asks: () => this.#asked?.tab, recovery }
+    this.#options = { ...options, transport: new SwitchableTransport(options.transport), asks: () => this.#asked?.tab, recovery }
     this.#kind = kind
     this.#watch = watch
-    this.#moving = new Moving(() => {
+    this.#moving = new ClusterSwitch(() => {
       watch.moved?.(this.replica.lastApplied)
       watch.changed()
     })
@@ -88,7 +88,7 @@ export class Lives<R, M extends HostedReplica<R>> {
     this.#epoch = epoch
     this.#watch.stored?.(stored)
     const given = this.#optionsFor(cluster)
-    this.#enter(given, await Life.open(given, this.#content(), this.#watch.changed))
+    this.#enter(given, await NodeSupervisor.open(given, this.#content(), this.#watch.changed))
     await this.#resume(cluster)
     this.#tick()
     return this
@@ -97,14 +97,14 @@ export class Lives<R, M extends HostedReplica<R>> {
   /** The page was closed while it was moving to this cluster. Its old copy is shown until everything from it has arrived. */
   async #resume(cluster: ClusterId | undefined): Promise<void> {
     if (cluster === undefined) return
-    const here = { replica: this.#life.replica, isEmpty: !hasCopy(this.host) }
+    const here = { replica: this.#supervisor.replica, isEmpty: !hasCopy(this.host) }
     const replica = await replicaLeft(this.#options, this.#kind, cluster, this.#copies, here).catch(() => null)
-    if (replica !== null) this.#moving.begin(replica, this.#life, this.#copies)
+    if (replica !== null) this.#moving.begin(replica, this.#supervisor, this.#copies)
   }
 
   /** The replica that people see. While the tab moves to another cluster, this is the old copy, until everything from it has arrived. */
   get replica(): M {
-    return this.#moving.left ?? this.#life.replica
+    return this.#moving.left ?? this.#supervisor.replica
   }
 
   /** The tab is moving to another cluster. `host` does not belong to the shown list yet. */
@@ -113,7 +113,7 @@ export class Lives<R, M extends HostedReplica<R>> {
   }
 
   get proposals(): Proposals<R> {
-    return this.#life.proposals
+    return this.#supervisor.proposals
   }
 
   /** False while this browser may have something of another cluster that the list does not have yet. */
@@ -122,41 +122,41 @@ export class Lives<R, M extends HostedReplica<R>> {
   }
 
   get host(): Host {
-    return this.#life.host
+    return this.#supervisor.host
   }
 
   get status(): Status {
-    return this.#life.status
+    return this.#supervisor.status
   }
 
   get phase(): Phase {
-    return this.#life.phase
+    return this.#supervisor.phase
   }
 
   get hadStored(): boolean {
-    return this.#life.hadStored
+    return this.#supervisor.hadStored
   }
 
-  get lack(): Lack | null {
-    return this.#life.lack
+  get lack(): StorageError | null {
+    return this.#supervisor.lack
   }
 
   submit(bytes: Uint8Array): Promise<R> {
-    return this.#life.submit(bytes)
+    return this.#supervisor.submit(bytes)
   }
 
-  /** See `Life.give`. */
-  give(bytes: Uint8Array): Submitted<R> | null {
-    return this.#life.give(bytes)
+  /** See `NodeSupervisor.enqueue`. */
+  enqueue(bytes: Uint8Array): Submitted<R> | null {
+    return this.#supervisor.enqueue(bytes)
   }
 
   /** Waits for the first answer of the cluster in which the tab is then. */
-  ask<T>(look: (life: Life<R, M>) => Promise<T>): Promise<T> {
-    return this.#moving.read(this.#life, look)
+  ask<T>(look: (supervisor: NodeSupervisor<R, M>) => Promise<T>): Promise<T> {
+    return this.#moving.read(this.#supervisor, look)
   }
 
   suspended(): void {
-    this.#life.suspended()
+    this.#supervisor.suspended()
   }
 
   /** Called inside pagehide. */
@@ -164,11 +164,11 @@ export class Lives<R, M extends HostedReplica<R>> {
     this.#hasLeft = true
     this.#cancelTick?.()
     this.#copies.leave()
-    this.#life.leave()
+    this.#supervisor.leave()
   }
 
   /** True if neither this tab nor a connected one has a leader, and one of them has a copy with which to go on. */
-  get canGoOn(): boolean {
+  get canForceNewCluster(): boolean {
     return this.#canFound || this.#holder !== null
   }
 
@@ -176,21 +176,21 @@ export class Lives<R, M extends HostedReplica<R>> {
    * A person decided to go on without the missing devices. Returns false if there is no need, or if this browser could not store the new
    * cluster.
    */
-  async goOn(): Promise<boolean> {
+  async forceNewCluster(): Promise<boolean> {
     const holder = this.#holder
     if (holder !== null) {
       this.#asked = { tab: holder, at: this.#options.clock.now() }
       this.host.announce()
       return true
     }
-    return this.#canFound && this.#found()
+    return this.#canFound && this.#createCluster()
   }
 
-  async #found(): Promise<boolean> {
+  async #createCluster(): Promise<boolean> {
     this.#isBusy = true
     const cluster = await foundNext(this.#options, () => this.#kind.empty(), this.host, this.#epoch + 1)
     this.#isBusy = false
-    if (cluster !== null) this.#move(cluster)
+    if (cluster !== null) this.#switchTo(cluster)
     return cluster !== null
   }
 
@@ -214,26 +214,27 @@ export class Lives<R, M extends HostedReplica<R>> {
     if (this.#hasLeft) return
     this.#cancelTick = clock.wake(clock.now() + (this.host.resting.isResting ? REST_TICK_MS : TICK_MS), () => this.#tick())
     if (this.#isBusy || this.phase.at === 'stopped' || this.#options.replication.levels.max < UNION_LEVEL) return
-    this.#look(clock.now())
-    void this.#copies.look()
+    this.#chooseCluster(clock.now())
+    void this.#copies.tick()
   }
 
   /** Decides whether the tab stays in its cluster, founds another, moves to one that has a leader, or goes back. */
-  #look(now: Millis): void {
+  #chooseCluster(now: Millis): void {
     const { main, cluster, hosted } = this.host
     // G10: it goes on with its log, and then the two clusters unite.
-    if (hosted.some(({ isContradicted }) => isContradicted)) return void this.#found()
+    if (hosted.some(({ isContradicted }) => isContradicted)) return void this.#createCluster()
     this.#announceLevel()
     refuseOlder(this.host, now)
     const led = this.#led.look(ledPeers(this.host), now)
     this.#unled.look(isLed(main), now)
     const unledFor = this.#unled.lasts
     if (this.#asked !== null && (unledFor === 0 || now - this.#asked.at >= ASKED_MS)) this.#asked = null
-    if (this.#isAskedToFound) return void this.goOn()
+    if (this.#isAskedToFound) return void this.forceNewCluster()
     const next = whereTo({ cluster, unledFor, isAdmitted: main !== null && isMember(configurationOf(main), main.id) }, led)
-    if (next !== null) return this.#move(next)
+    if (next !== null) return this.#switchTo(next)
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)
-    if (this.#unled.isAttemptDue && !isVoting && !this.#led.isFresh(cluster, now) && this.#options.locks !== null) void this.#goBack()
+    if (this.#unled.isAttemptDue && !isVoting && !this.#led.isFresh(cluster, now) && this.#options.locks !== null)
+      void this.#returnToPrevious()
   }
 
   #mayReconcile(): boolean {
@@ -243,7 +244,7 @@ export class Lives<R, M extends HostedReplica<R>> {
   }
 
   #announceLevel(): void {
-    const { level } = this.#life.replica
+    const { level } = this.#supervisor.replica
     if (level !== this.#level) this.host.announce()
     this.#level = level
   }
@@ -254,7 +255,7 @@ export class Lives<R, M extends HostedReplica<R>> {
   }
 
   /** The leader of this cluster disappeared before this tab could vote in it. */
-  async #goBack(): Promise<void> {
+  async #returnToPrevious(): Promise<void> {
     const here = this.host.cluster
     this.#isBusy = true
     const to = await clusterLeft(this.#options, this.host, this.#copies)
@@ -262,12 +263,12 @@ export class Lives<R, M extends HostedReplica<R>> {
     this.#unled.attempted()
     if (to === null || this.#hasLeft || isLed(this.host.main)) return
     if (here !== null) this.#led.leftInVain(here, this.host.routes.peers, this.#options.clock.now())
-    this.#move(to)
+    this.#switchTo(to)
   }
 
-  #move(cluster: ClusterId): void {
+  #switchTo(cluster: ClusterId): void {
     if (this.#hasLeft) return
-    const before = this.#life
+    const before = this.#supervisor
     this.#copies.leave()
     this.#epoch++
     this.#unled.begin()
@@ -276,23 +277,23 @@ export class Lives<R, M extends HostedReplica<R>> {
     const hosted = nodes.map((node) => [node.id, { ...logOf(node), incarnation: routes.startedAs(node.id) }] as const)
     const left = new Map([...this.#copies.ofGuest, ...hosted])
     this.#watch.moved?.(0)
-    this.#enter(options, Life.follow(before, options, this.#content(), this.#watch.changed), left)
-    this.#moving.begin(before.replica, this.#life, this.#copies)
+    this.#enter(options, NodeSupervisor.follow(before, options, this.#content(), this.#watch.changed), left)
+    this.#moving.begin(before.replica, this.#supervisor, this.#copies)
     this.#watch.changed()
   }
 
-  #optionsFor(cluster: ClusterId | undefined): LifeOptions {
+  #optionsFor(cluster: ClusterId | undefined): SupervisorOptions {
     const isAware = this.#options.replication.levels.max >= UNION_LEVEL
     return { ...this.#options, cluster, epoch: isAware ? this.#epoch : undefined }
   }
 
   /** `left`: the nodes that this tab hosted until now. */
-  #enter(options: LifeOptions, life: Life<R, M>, left: ReadonlyMap<NodeId, LeftLog> = new Map()): void {
-    this.#life = life
-    this.#copies = new OldCopies(options, life, this.#kind, left, (stored) => this.#watch.stored?.(stored))
+  #enter(options: SupervisorOptions, supervisor: NodeSupervisor<R, M>, left: ReadonlyMap<NodeId, LeftLog> = new Map()): void {
+    this.#supervisor = supervisor
+    this.#copies = new Reconciler(options, supervisor, this.#kind, left, (stored) => this.#watch.stored?.(stored))
   }
 
-  #content(): Content<R, M> {
+  #content(): ReplicaSetup<R, M> {
     const content = this.#kind.content(this.#moving)
     return { ...content, settled: (command, result) => this.#copies?.settled(command) || content.settled?.(command, result) }
   }

@@ -1,12 +1,12 @@
 /** What people see while their tab moves to another cluster: their old copy, until everything from it has arrived. */
 import type { HostedReplica } from '../host/hosted-replica.ts'
-import type { Life } from '../supervisor/supervisor.ts'
+import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import type { Unreported } from './strategy.ts'
 
-export class Moving<R, M extends HostedReplica<R>> implements Unreported {
+export class ClusterSwitch<R, M extends HostedReplica<R>> implements Unreported {
   readonly #arrived: () => void
   #left: M | null = null
-  #to: Life<R, M> | null = null
+  #to: NodeSupervisor<R, M> | null = null
   /** Not everything that the other cluster agreed on before this tab came has been applied. */
   #isBehind = false
   /** Reads without an answer. Each asks the cluster in which the list is now. */
@@ -35,19 +35,19 @@ export class Moving<R, M extends HostedReplica<R>> implements Unreported {
    * `replica`: what people have seen until now. Commands under way are held back, because they may build on edits that the other cluster
    * does not have yet.
    */
-  begin(replica: M, to: Life<R, M>, copies: { areIn(): Promise<void> }): void {
+  begin(replica: M, to: NodeSupervisor<R, M>, copies: { whenReconciled(): Promise<void> }): void {
     this.#left ??= replica
     this.#to = to
     this.#isBehind = true
     to.proposals.hold(true)
     void to.host.reads.linearizable(() => {
       if (this.#to === to) this.#isBehind = false
-      return copies.areIn().then(() => this.#end(to))
+      return copies.whenReconciled().then(() => this.#end(to))
     })
   }
 
   /** Waits for the first answer of the cluster in which the tab is then. */
-  read<T>(shown: Life<R, M>, look: (life: Life<R, M>) => Promise<T>): Promise<T> {
+  read<T>(shown: NodeSupervisor<R, M>, look: (supervisor: NodeSupervisor<R, M>) => Promise<T>): Promise<T> {
     return new Promise((resolve) => {
       const ask = (): void => {
         void look(this.#to ?? shown).then((read) => this.#reads.delete(ask) && resolve(read))
@@ -57,7 +57,7 @@ export class Moving<R, M extends HostedReplica<R>> implements Unreported {
     })
   }
 
-  #end(to: Life<R, M>): void {
+  #end(to: NodeSupervisor<R, M>): void {
     if (this.#to !== to) return
     this.#left = null
     to.proposals.hold(false)

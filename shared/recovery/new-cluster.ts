@@ -9,16 +9,16 @@ import { compareLogs } from '../supervisor/adoption.ts'
 import { nodeLock } from '../supervisor/held-locks.ts'
 import { beginWith, storeFounder } from '../supervisor/create-node.ts'
 import { afterLog, logOf, readJournal, storedLog } from '../supervisor/stored-log.ts'
-import type { KeptLog } from '../supervisor/stored-log.ts'
+import type { StoredLog } from '../supervisor/stored-log.ts'
 import { nodesThatAre } from '../supervisor/node-state.ts'
-import type { LifeOptions } from '../supervisor/options.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 
 /** A state machine that has applied nothing. */
 type Empty = () => HostedReplica<unknown>
 
 /** The next cluster. Null if this browser could not store it. A guest never can: it joins the same cluster again, with a new node. */
-export async function foundNext(options: LifeOptions, empty: Empty, host: Host, epoch: number): Promise<ClusterId | null> {
+export async function foundNext(options: SupervisorOptions, empty: Empty, host: Host, epoch: number): Promise<ClusterId | null> {
   const newest = host.hosted.toSorted((a, b) => compareLogs(b.log, a.log))[0]
   if (options.locks === null) return host.cluster
   if (newest === undefined || host.cluster === null) return null
@@ -37,14 +37,14 @@ export async function foundNext(options: LifeOptions, empty: Empty, host: Host, 
  * from nodes that have received nothing, it goes on from them in a cluster of its own. Its id is greater, so this browser comes to the
  * others once it meets them. Returns true if it did.
  */
-export async function foundFromCopies(options: LifeOptions, empty: Empty, stored: readonly NodeRecord[]): Promise<boolean> {
+export async function foundFromCopies(options: SupervisorOptions, empty: Empty, stored: readonly NodeRecord[]): Promise<boolean> {
   const isHere = nodesThatAre(['usable'], stored).some(({ lastIndex }) => lastIndex > 0)
   if (options.replication.levels.max < UNION_LEVEL || isHere) return false
   for (const copy of nodesThatAre(['copied'], stored)) if (await foundFrom(options, empty, copy).catch(() => false)) return true
   return false
 }
 
-async function foundFrom(options: LifeOptions, empty: Empty, { node, epoch = 0 }: NodeRecord): Promise<boolean> {
+async function foundFrom(options: SupervisorOptions, empty: Empty, { node, epoch = 0 }: NodeRecord): Promise<boolean> {
   const { clock, disk, locks } = options
   const lock = await locks?.take(nodeLock(node), 0)
   if (!lock) return false
@@ -63,9 +63,9 @@ async function foundFrom(options: LifeOptions, empty: Empty, { node, epoch = 0 }
  * apply the log, or if the log is empty.
  */
 async function foundAfter(
-  options: LifeOptions,
+  options: SupervisorOptions,
   empty: Empty,
-  log: KeptLog,
+  log: StoredLog,
   place: { readonly cluster: ClusterId; readonly epoch: number },
 ): Promise<boolean> {
   const state = afterLog(empty(), log)

@@ -2,13 +2,13 @@
 import type { NodeId } from '../host/ports.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import { stateOf } from '../supervisor/node-state.ts'
-import type { LifeOptions } from '../supervisor/options.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord, Registry } from '../supervisor/ports.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
 import { foundFromCopies } from './new-cluster.ts'
 import { lastOf, readJournal } from '../supervisor/stored-log.ts'
 
-export async function storedNodes(options: LifeOptions, empty: () => HostedReplica<unknown>): Promise<readonly NodeRecord[]> {
+export async function storedNodes(options: SupervisorOptions, empty: () => HostedReplica<unknown>): Promise<readonly NodeRecord[]> {
   const { registry, room } = options
   const stored = await registry.nodes(room)
   const hasChanged = (await completeRestored(options, stored)) || (await foundFromCopies(options, empty, stored))
@@ -19,7 +19,7 @@ export async function storedNodes(options: LifeOptions, empty: () => HostedRepli
  * A registry that was restored knows neither the logs nor the clusters of its nodes, so an old copy could be opened instead of the newest.
  * The journals know both. Returns true if records were written.
  */
-async function completeRestored({ registry, disk }: LifeOptions, stored: readonly NodeRecord[]): Promise<boolean> {
+async function completeRestored({ registry, disk }: SupervisorOptions, stored: readonly NodeRecord[]): Promise<boolean> {
   const isRestored = stored.every((record) => stateOf(record, null) === 'unplaced' && record.lastIndex === 0)
   if (stored.length < 2 || !isRestored) return false
   const read = await Promise.all(stored.map(({ node }) => readJournal(disk, node)))

@@ -6,9 +6,9 @@ import { isVoter } from '../raft/quorum.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
 import { nodesThatAre } from '../supervisor/node-state.ts'
-import type { LifeOptions } from '../supervisor/options.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
 import { clusterOfHolder, hasCopy } from './cluster-choice.ts'
-import type { Kind } from './strategy.ts'
+import type { RecoveryStrategy } from './strategy.ts'
 import { afterLog, agreedLog, configurationIn, readJournal } from '../supervisor/stored-log.ts'
 
 interface Locking {
@@ -21,7 +21,7 @@ interface Locking {
  * a voter here and there is no leader, it returns to it. `isEmpty`: this tab has received nothing here, so the copy of a learner will do.
  */
 export async function copyLeft(
-  { registry, room, disk }: Pick<LifeOptions, 'registry' | 'room' | 'disk'>,
+  { registry, room, disk }: Pick<SupervisorOptions, 'registry' | 'room' | 'disk'>,
   cluster: ClusterId | null,
   copies: Locking,
   isEmpty: boolean,
@@ -44,8 +44,8 @@ export async function copyLeft(
  * agreed since would be missing on the page for as long as nobody leads.
  */
 export async function replicaLeft<R, M extends HostedReplica<R>>(
-  options: Pick<LifeOptions, 'registry' | 'room' | 'disk'>,
-  kind: Pick<Kind<R, M>, 'empty' | 'hasAll'>,
+  options: Pick<SupervisorOptions, 'registry' | 'room' | 'disk'>,
+  kind: Pick<RecoveryStrategy<R, M>, 'empty' | 'hasAll'>,
   cluster: ClusterId,
   copies: Locking,
   here: { readonly replica: M; readonly isEmpty: boolean },
@@ -57,7 +57,7 @@ export async function replicaLeft<R, M extends HostedReplica<R>>(
 }
 
 /** The cluster to which a tab returns that waits in vain for a leader. Null: it stays. */
-export async function clusterLeft(options: LifeOptions, host: Host, copies: Locking): Promise<ClusterId | null> {
+export async function clusterLeft(options: SupervisorOptions, host: Host, copies: Locking): Promise<ClusterId | null> {
   const left = await copyLeft(options, host.cluster, copies, !hasCopy(host)).catch(() => null)
   return left?.cluster ?? clusterOfHolder(host)
 }

@@ -1,6 +1,6 @@
 /**
  * Nodes of this browser that belong to a cluster in which the list did not go on. What their logs have and the list never saw is added to
- * the list (`Kind.bring`). Then they are deleted.
+ * the list (`RecoveryStrategy.missingCommands`). Then they are deleted.
  */
 import type { Millis, NodeId } from '../host/ports.ts'
 import { isLed } from '../host/hosted-nodes.ts'
@@ -14,11 +14,11 @@ import { birthOf, ownerFor, sessionName } from '../replica/session-name.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
 import { HeldLocks, nodeLock } from '../supervisor/held-locks.ts'
 import { afterLog, configurationIn, readJournal, storedLog } from '../supervisor/stored-log.ts'
-import type { KeptLog } from '../supervisor/stored-log.ts'
-import type { Copy, Kind } from './strategy.ts'
-import type { Life } from '../supervisor/supervisor.ts'
+import type { StoredLog } from '../supervisor/stored-log.ts'
+import type { Copy, RecoveryStrategy } from './strategy.ts'
+import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import { stateOf } from '../supervisor/node-state.ts'
-import type { LifeOptions } from '../supervisor/options.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 import { forgetNode, noteAsMerged } from './node-records.ts'
 
@@ -33,7 +33,7 @@ const FREED_MS: Millis = 1_000
 const REST_MS: Millis = 5_000
 
 /** The log of a node that this tab hosted, as it was when the tab left it. */
-export interface LeftLog extends KeptLog {
+export interface LeftLog extends StoredLog {
   readonly incarnation: number
 }
 
@@ -46,10 +46,10 @@ interface OldCopy<M> extends Copy<M> {
   in: { readonly at: Millis; readonly index: Index; readonly level: number } | null
 }
 
-export class OldCopies<R, M extends HostedReplica<R>> {
-  readonly #options: LifeOptions
-  readonly #life: Life<R, M>
-  readonly #kind: Kind<R, M>
+export class Reconciler<R, M extends HostedReplica<R>> {
+  readonly #options: SupervisorOptions
+  readonly #supervisor: NodeSupervisor<R, M>
+  readonly #kind: RecoveryStrategy<R, M>
   readonly #enteredAt: Millis
   readonly #held: HeldLocks
   /** The logs of nodes that this tab hosted before. The disk may not have all of them yet, and a guest's are never stored. */
@@ -68,14 +68,14 @@ export class OldCopies<R, M extends HostedReplica<R>> {
   #waiting: (() => void)[] = []
 
   constructor(
-    options: LifeOptions,
-    life: Life<R, M>,
-    kind: Kind<R, M>,
+    options: SupervisorOptions,
+    supervisor: NodeSupervisor<R, M>,
+    kind: RecoveryStrategy<R, M>,
     left: ReadonlyMap<NodeId, LeftLog>,
     stored: (records: readonly NodeRecord[]) => void,
   ) {
     this.#options = options
-    this.#life = life
+    this.#supervisor = supervisor
     this.#kind = kind
     this.#left = left
     this.#stored = stored
@@ -94,17 +94,17 @@ export class OldCopies<R, M extends HostedReplica<R>> {
   }
 
   /** Resolves when everything that this browser had in another cluster is in the list. */
-  areIn(): Promise<void> {
+  whenReconciled(): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push(resolve)
       this.#lookedAt = -Infinity
-      void this.look()
+      void this.tick()
     })
   }
 
   /** Called repeatedly while the list is open. */
-  async look(): Promise<void> {
-    const { host, replica } = this.#life
+  async tick(): Promise<void> {
+    const { host, replica } = this.#supervisor
     const { clock } = this.#options
     const isNeeded = this.#waiting.length > 0 || !host.resting.isResting
     const isUnderWay = [...this.#copies.values()].some((copy) => copy.in === null || !this.#isAhead(copy))
@@ -149,18 +149,18 @@ export class OldCopies<R, M extends HostedReplica<R>> {
    * reached yet, and until then they are refused (C15).
    */
   async #raiseTime(): Promise<void> {
-    const { host, replica, proposals } = this.#life
+    const { host, replica, proposals } = this.#supervisor
     const latest = Math.max(0, ...proposals.pending().map(({ session }) => birthOf(session)))
     if (latest <= replica.time) return
     this.#raising = await this.#newSession()
-    const commands = [{ seq: 1, command: this.#kind.raising(latest) }]
+    const commands = [{ seq: 1, command: this.#kind.advanceTimeCommand(latest) }]
     proposals.takeOver({ session: this.#raising, settled: 0, last: 1, commands }, 0, this.#options.clock.wall(), true)
     host.propose()
   }
 
   readonly #newSession = async (): Promise<string> => {
     const { id } = await this.#options.registry.person()
-    const session = sessionName(this.#life.replica.time, ownerFor(id, this.#options.mintId()))
+    const session = sessionName(this.#supervisor.replica.time, ownerFor(id, this.#options.randomId()))
     this.#made.add(session)
     return session
   }
@@ -172,19 +172,19 @@ export class OldCopies<R, M extends HostedReplica<R>> {
     const copies = [...this.#copies.values()].filter(({ sessions }) => sessions.has(session))
     for (const { sessions } of copies) if (seq >= sessions.get(session)!) sessions.delete(session)
     // If somebody changed the list in the meantime, the next comparison will show it.
-    if (copies.some(({ sessions }) => sessions.size === 0)) void this.look()
+    if (copies.some(({ sessions }) => sessions.size === 0)) void this.tick()
     return copies.length > 0
   }
 
   /** The page is closing, or the list goes on in another cluster. */
   leave(): void {
-    for (const session of this.#made) if (session !== this.#raising) this.#life.proposals.abandon(session)
+    for (const session of this.#made) if (session !== this.#raising) this.#supervisor.proposals.abandon(session)
     this.#held.releaseAll()
   }
 
   /** An older build keeps the list below the level of this copy, which may have more than the list can take in, for example takes. */
   #isAhead({ replica }: OldCopy<M>): boolean {
-    return replica.level > this.#life.replica.level
+    return replica.level > this.#supervisor.replica.level
   }
 
   /** True if the lock of this node is free or held here. */
@@ -202,7 +202,7 @@ export class OldCopies<R, M extends HostedReplica<R>> {
 
   async #find(): Promise<void> {
     const { registry, room } = this.#options
-    const { hosted } = this.#life.host
+    const { hosted } = this.#supervisor.host
     const isKnown = (node: NodeId): boolean => this.#copies.has(node) || this.#leftAlone.has(node) || hosted.some(({ id }) => id === node)
     const stored = await registry.nodes(room)
     this.#stored(stored)
@@ -218,7 +218,7 @@ export class OldCopies<R, M extends HostedReplica<R>> {
 
   /** True if the log of this node may have what the list does not have. */
   #isOld(record: NodeRecord): boolean {
-    const state = stateOf(record, this.#life.host.cluster)
+    const state = stateOf(record, this.#supervisor.host.cluster)
     switch (state) {
       case 'left':
       case 'merged':
@@ -236,7 +236,7 @@ export class OldCopies<R, M extends HostedReplica<R>> {
 
   async #open(record: NodeRecord): Promise<void> {
     const { registry, room, disk, epoch } = this.#options
-    const { cluster } = this.#life.host
+    const { cluster } = this.#supervisor.host
     const read = await readJournal(disk, record.node)
     const log = read.ok && this.#isOld({ ...record, cluster: read.value.cluster }) ? this.#newestOf(read.value) : null
     const replica = log === null ? null : afterLog(this.#kind.empty(), log)
@@ -252,24 +252,24 @@ export class OldCopies<R, M extends HostedReplica<R>> {
   }
 
   /** Another tab may have run the node since this one left it. */
-  #newestOf(stored: Replayed): KeptLog {
+  #newestOf(stored: Replayed): StoredLog {
     const left = this.#left.get(stored.node)
     return left !== undefined && left.incarnation >= stored.incarnation ? left : storedLog(stored)
   }
 
   /** Asks the replica, because a command that arrives within a snapshot is not always reported to `settled`. */
   #isInFlight({ sessions }: OldCopy<M>): boolean {
-    const { replica } = this.#life
+    const { replica } = this.#supervisor
     return [...sessions].some(([session, last]) => replica.lastSeq(session) < last && !replica.isExpired(session))
   }
 
   async #bring(node: NodeId, copy: OldCopy<M>): Promise<void> {
-    const { replica, proposals } = this.#life
+    const { replica, proposals } = this.#supervisor
     const { clock } = this.#options
     const { log, replica: old, isSecondHand } = copy
-    const to = { options: this.#options, life: this.#life, enteredAt: this.#enteredAt, newSession: this.#newSession }
+    const to = { options: this.#options, supervisor: this.#supervisor, enteredAt: this.#enteredAt, newSession: this.#newSession }
     const bindToCluster = (session: string): void => void this.#made.add(session)
-    const missing = await this.#kind.bring({ node, log, replica: old, isSecondHand, bindToCluster, ...to })
+    const missing = await this.#kind.missingCommands({ node, log, replica: old, isSecondHand, bindToCluster, ...to })
     copy.sessions.clear()
     if (missing?.length === 0) copy.in = { at: clock.now(), index: replica.lastApplied, level: replica.level }
     for (const kept of missing ?? []) {
@@ -279,7 +279,7 @@ export class OldCopies<R, M extends HostedReplica<R>> {
   }
 
   async #finish(node: NodeId, copy: OldCopy<M>, since: NonNullable<OldCopy<M>['in']>): Promise<void> {
-    const { main } = this.#life.host
+    const { main } = this.#supervisor.host
     const { clock, disk, registry, room } = this.#options
     const isStored = main !== null && main.saves.durable.lastIndex >= since.index
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)

@@ -1,7 +1,7 @@
 /** Lets a browser start again with a new node, without discarding what its old nodes have (G10). */
 import { nodeLock } from '../supervisor/held-locks.ts'
 import { nodesThatAre } from '../supervisor/node-state.ts'
-import type { LifePorts } from '../supervisor/options.ts'
+import type { SupervisorPorts } from '../supervisor/options.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 
 /** How long a browser may take to release the locks of a closed list. */
@@ -12,7 +12,7 @@ const FREED_WITHIN_MS = 1_000
  * those of a cloned profile. Pending edits stay in the outbox, and nodes that other tabs host go on there.
  */
 export async function retireNodes(
-  { registry, locks, remembered }: Pick<LifePorts, 'registry' | 'locks' | 'remembered'>,
+  { registry, locks, remembered }: Pick<SupervisorPorts, 'registry' | 'locks' | 'remembered'>,
   room: string,
   cluster: ClusterId | null,
 ): Promise<void> {

@@ -1,24 +1,24 @@
 /** What differs between lists and other state machines when a tab goes on in another cluster. */
 import type { Millis, NodeId } from '../host/ports.ts'
-import type { KeptSession } from '../host/proposals.ts'
+import type { StoredSession } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
-import type { Life } from '../supervisor/supervisor.ts'
-import type { Content, LifeOptions } from '../supervisor/options.ts'
-import type { KeptLog } from '../supervisor/stored-log.ts'
+import type { NodeSupervisor } from '../supervisor/supervisor.ts'
+import type { ReplicaSetup, SupervisorOptions } from '../supervisor/options.ts'
+import type { StoredLog } from '../supervisor/stored-log.ts'
 
 /** What another cluster had, and the state that it gives. */
 export interface Copy<M> {
-  readonly log: KeptLog
+  readonly log: StoredLog
   readonly replica: M
 }
 
 /** An old copy of this browser, and the place to which it is brought. */
-export interface Bringing<R, M extends HostedReplica<R>> extends Copy<M> {
+export interface ReconcileInput<R, M extends HostedReplica<R>> extends Copy<M> {
   readonly node: NodeId
   /** It was lent to a node that was never admitted, or it is a guest's. */
   readonly isSecondHand: boolean
-  readonly options: LifeOptions
-  readonly life: Life<R, M>
+  readonly options: SupervisorOptions
+  readonly supervisor: NodeSupervisor<R, M>
   /** When this tab came to the cluster. */
   readonly enteredAt: Millis
   /** The name of a session that nobody has used. */
@@ -35,15 +35,15 @@ export interface Unreported {
   readonly isBehind: boolean
 }
 
-export interface Kind<R, M extends HostedReplica<R>> {
+export interface RecoveryStrategy<R, M extends HostedReplica<R>> {
   /** A replica that has applied nothing. */
   empty(): M
   /** The same for a life, with its special commands. */
-  content(news: Unreported): Content<R, M>
+  content(news: Unreported): ReplicaSetup<R, M>
   /** A command that raises the log time. */
-  raising(time: Millis): Uint8Array
+  advanceTimeCommand(time: Millis): Uint8Array
   /** True if `now` has everything that this copy has. */
   hasAll(now: M, copy: Copy<M>): boolean
   /** The commands that bring in what is missing. Empty if nothing is. Null: not yet. */
-  bring(bringing: Bringing<R, M>): Promise<readonly KeptSession[] | null>
+  missingCommands(bringing: ReconcileInput<R, M>): Promise<readonly StoredSession[] | null>
 }

@@ -1,9 +1,9 @@
 /**
- * Rooms as `Lives` needs them. What another cluster agreed on, and this one never saw, is run again: the same commands under the same numbers,
+ * Rooms as `ClusterClient` needs them. What another cluster agreed on, and this one never saw, is run again: the same commands under the same numbers,
  * so it does not matter how many tabs bring them.
  */
-import type { Kind } from '../recovery/strategy.ts'
-import type { KeptSession } from '../host/proposals.ts'
+import type { RecoveryStrategy } from '../recovery/strategy.ts'
+import type { StoredSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import { birthOf } from '../replica/session-name.ts'
 import type { NumberedCall } from './history.ts'
@@ -12,19 +12,19 @@ import { RoomReplica, type Rules } from './room-replica.ts'
 import { packGiven, readGiven, type RoomAnswer } from './payload.ts'
 
 /** `by`: the person at this tab, for commands of the room itself. */
-export function roomKind(replication: ReplicaSettings, rules: Rules, by: string): Kind<RoomAnswer, RoomReplica> {
+export function roomKind(replication: ReplicaSettings, rules: Rules, by: string): RecoveryStrategy<RoomAnswer, RoomReplica> {
   const empty = (): RoomReplica => new RoomReplica(replication, rules)
   const own = (argument: number | null): Uint8Array => packGiven({ name: '', argument, by, version: rules.version })
   return {
     empty,
     content: () => ({ replica: empty(), filler: own(null), tooLong: [1, 'too long'], wordsOf: (bytes) => readGiven(bytes)?.name ?? '' }),
-    raising: own,
+    advanceTimeCommand: own,
     hasAll: (now, copy) => missingCommands(copy, now).length === 0,
-    async bring({ log, replica, life, newSession, bindToCluster }) {
-      const unseen = bySession(missingCommands({ log, replica }, life.replica), life.replica)
+    async missingCommands({ log, replica, supervisor, newSession, bindToCluster }) {
+      const unseen = bySession(missingCommands({ log, replica }, supervisor.replica), supervisor.replica)
       for (const { session } of unseen) if (isRetry(session)) bindToCluster(session)
       const latest = Math.max(0, ...unseen.map(({ session }) => birthOf(session)))
-      if (latest <= life.replica.time) return unseen
+      if (latest <= supervisor.replica.time) return unseen
       // Until then, these sessions seem to come from the future.
       return [{ session: await newSession(), settled: 0, last: 1, commands: [{ seq: 1, command: own(latest) }] }]
     },
@@ -32,8 +32,8 @@ export function roomKind(replication: ReplicaSettings, rules: Rules, by: string)
 }
 
 /** `place` keeps the order of commands across sessions. */
-function bySession(calls: readonly NumberedCall[], now: RoomReplica): readonly KeptSession[] {
-  const sessions = new Map<string, KeptSession['commands'][number][]>()
+function bySession(calls: readonly NumberedCall[], now: RoomReplica): readonly StoredSession[] {
+  const sessions = new Map<string, StoredSession['commands'][number][]>()
   for (const [place, call] of calls.entries()) {
     const commands = sessions.get(call.session) ?? []
     commands.push({ seq: call.seq, command: packGiven(call), place })

@@ -2,7 +2,7 @@
  * The state of a room. The leader runs each command once and writes into the log what it changed; all others take that over. So commands may
  * use clocks and random numbers, and tabs of an older version follow newer rules.
  */
-import type { Completing } from '../host/hosted-replica.ts'
+import type { LeaderExecution } from '../host/hosted-replica.ts'
 import type { Millis } from '../host/ports.ts'
 import { HostedReplica, type ReplicaSettings } from '../host/hosted-replica.ts'
 import { LIMITS } from '../limits.ts'
@@ -48,7 +48,7 @@ export function replicationOf(version: number, { sessions, ...others }: Omit<Rep
 }
 
 export class RoomReplica extends HostedReplica<RoomAnswer> {
-  override readonly completing: Completing<Kept>
+  override readonly completing: LeaderExecution<Kept>
   readonly #machine: KeptState
   readonly #rules: Rules
   /** By how much the room's time is ahead of this computer's clock. */

@@ -5,25 +5,25 @@ import { PAST_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../limits.ts'
 import { commandId, END } from '../list/commands.ts'
 import type { Anchor, Command } from '../list/commands.ts'
 import { packCommand } from '../wire/commands.ts'
-import type { Dice } from './prng.ts'
+import type { Prng } from './prng.ts'
 import { History } from './client-history.ts'
 import type { Oracle } from './oracle.ts'
 import type { SimPage } from './page.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 export class Clients {
-  readonly #world: World
+  readonly #simulation: Simulation
   readonly #oracle: Oracle
-  readonly #dice: Dice
+  readonly #prng: Prng
   /** Items that a client was told about. They may have been deleted since, and a page may not show them yet. */
   readonly #items: string[] = []
   #count = 0
   readonly history = new History()
 
-  constructor(world: World, oracle: Oracle) {
-    this.#world = world
+  constructor(simulation: Simulation, oracle: Oracle) {
+    this.#simulation = simulation
     this.#oracle = oracle
-    this.#dice = world.dice('clients')
+    this.#prng = simulation.prng('clients')
   }
 
   /** Those that somebody was told of. */
@@ -33,12 +33,12 @@ export class Clients {
 
   /** Until `until`, submits a random command now and then from one of these pages. */
   type(pages: () => readonly SimPage[], every: Millis, until: Millis): void {
-    this.#world.after(this.#dice.between(0, 2 * every), () => {
-      if (this.#world.now > until) return
+    this.#simulation.after(this.#prng.between(0, 2 * every), () => {
+      if (this.#simulation.now > until) return
       const ready = pages().filter(mayEdit)
       if (ready.length > 0) {
-        const page = this.#dice.pick(ready)
-        for (let k = this.#dice.chance(0.05) ? 20 : 1; k > 0; k--) this.submit(page)
+        const page = this.#prng.pick(ready)
+        for (let k = this.#prng.chance(0.05) ? 20 : 1; k > 0; k--) this.submit(page)
       }
       this.type(pages, every, until)
     })
@@ -47,18 +47,18 @@ export class Clients {
   /** Submits `given`, or a random command. */
   submit(page: SimPage, given?: Command): void {
     page.deliver(() => {
-      const { life } = page
-      if (life === null) return
-      const { proposals, replica } = life
+      const { client } = page
+      if (client === null) return
+      const { proposals, replica } = client
       const [session, seq] = [proposals.session, proposals.nextSeq]
       const command = given ?? this.#timed(replica, this.#command(replica))
       const bytes = packCommand(command)
       this.history.asked(commandId(session, seq), command)
       this.#oracle.asked(session, seq, bytes)
       // A person's keys come first, a script's edit comes alone.
-      if (seq % 2 === 0) life.host.resting.use()
-      if (this.#world.isTracing) this.#world.trace(page.name, `asks for ${session}.${seq}`)
-      void life.submit(bytes).then((result) => {
+      if (seq % 2 === 0) client.host.resting.use()
+      if (this.#simulation.isTracing) this.#simulation.trace(page.name, `asks for ${session}.${seq}`)
+      void client.submit(bytes).then((result) => {
         if (!page.isAlive) return
         // The session expired, so the result only says what can still be seen in the list. The operation stays open in the history.
         if (!this.#oracle.isExpired(session)) this.history.told(commandId(session, seq), result)
@@ -71,14 +71,14 @@ export class Clients {
   #command(replica: ListReplica): Command {
     const ids = this.#items
     const text = `text ${++this.#count}`
-    const kind = ids.length === 0 ? 0 : this.#dice.below(8)
-    const id = ids.length === 0 ? '' : this.#dice.pick(ids)
-    const after: Anchor = this.#dice.pick([END, null, id === '' ? null : id])
+    const kind = ids.length === 0 ? 0 : this.#prng.below(8)
+    const id = ids.length === 0 ? '' : this.#prng.pick(ids)
+    const after: Anchor = this.#prng.pick([END, null, id === '' ? null : id])
     switch (kind) {
       case 1:
         return { type: 'edit', id, revision: 1, ...this.#saw(replica, id), text }
       case 2: {
-        const yes = this.#dice.chance(0.5)
+        const yes = this.#prng.chance(0.5)
         return this.#take(replica, id, yes) ?? { type: 'check', id, done: yes }
       }
       case 3:
@@ -96,7 +96,7 @@ export class Clients {
 
   /** The clocks of devices differ by minutes. */
   #timed({ level }: ListReplica, command: Command): Command {
-    return level < PAST_LEVEL ? command : { ...command, at: Math.floor(this.#world.now / 60_000) + (this.#count % 4) }
+    return level < PAST_LEVEL ? command : { ...command, at: Math.floor(this.#simulation.now / 60_000) + (this.#count % 4) }
   }
 
   /** Half of them see who has the item, and take it over. The others press as if nobody had it. */
@@ -116,6 +116,6 @@ export class Clients {
 const PENDING_MAX = 40
 
 /** True if the page shows the list and accepts input. */
-function mayEdit({ isAlive, isFrozen, life }: SimPage): boolean {
-  return isAlive && !isFrozen && life !== null && life.host.main !== null && life.proposals.count < PENDING_MAX
+function mayEdit({ isAlive, isFrozen, client }: SimPage): boolean {
+  return isAlive && !isFrozen && client !== null && client.host.main !== null && client.proposals.count < PENDING_MAX
 }

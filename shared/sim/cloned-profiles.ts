@@ -9,11 +9,11 @@ import { configurationOf } from '../raft/node.ts'
 import { isQuorum } from '../raft/quorum.ts'
 import { replay } from '../wire/journal-replay.ts'
 import type { ClockWish } from './clock.ts'
-import type { Laws } from './safety-checker.ts'
+import type { SafetyChecker } from './safety-checker.ts'
 import type { Losses } from './storage-loss.ts'
 import type { SimMachine } from './machine.ts'
 import type { SimPage } from './page.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 /** Laws about several nodes together, or about several tabs with one session. The others stay in force. */
 const OF_THE_WHOLE: readonly string[] = [
@@ -40,8 +40,8 @@ const OF_THE_WHOLE: readonly string[] = [
 ]
 
 interface Watched {
-  readonly world: World
-  readonly laws: Laws
+  readonly simulation: Simulation
+  readonly invariants: SafetyChecker
   readonly losses: Losses
   readonly machines: readonly SimMachine[]
   readonly pages: readonly SimPage[]
@@ -77,17 +77,17 @@ export class Copies {
 
   /** Copies the stored data to a new browser, which opens a tab while the original goes on. Null if nothing is stored. */
   copy(machine: SimMachine): SimMachine | null {
-    const { laws, world } = this.#cluster
+    const { invariants, simulation } = this.#cluster
     const nodes = [...machine.storage.journals.keys()]
     if (nodes.length === 0 || machine.storage.mark !== '') return null
     const copy = this.#cluster.newMachine()
     copy.id = machine.id
     copy.storage = machine.storage.copy(`-copy-${copy.index + 1}`)
     this.#machines.add(machine).add(copy)
-    world.suspend(OF_THE_WHOLE)
+    simulation.suspend(OF_THE_WHOLE)
     for (const node of nodes) {
       this.#nodes.add(node)
-      laws.journals.copied(node, copy.storage.placeOf(node))
+      invariants.journals.copied(node, copy.storage.placeOf(node))
     }
     return copy
   }
@@ -100,24 +100,24 @@ export class Copies {
 
   /** True if the voters that were neither copied nor lost are a majority, whatever change is under way, and no law was broken yet. */
   get leaveAMajority(): boolean {
-    const { laws, losses, machines, pages, world } = this.#cluster
+    const { invariants, losses, machines, pages, simulation } = this.#cluster
     const stored = new Set(machines.flatMap(({ storage }) => [...storage.journals.keys()]))
     const goesOn = (voter: NodeId): boolean => stored.has(voter) && !this.#nodes.has(voter) && !losses.has(voter)
     const inForce = pages.flatMap(({ nodes }) => nodes.map(configurationOf)).filter(({ voters }) => voters.length > 0)
-    return world.tolerated === null && [laws.configuration, ...inForce].every((configuration) => isQuorum(configuration, goesOn))
+    return simulation.tolerated === null && [invariants.configuration, ...inForce].every((configuration) => isQuorum(configuration, goesOn))
   }
 
   /** Damage must be detected: each journal is consistent or is recognised as damaged, and pages that were told to stop did so. */
   check(): void {
-    const { machines, losses, world } = this.#cluster
+    const { machines, losses, simulation } = this.#cluster
     for (const { index, storage, pages } of machines) {
       for (const [node, records] of storage.journals) {
         const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).sort((a, b) => a.number - b.number))
         if (!read.ok && !losses.has(node))
-          world.fail('a copy harms no journal', `${node} in browser ${index + 1}: ${JSON.stringify(read.error)}`)
+          simulation.fail('a copy harms no journal', `${node} in browser ${index + 1}: ${JSON.stringify(read.error)}`)
       }
       for (const { id } of pages.flatMap(({ nodes }) => nodes)) {
-        if (storage.nodes.get(id)?.retired === true) world.fail('who is retired never runs again', `${id} in browser ${index + 1}`)
+        if (storage.nodes.get(id)?.retired === true) simulation.fail('who is retired never runs again', `${id} in browser ${index + 1}`)
       }
     }
   }

@@ -9,55 +9,60 @@ import { isVoter } from '../raft/quorum.ts'
 import { Clients } from './clients.ts'
 import { Copies } from './cloned-profiles.ts'
 import type { ClockWish } from './clock.ts'
-import { Laws } from './safety-checker.ts'
+import { SafetyChecker } from './safety-checker.ts'
 import { Losses } from './storage-loss.ts'
 import { FIRST_NAME } from './client-history.ts'
 import { SimMachine } from './machine.ts'
 import { Network, type OnSent } from './network.ts'
 import { Oracle } from './oracle.ts'
-import { overhear, type Station, type WorldNetwork } from './transport.ts'
+import { overhear, type Station, type SimulationNetwork } from './transport.ts'
 import { SimPage, ROOM, type PageOwner, type BrowserTab } from './page.ts'
 import type { NetworkProfile, Profile } from './parameters.ts'
 import { Readers } from './readers.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 /** Makes the network of a world. */
-export type Surround = (world: World, profile: () => NetworkProfile, sent: OnSent) => WorldNetwork
+export type Surround = (simulation: Simulation, profile: () => NetworkProfile, sent: OnSent) => SimulationNetwork
 
-const simplified: Surround = (world, profile, sent) => new Network(world, profile, sent)
+const simplified: Surround = (simulation, profile, sent) => new Network(simulation, profile, sent)
 
 export class Cluster implements PageOwner {
-  readonly world: World
+  readonly simulation: Simulation
   profile: Profile
   /** The settings of every node. In the calm phase, timeouts are not shortened. */
   readonly settings: { -readonly [K in keyof Settings]: Settings[K] }
-  readonly network: WorldNetwork
-  readonly laws: Laws
+  readonly network: SimulationNetwork
+  readonly invariants: SafetyChecker
   readonly oracle: Oracle
   readonly clients: Clients
   readonly readers: Readers
   readonly losses: Losses
   readonly copies: Copies
   readonly machines: SimMachine[] = []
-  readonly dice
+  readonly prng
 
   readonly transition: PageOwner['transition']
 
-  constructor(world: World, profile: Profile, transition?: PageOwner['transition'], surround = simplified) {
-    this.world = world
+  constructor(simulation: Simulation, profile: Profile, transition?: PageOwner['transition'], surround = simplified) {
+    this.simulation = simulation
     this.transition = transition
     this.profile = profile
     this.settings = { ...profile.settings }
-    this.dice = { clock: world.dice('clock'), disk: world.dice('disk'), faults: world.dice('faults'), machines: world.dice('machines') }
-    this.oracle = new Oracle(world, profile.sessions)
-    this.laws = new Laws(world, (entry) => this.oracle.committed(entry))
+    this.prng = {
+      clock: simulation.prng('clock'),
+      disk: simulation.prng('disk'),
+      faults: simulation.prng('faults'),
+      machines: simulation.prng('machines'),
+    }
+    this.oracle = new Oracle(simulation, profile.sessions)
+    this.invariants = new SafetyChecker(simulation, (entry) => this.oracle.committed(entry))
     this.network = surround(
-      world,
+      simulation,
       () => this.profile.network,
       (from, to, message) => this.#sent(from, to, message),
     )
-    this.clients = new Clients(world, this.oracle)
-    this.readers = new Readers(world, this.oracle, this.clients)
+    this.clients = new Clients(simulation, this.oracle)
+    this.readers = new Readers(simulation, this.oracle, this.clients)
     this.losses = new Losses(this)
     this.copies = new Copies(this)
   }
@@ -67,29 +72,29 @@ export class Cluster implements PageOwner {
   }
 
   newMachine(): SimMachine {
-    const machine = new SimMachine(this.world, this.machines.length, this.drawClock())
+    const machine = new SimMachine(this.simulation, this.machines.length, this.drawClock())
     this.machines.push(machine)
     return machine
   }
 
   drawClock(): ClockWish {
     const { drift, rounding } = this.profile.clock
-    const { machines: dice } = this.dice
-    return { rate: 1 + dice.between(-drift, drift), rounding, wallOffset: dice.between(-100_000, 100_000) }
+    const { machines: prng } = this.prng
+    return { rate: 1 + prng.between(-drift, drift), rounding, wallOffset: prng.between(-100_000, 100_000) }
   }
 
   /** "New list" on this machine, as the client does it. Then its page opens. */
-  async foundList(machine: SimMachine): Promise<void> {
-    const { world } = this
+  async createList(machine: SimMachine): Promise<void> {
+    const { simulation } = this
     const seat = machine.newTab(null)
     const page = new SimPage(this, machine, seat)
-    const { disk, registry, clock, mintId } = page.options
-    const node = mintId()
-    const minting = { node, machine: machine.id, cluster: CLUSTER, nonce: mintId(), at: clock.wall() }
-    world.answered()
-    const founded = await found(disk, minting, FIRST_NAME, mintId())
+    const { disk, registry, clock, randomId } = page.options
+    const node = randomId()
+    const minting = { node, machine: machine.id, cluster: CLUSTER, nonce: randomId(), at: clock.wall() }
+    simulation.answered()
+    const founded = await found(disk, minting, FIRST_NAME, randomId())
     // The disk failed, so the person tries again.
-    if (!founded.ok) return this.foundList(machine)
+    if (!founded.ok) return this.createList(machine)
     await registry.putNode({ node, room: ROOM, lastTerm: 1, lastIndex: founded.value.saved.entries.length, incarnation: 1, retired: false })
     seat.remembered = node
     page.crash()
@@ -102,8 +107,8 @@ export class Cluster implements PageOwner {
     machine.keep(seat)
     seat.page = page
     const { lag } = this.profile
-    if (lag > 0 && this.world.dice(`lag ${page.name} ${seat.loads}`).chance(0.5)) page.clock.throttle(lag)
-    this.world.trace(page.name, 'opens')
+    if (lag > 0 && this.simulation.prng(`lag ${page.name} ${seat.loads}`).chance(0.5)) page.clock.throttle(lag)
+    this.simulation.trace(page.name, 'opens')
     page.open()
     return page
   }
@@ -127,29 +132,29 @@ export class Cluster implements PageOwner {
   }
 
   landed(place: string, number: number, record: Uint8Array, replaces: boolean): void {
-    this.laws.journals.landed(place, number, record, replaces)
+    this.invariants.journals.landed(place, number, record, replaces)
   }
 
   retired(page: SimPage, node: NodeId): void {
     if (this.losses.has(node) || this.copies.concern(page.machine)) return
-    this.world.fail('no node is retired', `${page.name} gave up ${node}: ${JSON.stringify(page.life?.phase)}`)
+    this.simulation.fail('no node is retired', `${page.name} gave up ${node}: ${JSON.stringify(page.client?.phase)}`)
   }
 
   /** Only a node that is no longer a voter may stop. For a broken invariant the page knows the reason. */
   stopped(page: SimPage, node: NodeId): void {
-    this.world.after(1, () => {
-      const phase = page.life?.phase
+    this.simulation.after(1, () => {
+      const phase = page.client?.phase
       const stopped = phase?.at === 'stopped' ? phase.why : null
-      this.world.trace(page.name, `stopped ${node}: ${stopped?.why}`)
-      if (!isVoter(this.laws.configuration, node) || this.losses.has(node) || this.copies.concern(page.machine)) return
+      this.simulation.trace(page.name, `stopped ${node}: ${stopped?.why}`)
+      if (!isVoter(this.invariants.configuration, node) || this.losses.has(node) || this.copies.concern(page.machine)) return
       if (stopped?.why === 'disagrees' && this.losses.isCorrupt(page)) return
       const why = stopped?.why === 'broken' ? String(stopped.error) : (stopped?.why ?? 'it does not say why')
-      this.world.fail('no voter stops', `${page.name} stopped ${node}: ${why}`)
+      this.simulation.fail('no voter stops', `${page.name} stopped ${node}: ${why}`)
     })
   }
 
   kept(session: string, seq: number, bytes: Uint8Array): void {
-    if (this.world.isTracing) this.world.trace('outbox', `keeps ${session}.${seq}`)
+    if (this.simulation.isTracing) this.simulation.trace('outbox', `keeps ${session}.${seq}`)
     this.oracle.kept(session, seq, bytes)
   }
 
@@ -158,13 +163,13 @@ export class Cluster implements PageOwner {
   }
 
   changed(page: SimPage, nodes: readonly RaftNode[]): void {
-    this.laws.look(page, nodes, page.storage.mark)
-    if (page.life !== null) this.oracle.shown(page, page.name, page.life.replica.lastApplied)
+    this.invariants.look(page, nodes, page.storage.mark)
+    if (page.client !== null) this.oracle.shown(page, page.name, page.client.replica.lastApplied)
   }
 
   died(page: SimPage): void {
-    this.world.trace(page.name, 'is gone')
-    this.laws.forget(page)
+    this.simulation.trace(page.name, 'is gone')
+    this.invariants.forget(page)
   }
 
   /** Crashes and is back within 30 ms, so that missing durability would show. */
@@ -172,7 +177,7 @@ export class Cluster implements PageOwner {
     if (!page.isAlive) return
     const machine = this.machines[page.machine]!
     page.crash()
-    this.world.after(page.fate.between(1, 30), () => {
+    this.simulation.after(page.fate.between(1, 30), () => {
       if (page.seat.page === null && machine.tabs.includes(page.seat)) this.open(machine, page.seat)
     })
   }
@@ -180,8 +185,8 @@ export class Cluster implements PageOwner {
   #sent(from: Station, to: Station, bytes: Uint8Array): void {
     const { mark } = this.machines[from.machine]!.storage
     for (const message of overhear(bytes)) {
-      this.laws.sent(message, mark)
-      if (this.world.isTracing) this.world.trace(from.name, `-> ${to.name} ${JSON.stringify(message, withoutBytes)}`)
+      this.invariants.sent(message, mark)
+      if (this.simulation.isTracing) this.simulation.trace(from.name, `-> ${to.name} ${JSON.stringify(message, withoutBytes)}`)
     }
   }
 }

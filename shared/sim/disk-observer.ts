@@ -6,7 +6,7 @@ import type { PlacedConfiguration } from '../raft/types.ts'
 import type { Entry, Index, Term } from '../raft/types.ts'
 import { decodeRecord } from '../wire/journal-record.ts'
 import type { Compacted } from '../wire/journal-record.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 export interface OnDisk {
   term: Term
@@ -26,7 +26,7 @@ type StoredSave = Pick<Save, 'term' | 'votedFor' | 'from' | 'entries'>
 type Landed = (place: string, disk: OnDisk) => void
 
 export class Journals {
-  readonly #world: World
+  readonly #simulation: Simulation
   readonly #landed: Landed
   readonly #born: (entries: readonly Entry[]) => void
   /** The additional disks of nodes whose profile was copied. */
@@ -34,8 +34,8 @@ export class Journals {
   readonly #disks = new Map<string, OnDisk>()
 
   /** `born` is called with the entries of a new list. They are committed as soon as they are durable. */
-  constructor(world: World, landed: Landed, born: (entries: readonly Entry[]) => void) {
-    this.#world = world
+  constructor(simulation: Simulation, landed: Landed, born: (entries: readonly Entry[]) => void) {
+    this.#simulation = simulation
     this.#landed = landed
     this.#born = born
   }
@@ -54,9 +54,9 @@ export class Journals {
   /** `replaces`: all earlier records are deleted. */
   landed(place: string, number: number, record: Uint8Array, replaces: boolean): void {
     const read = decodeRecord(number, record)
-    if (!read.ok) return this.#world.fail('records can be read', JSON.stringify(read.error))
+    if (!read.ok) return this.#simulation.fail('records can be read', JSON.stringify(read.error))
     const content = read.value
-    if (this.#world.isTracing) this.#world.trace('disk', `${place} record ${number} ${content.kind}`)
+    if (this.#simulation.isTracing) this.#simulation.trace('disk', `${place} record ${number} ${content.kind}`)
     if (content.kind === 'save') return this.saved(place, content, replaces)
     if (content.kind === 'compacted') return this.compacted(place, content)
     if (content.kind !== 'birth' && content.kind !== 'base') return
@@ -67,8 +67,8 @@ export class Journals {
   saved(place: string, { term, votedFor, from, entries }: StoredSave, replaces = false): void {
     const before = replaces ? undefined : this.#disks.get(place)
     const disk: OnDisk = before ?? { term: 0, votedFor: null, terms: [], configurations: [], covered: 0 }
-    if (term < disk.term) this.#world.fail('terms on disk never fall', place)
-    if (from > disk.terms.length + 1) this.#world.fail('no gaps on disk', `${place} from ${from} after ${disk.terms.length}`)
+    if (term < disk.term) this.#simulation.fail('terms on disk never fall', place)
+    if (from > disk.terms.length + 1) this.#simulation.fail('no gaps on disk', `${place} from ${from} after ${disk.terms.length}`)
     disk.term = term
     disk.votedFor = votedFor
     disk.terms.length = Math.min(from - 1, disk.terms.length)
@@ -82,7 +82,7 @@ export class Journals {
   /** Everything before is deleted. The remaining entries follow in the same transaction. */
   compacted(place: string, { term, votedFor, base, covered }: Pick<Compacted, 'term' | 'votedFor' | 'base' | 'covered'>): void {
     const before = this.#disks.get(place)
-    if (before !== undefined && term < before.term) this.#world.fail('terms on disk never fall', place)
+    if (before !== undefined && term < before.term) this.#simulation.fail('terms on disk never fall', place)
     // The terms before the base are not used any more.
     const terms = before?.terms ?? []
     terms.length = Math.min(terms.length, base.index)

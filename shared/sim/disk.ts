@@ -2,7 +2,7 @@
 import type { Disk, Journal, JournalRecord, JournalStart, MachineId, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
 import { nodesThatAre } from '../supervisor/node-state.ts'
 import type { ListRecord, NodeRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
-import type { Dice } from './prng.ts'
+import type { Prng } from './prng.ts'
 import type { DiskProfile } from './parameters.ts'
 import type { Records, Storage } from './storage.ts'
 
@@ -13,7 +13,7 @@ export interface Writing {
    * the page any more and may land after its death.
    */
   write<T>(place: string, what: () => T, isAdd: boolean): Promise<T>
-  readonly dice: Dice
+  readonly prng: Prng
   readonly profile: () => DiskProfile
   /** A record has become durable under `number`, after all earlier ones. */
   landed(node: NodeId, number: number, record: Uint8Array, replaces: boolean): void
@@ -134,9 +134,9 @@ class SimJournal implements Journal {
   }
 }
 
-function failureOf({ dice, profile }: Writing): Failure {
-  if (!dice.chance(profile().failure)) return null
-  return { ok: false, error: dice.chance(0.5) ? { type: 'full' } : { type: 'aborted', why: 'the dice said so' } }
+function failureOf({ prng, profile }: Writing): Failure {
+  if (!prng.chance(profile().failure)) return null
+  return { ok: false, error: prng.chance(0.5) ? { type: 'full' } : { type: 'aborted', why: 'the dice said so' } }
 }
 
 export class SimRegistry implements Registry {

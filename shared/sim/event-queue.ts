@@ -8,7 +8,7 @@ export interface Planned {
   run: (() => void) | null
 }
 
-export class Agenda {
+export class EventQueue {
   readonly #heap: Planned[] = []
   #order = 0
 

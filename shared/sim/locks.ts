@@ -2,7 +2,7 @@
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { HeldLock, Locks } from '../supervisor/ports.ts'
 import type { Station } from './transport.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 const ANSWER_MS: Millis = 200
 
@@ -18,14 +18,14 @@ interface LockRequest {
 
 /** The browser's part of it. */
 export class LockTable {
-  readonly #world: World
+  readonly #simulation: Simulation
   readonly #held = new Map<string, Holding>()
   readonly #waiting = new Map<string, LockRequest[]>()
   readonly #watching = new Map<string, (() => void)[]>()
   readonly #hosts = new Map<Station, ReadonlySet<NodeId>>()
 
-  constructor(world: World) {
-    this.#world = world
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation
   }
 
   get names(): ReadonlySet<string> {
@@ -67,7 +67,7 @@ export class LockTable {
   /** The browser notices that a page has died. */
   freeAll(page: Station, delay: Millis): void {
     this.#hosts.delete(page)
-    this.#world.after(delay, () => {
+    this.#simulation.after(delay, () => {
       for (const [name, holding] of this.#held) if (holding.page === page) this.free(name, holding)
     })
   }
@@ -85,28 +85,28 @@ export class LockTable {
 export class SimLocks implements Locks {
   readonly #table: LockTable
   readonly #page: Station
-  readonly #world: World
+  readonly #simulation: Simulation
 
-  constructor(table: LockTable, page: Station, world: World) {
+  constructor(table: LockTable, page: Station, simulation: Simulation) {
     this.#table = table
     this.#page = page
-    this.#world = world
+    this.#simulation = simulation
   }
 
   take(name: string, patience: Millis): Promise<HeldLock | null> {
-    this.#world.activity++
+    this.#simulation.activity++
     return new Promise((resolve) => {
       const grant = (): void => {
         const holding = this.#table.take(name, this.#page)
         this.#page.answer(() => resolve({ release: () => this.#table.free(name, holding) }))
       }
-      this.#world.after(0.2, () => {
+      this.#simulation.after(0.2, () => {
         if (!this.#page.isAlive) return
         if (this.#table.isFree(name)) return grant()
         if (patience <= 0) return this.#page.answer(() => resolve(null))
         const waiting = { page: this.#page, grant, isOff: false }
         this.#table.wait(name, waiting)
-        this.#world.after(patience, () => {
+        this.#simulation.after(patience, () => {
           waiting.isOff = true
           this.#page.answer(() => resolve(null))
         })
@@ -125,18 +125,18 @@ export class SimLocks implements Locks {
       if (this.#table.isFree(name)) return this.#page.deliver(() => (isStopped ? undefined : callback()))
       this.#table.watch(name, look)
     }
-    this.#world.after(0.2, look)
+    this.#simulation.after(0.2, look)
     return () => {
       isStopped = true
     }
   }
 
   ask(node: NodeId): Promise<boolean> {
-    this.#world.activity++
+    this.#simulation.activity++
     return new Promise((resolve) => {
-      this.#world.after(3, () => {
+      this.#simulation.after(3, () => {
         if (this.#table.isHosted(node)) return this.#page.answer(() => resolve(true))
-        this.#world.after(ANSWER_MS - 3, () => this.#page.answer(() => resolve(false)))
+        this.#simulation.after(ANSWER_MS - 3, () => this.#page.answer(() => resolve(false)))
       })
     })
   }
@@ -146,9 +146,9 @@ export class SimLocks implements Locks {
   }
 
   #later<T>(delay: Millis, look: () => T): Promise<T> {
-    this.#world.activity++
+    this.#simulation.activity++
     return new Promise((resolve) => {
-      this.#world.after(delay, () => {
+      this.#simulation.after(delay, () => {
         const seen = look()
         this.#page.answer(() => resolve(seen))
       })

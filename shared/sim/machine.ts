@@ -4,7 +4,7 @@ import type { ClockWish } from './clock.ts'
 import { LockTable } from './locks.ts'
 import type { Home, SimPage, BrowserTab } from './page.ts'
 import { Storage } from './storage.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 export class SimMachine implements Home {
   readonly index: number
@@ -15,21 +15,21 @@ export class SimMachine implements Home {
   storage = new Storage()
   locks: LockTable
   readonly tabs: BrowserTab[] = []
-  readonly #world: World
+  readonly #simulation: Simulation
   #opened = 0
 
-  constructor(world: World, index: number, clock: ClockWish, isGuest = false) {
-    this.#world = world
+  constructor(simulation: Simulation, index: number, clock: ClockWish, isGuest = false) {
+    this.#simulation = simulation
     this.index = index
     this.isGuest = isGuest
-    this.id = world.mintId()
+    this.id = simulation.randomId()
     this.clock = clock
-    this.locks = new LockTable(world)
+    this.locks = new LockTable(simulation)
   }
 
   /** Deletes everything that it stored, including its identity. Writes under way are lost. */
   wipe(): void {
-    this.id = this.#world.mintId()
+    this.id = this.#simulation.randomId()
     this.storage = new Storage()
     for (const tab of this.tabs) tab.remembered = null
   }
@@ -43,7 +43,7 @@ export class SimMachine implements Home {
   moveTo(clock: ClockWish, storage: Storage): void {
     this.clock = clock
     this.storage = storage
-    this.locks = new LockTable(this.#world)
+    this.locks = new LockTable(this.#simulation)
   }
 
   get pages(): readonly SimPage[] {

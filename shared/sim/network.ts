@@ -3,7 +3,7 @@
  * when the silence ends, as in the real mesh. Pings are not simulated one by one; whether they would have been heard is computed.
  */
 import type { Millis, TabId } from '../host/ports.ts'
-import type { Dice } from './prng.ts'
+import type { Prng } from './prng.ts'
 import type { NetworkProfile } from './parameters.ts'
 import { Signaling } from './signaling.ts'
 import {
@@ -16,22 +16,22 @@ import {
   type Lane,
   type Medium,
   type Station,
-  type WorldNetwork,
+  type SimulationNetwork,
 } from './transport.ts'
 import { decodeHello } from '../wire/hello.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 const PING: Millis = 250
 
 /** Called with every frame that leaves a page. */
 export type OnSent = (from: Station, to: Station, message: Uint8Array) => void
 
-export class Network implements Medium, WorldNetwork {
-  readonly #world: World
+export class Network implements Medium, SimulationNetwork {
+  readonly #simulation: Simulation
   readonly #profile: () => NetworkProfile
   readonly #sent: OnSent
-  readonly #dice: Dice
-  readonly #lastWords: Dice
+  readonly #prng: Prng
+  readonly #lastWords: Prng
   readonly #transports = new Set<SimTransport>()
   readonly #barriers = new Barriers()
   /** While signaling is down, no two pages are introduced to each other. */
@@ -39,13 +39,13 @@ export class Network implements Medium, WorldNetwork {
 
   readonly transport = (station: Station): SimTransport => new SimTransport(station, this)
 
-  constructor(world: World, profile: () => NetworkProfile, sent: OnSent) {
-    this.#world = world
+  constructor(simulation: Simulation, profile: () => NetworkProfile, sent: OnSent) {
+    this.#simulation = simulation
     this.#profile = profile
     this.#sent = sent
-    this.#dice = world.dice('network')
-    this.#lastWords = world.dice('farewells')
-    this.#signaling = new Signaling(world, this.#transports, () => this.#profile().tellsWhoLeft ?? true)
+    this.#prng = simulation.prng('network')
+    this.#lastWords = simulation.prng('farewells')
+    this.#signaling = new Signaling(simulation, this.#transports, () => this.#profile().tellsWhoLeft ?? true)
   }
 
   join(transport: SimTransport): void {
@@ -54,9 +54,9 @@ export class Network implements Medium, WorldNetwork {
       if (other.isGone) continue
       const isNear = other.station.machine === station.machine
       const { delayMin = 0.5, delayMax } = this.#profile()
-      const delay = isNear ? this.#dice.between(0.1, 1) : this.#dice.between(delayMin, delayMax)
+      const delay = isNear ? this.#prng.between(0.1, 1) : this.#prng.between(delayMin, delayMax)
       this.#lay(laneBetween(other, transport, delay))
-      this.#lay(laneBetween(transport, other, delay * this.#dice.between(0.8, 1.2)))
+      this.#lay(laneBetween(transport, other, delay * this.#prng.between(0.8, 1.2)))
     }
     this.#transports.add(transport)
     this.#signaling.joined(transport)
@@ -99,13 +99,13 @@ export class Network implements Medium, WorldNetwork {
   send(from: SimTransport, tab: TabId, message: Uint8Array): void {
     const lane = from.outgoing.get(tab)
     if (lane === undefined || !from.incoming.get(tab)!.isUp) return
-    this.#world.activity++
+    this.#simulation.activity++
     this.#sent(from.station, lane.to.station, message)
     const { loss, reorder, duplicate } = this.#profile()
-    if (this.#dice.chance(loss)) return
+    if (this.#prng.chance(loss)) return
     const arrive = (): void => this.#arrive(lane, message)
-    this.#put(lane, arrive, undefined, this.#dice.chance(reorder))
-    if (this.#dice.chance(duplicate)) this.#put(lane, arrive, undefined, true)
+    this.#put(lane, arrive, undefined, this.#prng.chance(reorder))
+    if (this.#prng.chance(duplicate)) this.#put(lane, arrive, undefined, true)
   }
 
   /** The page has changed its HELLO. */
@@ -120,7 +120,7 @@ export class Network implements Medium, WorldNetwork {
   farewell(from: SimTransport, frames: ReadonlyMap<TabId, Uint8Array>): void {
     const leaving = this.#firstOf(from, frames)
     for (const [tab, lane] of from.outgoing) {
-      if (this.#dice.chance(this.#profile().farewellLoss) || !leaving.has(tab)) continue
+      if (this.#prng.chance(this.#profile().farewellLoss) || !leaving.has(tab)) continue
       const message = frames.get(tab)
       if (message !== undefined) this.#sent(from.station, lane.to.station, message)
       this.#put(lane, () => {
@@ -137,7 +137,7 @@ export class Network implements Medium, WorldNetwork {
     const order = new Set([...frames.keys(), ...from.outgoing.keys()])
     if (!this.#lastWords.chance(this.#profile().farewellCut)) return order
     const count = this.#lastWords.below(order.size)
-    this.#world.trace(from.station.name, `is cut off after ${count} of ${order.size} farewells`)
+    this.#simulation.trace(from.station.name, `is cut off after ${count} of ${order.size} farewells`)
     return new Set([...order].slice(0, count))
   }
 
@@ -146,7 +146,7 @@ export class Network implements Medium, WorldNetwork {
     const lane = from.outgoing.get(tab)
     if (lane === undefined) return
     const back = from.incoming.get(tab)!
-    if (this.#world.isTracing) this.#world.trace(from.station.name, `refuses ${lane.to.station.name}: ${reason}`)
+    if (this.#simulation.isTracing) this.#simulation.trace(from.station.name, `refuses ${lane.to.station.name}: ${reason}`)
     this.#put(lane, () => {
       lane.to.closed.add(from.station.tab)
       this.#down(lane)
@@ -182,8 +182,8 @@ export class Network implements Medium, WorldNetwork {
       if (lane.greeting !== null) lane.greeting = off(lane.greeting)
       return
     }
-    const delay = lane.hasMet ? this.#dice.between(1, PING) : this.#dice.between(...this.#profile().handshake)
-    lane.greeting ??= this.#world.after(delay, () => this.#greet(lane))
+    const delay = lane.hasMet ? this.#prng.between(1, PING) : this.#prng.between(...this.#profile().handshake)
+    lane.greeting ??= this.#simulation.after(delay, () => this.#greet(lane))
   }
 
   #missed(lane: Lane): void {
@@ -191,7 +191,7 @@ export class Network implements Medium, WorldNetwork {
     if (lane.silence !== null && lane.patience <= patience) return
     if (lane.silence !== null) lane.silence.run = null
     lane.patience = patience
-    lane.silence = this.#world.after(patience + this.#dice.between(0, PING), () => this.#silent(lane))
+    lane.silence = this.#simulation.after(patience + this.#prng.between(0, PING), () => this.#silent(lane))
   }
 
   /** The other side has heard us, so its HELLO is sent, and later changes of it follow. */
@@ -214,7 +214,7 @@ export class Network implements Medium, WorldNetwork {
 
   /** Asks again for a HELLO that was lost. */
   #askAgain(lane: Lane, generation: number): void {
-    this.#world.at(Math.max(lane.lastAt, this.#world.now) + PING, () => {
+    this.#simulation.at(Math.max(lane.lastAt, this.#simulation.now) + PING, () => {
       if (lane.isUp || lane.generation !== generation || lane.to.isGone) return
       if (lane.to.station.isFrozen) return this.#askAgain(lane, generation)
       fallSilent(lane)
@@ -257,15 +257,15 @@ export class Network implements Medium, WorldNetwork {
       to.incoming.delete(from.station.tab)
       to.outgoing.delete(from.station.tab)
     }
-    if (isUp && this.#world.isTracing) this.#world.trace(to.station.name, `loses ${from.station.name}`)
+    if (isUp && this.#simulation.isTracing) this.#simulation.trace(to.station.name, `loses ${from.station.name}`)
     if (isUp) to.hear((listener) => listener.down(from.station.tab))
   }
 
   #describe({ from, to }: Lane, what: string, hello: Uint8Array): void {
-    if (!this.#world.isTracing) return
+    if (!this.#simulation.isTracing) return
     const read = decodeHello(hello)
     const hosted = read.ok ? read.value.hosted.map(({ node, incarnation, nonce }) => `${node} for the ${incarnation}. time (${nonce})`) : []
-    this.#world.trace(to.station.name, `${what} ${from.station.name} with ${hosted.join(', ') || 'nothing'}`)
+    this.#simulation.trace(to.station.name, `${what} ${from.station.name} with ${hosted.join(', ') || 'nothing'}`)
   }
 
   #arrive(lane: Lane, message: Uint8Array): void {
@@ -277,12 +277,12 @@ export class Network implements Medium, WorldNetwork {
     if (!this.#passes(lane)) return lost()
     const { spike, spikeMax, reorderMax } = this.#profile()
     const { generation } = lane
-    let at = this.#world.now + lane.delay * this.#dice.between(1, 1.5)
-    if (this.#dice.chance(spike)) at += this.#dice.between(0, spikeMax)
+    let at = this.#simulation.now + lane.delay * this.#prng.between(1, 1.5)
+    if (this.#prng.chance(spike)) at += this.#prng.between(0, spikeMax)
     at += this.#barriers.delay(lane.from.station, lane.to.station)
-    if (overtakes) at += this.#dice.between(0, reorderMax)
+    if (overtakes) at += this.#prng.between(0, reorderMax)
     else at = lane.lastAt = Math.max(lane.lastAt, at)
-    this.#world.at(at, () => {
+    this.#simulation.at(at, () => {
       if (!this.#passes(lane)) return lost()
       lane.to.station.deliver(() => {
         if (lane.generation === generation) arrive()

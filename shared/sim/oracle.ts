@@ -13,7 +13,7 @@ import type { SessionLimits } from '../replica/sessions.ts'
 import { unpackCommand } from '../wire/commands.ts'
 import { isSameBytes } from './entry-equality.ts'
 import { SessionModel } from './session-model.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 interface AskedCommand {
   readonly bytes: Uint8Array
@@ -37,7 +37,7 @@ export interface Client {
 }
 
 export class Oracle {
-  readonly #world: World
+  readonly #simulation: Simulation
   /** Only the list. Sessions are checked by a separate model. */
   readonly #reference = new ListMachine(unpackCommand)
   readonly #asked = new Map<string, AskedCommand>()
@@ -50,8 +50,8 @@ export class Oracle {
   #level: number = LEVELS.min
   #founding: string | null = null
 
-  constructor(world: World, limits: SessionLimits) {
-    this.#world = world
+  constructor(simulation: Simulation, limits: SessionLimits) {
+    this.#simulation = simulation
     this.#sessions = new SessionModel(limits)
   }
 
@@ -101,11 +101,11 @@ export class Oracle {
     const { session, seq } = header
     const name = nameOf(session, seq)
     this.#founding ??= name
-    if (fate === 'gap') return this.#world.fail('no gaps in a session', `${name} is committed at ${index}`)
+    if (fate === 'gap') return this.#simulation.fail('no gaps in a session', `${name} is committed at ${index}`)
     if (fate !== 'next') return
-    if (this.#asked.get(name)?.isGivenBack) return this.#world.fail('what was given back takes no effect', `${name} at ${index}`)
+    if (this.#asked.get(name)?.isGivenBack) return this.#simulation.fail('what was given back takes no effect', `${name} at ${index}`)
     const applied = this.#reference.apply(this.#level, bytes, header)
-    if (!applied.known || 'union' in applied) return this.#world.fail('the committed log applies', `${name} at ${index}`)
+    if (!applied.known || 'union' in applied) return this.#simulation.fail('the committed log applies', `${name} at ${index}`)
     this.#checkAsked(name, bytes)
     this.#outcomes.set(name, { index, result: JSON.stringify(applied.result) })
   }
@@ -114,16 +114,16 @@ export class Oracle {
   told(client: Client, seq: number, result: CommandResult): void {
     const name = nameOf(client.session, seq)
     const before = this.#answered.get(client.session) ?? 0
-    if (seq !== before + 1) this.#world.fail('results come in the order of the session', `${name} after ${before}`)
+    if (seq !== before + 1) this.#simulation.fail('results come in the order of the session', `${name} after ${before}`)
     this.#answered.set(client.session, seq)
     if (isGivenBack(result)) return
     const outcome = this.#outcomes.get(name)
-    if (outcome === undefined) return this.#world.fail('what is agreed is committed', `${client.name} was told of ${name}`)
+    if (outcome === undefined) return this.#simulation.fail('what is agreed is committed', `${client.name} was told of ${name}`)
     const text = JSON.stringify(result)
     const isSeen = result.ok && this.isExpired(client.session) && JSON.parse(outcome.result).ok === true
     if (outcome.result !== text && !isSeen)
-      this.#world.fail('one outcome', `${client.name} was told ${text} of ${name}; it is ${outcome.result}`)
-    if (client.lastApplied < outcome.index) this.#world.fail('read your writes', `${client.name} does not show ${name}`)
+      this.#simulation.fail('one outcome', `${client.name} was told ${text} of ${name}; it is ${outcome.result}`)
+    if (client.lastApplied < outcome.index) this.#simulation.fail('read your writes', `${client.name} does not show ${name}`)
     this.#asked.get(name)!.isAnswered = true
   }
 
@@ -137,34 +137,35 @@ export class Oracle {
     const asked = this.#asked.get(nameOf(session, seq))
     if (!isGivenBack(result) || asked === undefined) return
     asked.isGivenBack = true
-    if (this.#world.isTracing) this.#world.trace(name, `is given back ${session}.${seq}`)
+    if (this.#simulation.isTracing) this.#simulation.trace(name, `is given back ${session}.${seq}`)
     // The report comes within a turn. Its entries are known only at the end of that turn.
     void Promise.resolve().then(() => {
-      if (!this.isExpired(session)) this.#world.fail('only what expired is given back', `${name} was given back ${session}.${seq}`)
+      if (!this.isExpired(session)) this.#simulation.fail('only what expired is given back', `${name} was given back ${session}.${seq}`)
     })
   }
 
   /** A read was answered. It must include everything that was agreed anywhere when it was asked. */
   read(name: string, read: ListRead, agreed: Index): void {
-    if (read.index < agreed) this.#world.fail('reads see what was agreed', `${name} was shown ${read.index}, with ${agreed} agreed before`)
+    if (read.index < agreed)
+      this.#simulation.fail('reads see what was agreed', `${name} was shown ${read.index}, with ${agreed} agreed before`)
     if (read.index !== this.#lastApplied) return
     const [shown, given] = [JSON.stringify({ name: read.name, items: read.items }), JSON.stringify(this.view)]
-    if (shown !== given) this.#world.fail('a read shows what is committed', `${name} was shown ${shown}, the log gives ${given}`)
+    if (shown !== given) this.#simulation.fail('a read shows what is committed', `${name} was shown ${shown}, the log gives ${given}`)
   }
 
   /** What a page shows as agreed never goes back (monotonic reads). A reloaded page starts anew. */
   shown(page: object, name: string, lastApplied: Index): void {
     const before = this.#shown.get(page) ?? 0
-    if (lastApplied < before) this.#world.fail('monotonic reads', `${name} showed ${before} and shows ${lastApplied}`)
+    if (lastApplied < before) this.#simulation.fail('monotonic reads', `${name} showed ${before} and shows ${lastApplied}`)
     this.#shown.set(page, lastApplied)
   }
 
   /** What a page shows as agreed must be what the committed log gives. */
   checkView(name: string, replica: ListReplica): void {
-    if (replica.stop !== null) return this.#world.fail('nobody stops applying', `${name}: ${JSON.stringify(replica.stop)}`)
+    if (replica.stop !== null) return this.#simulation.fail('nobody stops applying', `${name}: ${JSON.stringify(replica.stop)}`)
     if (replica.lastApplied !== this.lastApplied) return
     const [shown, agreed] = [JSON.stringify(replica.agreed.view()), JSON.stringify(this.view)]
-    if (shown !== agreed) this.#world.fail('equal lists', `${name} shows ${shown}, the log gives ${agreed}`)
+    if (shown !== agreed) this.#simulation.fail('equal lists', `${name} shows ${shown}, the log gives ${agreed}`)
   }
 
   /** At the end, when all could finish: everything that was on disk or was answered must be in the log. */
@@ -172,16 +173,16 @@ export class Oracle {
     for (const [name, { isKept, isAnswered, isGivenBack, bytes }] of this.#asked) {
       if (isGivenBack || (!isKept && !isAnswered)) continue
       const outcome = this.#outcomes.get(name)
-      if (outcome === undefined) return this.#world.fail('nothing is lost', `${name} was kept and never came`)
+      if (outcome === undefined) return this.#simulation.fail('nothing is lost', `${name} was kept and never came`)
       if (outcome.result === SKIPPED && !isSameBytes(bytes, SKIP))
-        return this.#world.fail('nothing is lost', `${name} was kept and was skipped`)
+        return this.#simulation.fail('nothing is lost', `${name} was kept and was skipped`)
     }
   }
 
   #checkAsked(name: string, bytes: Uint8Array): void {
     if (name === this.#founding || isSameBytes(bytes, SKIP)) return
     const asked = this.#asked.get(name)
-    if (asked === undefined || !isSameBytes(asked.bytes, bytes)) this.#world.fail('no phantoms', `${name} is not what was asked for`)
+    if (asked === undefined || !isSameBytes(asked.bytes, bytes)) this.#simulation.fail('no phantoms', `${name} is not what was asked for`)
   }
 }
 

@@ -2,10 +2,10 @@
 import type { Millis, NodeId, TabId, MachineId } from '../host/ports.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { Transition } from '../host/transition.ts'
-import { ListLives, type ListLivesWatch } from '../list-client/list-client.ts'
-import { listKind, type ListLife, type ListWatch } from '../list-client/recovery-strategy.ts'
-import type { Living } from '../supervisor/connect.ts'
-import type { LifeOptions } from '../supervisor/options.ts'
+import { ListClient, type ListClientEvents } from '../list-client/list-client.ts'
+import { listKind, type ListSupervisor, type ListWatch } from '../list-client/recovery-strategy.ts'
+import type { RunningMember } from '../supervisor/connect.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
 import { LEVELS } from '../limits.ts'
 import type { CommandResult } from '../list/commands.ts'
 import type { RaftNode, Settings } from '../raft/node.ts'
@@ -14,12 +14,12 @@ import { SimClock, type ClockWish } from './clock.ts'
 import { SimDisk, SimOutbox, SimRegistry, type Writing } from './disk.ts'
 import { SimLocks, type LockTable } from './locks.ts'
 import type { Planned } from './event-queue.ts'
-import type { Dice } from './prng.ts'
+import type { Prng } from './prng.ts'
 import type { Profile } from './parameters.ts'
 import type { Storage } from './storage.ts'
-import type { Station, WorldNetwork } from './transport.ts'
-import type { World } from './simulation.ts'
-import { Life } from '../supervisor/supervisor.ts'
+import type { Station, SimulationNetwork } from './transport.ts'
+import type { Simulation } from './simulation.ts'
+import { NodeSupervisor } from '../supervisor/supervisor.ts'
 
 /** The stage of a save at which a crash happens. The rules about durability (S3 to S7) differ in these cases. */
 export type SaveStage = 'asked' | 'half' | 'landed' | 'told'
@@ -51,11 +51,11 @@ export interface BrowserTab {
 
 /** The surroundings of a page, and the observers. */
 export interface PageOwner {
-  readonly world: World
+  readonly simulation: Simulation
   readonly profile: Profile
   readonly settings: Settings
-  readonly network: Pick<WorldNetwork, 'transport' | 'look'>
-  readonly dice: { readonly clock: Dice; readonly disk: Dice }
+  readonly network: Pick<SimulationNetwork, 'transport' | 'look'>
+  readonly prng: { readonly clock: Prng; readonly disk: Prng }
   /** `place`: which node's journal, and in which browser. */
   landed(place: string, number: number, record: Uint8Array, replaces: boolean): void
   retired(page: SimPage, node: NodeId): void
@@ -69,7 +69,7 @@ export interface PageOwner {
   died(page: SimPage): void
   crashAtSave(page: SimPage): void
   /** For worlds in which lists go on in other clusters. */
-  readonly goesOn?: ListLivesWatch
+  readonly goesOn?: ListClientEvents
   /** Called with every transition. `now` is the time of the simulation. */
   readonly transition: ((transition: Transition, page: SimPage, now: Millis) => void) | undefined
 }
@@ -82,13 +82,13 @@ export class SimPage implements Station {
   readonly storage: Storage
   readonly seat: BrowserTab
   readonly clock: SimClock
-  readonly options: LifeOptions
+  readonly options: SupervisorOptions
   /** A separate random stream, so that removing one crash does not change the others. */
-  readonly fate: Dice
+  readonly fate: Prng
   isAlive = true
   isFrozen = false
-  life: ListLife | ListLives | null = null
-  #living: Living | null = null
+  client: ListSupervisor | ListClient | null = null
+  #living: RunningMember | null = null
   /** The next save of this page is the last: crash there. */
   trap: SaveStage | null = null
   readonly #owner: PageOwner
@@ -97,22 +97,22 @@ export class SimPage implements Station {
   #isLeaving = false
 
   constructor(owner: PageOwner, home: Home, seat: BrowserTab) {
-    const { world, network } = owner
+    const { simulation, network } = owner
     const { storage } = home
     this.storage = storage
     // After a wipe or a move, this profile no longer belongs to the browser.
     const isInUse = (): boolean => home.storage === storage
     this.#owner = owner
-    this.tab = world.mintId()
+    this.tab = simulation.randomId()
     this.name = seat.name
     this.machine = home.index
     this.home = home
     this.seat = seat
-    this.fate = world.dice(`fate ${seat.name} ${++seat.loads}`)
-    this.clock = new SimClock(world, this, home.clock, owner.dice.clock)
+    this.fate = simulation.prng(`fate ${seat.name} ${++seat.loads}`)
+    this.clock = new SimClock(simulation, this, home.clock, owner.prng.clock)
     const writing: Writing = {
       write: (place, what, isAdd) => this.#write(place, what, isAdd),
-      dice: owner.dice.disk,
+      prng: owner.prng.disk,
       profile: () => owner.profile.disk,
       landed: (node, number, record, replaces) => {
         if (isInUse()) owner.landed(storage.placeOf(node), number, record, replaces)
@@ -140,8 +140,8 @@ export class SimPage implements Station {
       outbox: new SimOutbox(storage, writing, (session, seq, bytes) => {
         if (isInUse()) owner.kept(session, seq, bytes)
       }),
-      locks: home.isGuest === true ? null : new SimLocks(home.locks, this, world),
-      mintId: () => world.mintId(),
+      locks: home.isGuest === true ? null : new SimLocks(home.locks, this, simulation),
+      randomId: () => simulation.randomId(),
       remembered: {
         get: () => seat.remembered,
         set: (_, node) => {
@@ -153,40 +153,40 @@ export class SimPage implements Station {
 
   /** Loads the page. From then on it runs by itself. */
   open(): void {
-    const transition = (one: Transition): void => this.#owner.transition?.(one, this, this.#owner.world.now)
+    const transition = (one: Transition): void => this.#owner.transition?.(one, this, this.#owner.simulation.now)
     const settled = (command: PendingCommand, result: CommandResult): void => this.#owner.settled(this, command, result)
     const watch = { transition, settled, ...this.#owner.goesOn }
     const isOfOneCluster = this.#owner.goesOn === undefined
-    this.load<ListLife | ListLives>(
-      (changed) => (isOfOneCluster ? openLife(this.options, changed, watch) : ListLives.open(this.options, changed, watch)),
-      (life) => (this.life = life),
+    this.load<ListSupervisor | ListClient>(
+      (changed) => (isOfOneCluster ? openLife(this.options, changed, watch) : ListClient.open(this.options, changed, watch)),
+      (client) => (this.client = client),
     )
   }
 
   /** The same for a page with something else than a list. */
-  load<L extends Living>(open: (changed: () => void) => Promise<L>, opened: (life: L) => void): void {
-    this.#owner.world.answered()
+  load<L extends RunningMember>(open: (changed: () => void) => Promise<L>, opened: (client: L) => void): void {
+    this.#owner.simulation.answered()
     open(() => this.#changed()).then(
-      (life) => {
-        this.#living = life
-        opened(life)
+      (client) => {
+        this.#living = client
+        opened(client)
         this.#changed()
       },
-      (error: unknown) => this.#owner.world.fail('nothing throws', `${this.name}: ${String(error)}`),
+      (error: unknown) => this.#owner.simulation.fail('nothing throws', `${this.name}: ${String(error)}`),
     )
   }
 
   /** Once a new build is available, most pages load it. Some get an old one from a cache. */
   #build(): Levels {
-    const { world, profile } = this.#owner
+    const { simulation, profile } = this.#owner
     const { newBuildAt, oldBuilds } = profile
-    const isNew = world.now >= newBuildAt && !world.dice(`build ${this.seat.name} ${this.seat.loads}`).chance(oldBuilds)
+    const isNew = simulation.now >= newBuildAt && !simulation.prng(`build ${this.seat.name} ${this.seat.loads}`).chance(oldBuilds)
     return { min: LEVELS.min, max: LEVELS.max + (isNew ? 1 : this.seat.isOlder === true ? -1 : 0) }
   }
 
   /** The page met a newer level and asks to be reloaded. */
   get isTooOld(): boolean {
-    return this.life?.replica.stop?.type === 'level'
+    return this.client?.replica.stop?.type === 'level'
   }
 
   get nodes(): readonly RaftNode[] {
@@ -196,7 +196,7 @@ export class SimPage implements Station {
   /** Resolves a promise that a port returned. */
   answer(resolve: () => void): void {
     this.deliver(() => {
-      this.#owner.world.answered()
+      this.#owner.simulation.answered()
       resolve()
     })
   }
@@ -205,7 +205,7 @@ export class SimPage implements Station {
     if (!this.isAlive) return
     if (this.isFrozen) this.#missed.push(run)
     else {
-      this.#owner.world.touch()
+      this.#owner.simulation.touch()
       run()
     }
   }
@@ -213,8 +213,8 @@ export class SimPage implements Station {
   /** Runs pagehide in order. Afterwards the page is gone. */
   leave(): void {
     if (!this.isAlive || this.isFrozen) return this.crash()
-    const { world } = this.#owner
-    world.touch()
+    const { simulation } = this.#owner
+    simulation.touch()
     this.#isLeaving = true
     this.#living?.leave()
     this.#die(this.fate.between(15, 31))
@@ -227,7 +227,7 @@ export class SimPage implements Station {
   freeze(): void {
     if (!this.isAlive || this.isFrozen) return
     this.isFrozen = true
-    this.#owner.world.trace(this.name, 'is frozen')
+    this.#owner.simulation.trace(this.name, 'is frozen')
     this.#owner.network.look()
   }
 
@@ -237,12 +237,12 @@ export class SimPage implements Station {
     this.isFrozen = false
     const missed = this.#missed
     this.#missed = []
-    for (const run of missed) this.#owner.world.after(0, () => this.deliver(run))
+    for (const run of missed) this.#owner.simulation.after(0, () => this.deliver(run))
     this.#owner.network.look()
   }
 
   #changed(): void {
-    this.#owner.world.activity++
+    this.#owner.simulation.activity++
     if (this.isAlive && this.#living !== null) this.#owner.changed(this, this.#living.host.hosted)
   }
 
@@ -259,13 +259,13 @@ export class SimPage implements Station {
   }
 
   #write<T>(place: string, what: () => T, isAdd: boolean): Promise<T> {
-    const { world, dice, profile } = this.#owner
+    const { simulation, prng, profile } = this.#owner
     const { saveMin, saveMax, slow, slowMax } = profile.disk
-    world.activity++
-    const isSlow = dice.disk.chance(slow)
-    const at = this.home.storage.queue(place, world.now + dice.disk.between(saveMin, isSlow ? slowMax : saveMax))
+    simulation.activity++
+    const isSlow = prng.disk.chance(slow)
+    const at = this.home.storage.queue(place, simulation.now + prng.disk.between(saveMin, isSlow ? slowMax : saveMax))
     return new Promise((resolve) => {
-      const planned = world.at(at, () => {
+      const planned = simulation.at(at, () => {
         this.#pending.delete(pending)
         const outcome = what()
         if (isTrapped === 'landed') this.#owner.crashAtSave(this)
@@ -279,21 +279,21 @@ export class SimPage implements Station {
   }
 
   #spring(stage: SaveStage, landsAt: Millis): void {
-    const { world } = this.#owner
+    const { simulation } = this.#owner
     this.trap = null
     if (stage === 'landed') return
-    const at = stage === 'asked' ? world.now : stage === 'half' ? this.fate.between(world.now, landsAt) : landsAt + 0.001
-    world.at(at, () => this.#owner.crashAtSave(this))
+    const at = stage === 'asked' ? simulation.now : stage === 'half' ? this.fate.between(simulation.now, landsAt) : landsAt + 0.001
+    simulation.at(at, () => this.#owner.crashAtSave(this))
   }
 
   /** The page died during this write. The write is lost, landed in time, or lands late. Writes that must read first are lost. */
   #cutOff({ planned, what, isAdd, mayBeLate }: PendingWrite): void {
-    const { world, dice, profile } = this.#owner
+    const { simulation, prng, profile } = this.#owner
     const { lost, late } = profile.disk
-    const fate = dice.disk.next()
+    const fate = prng.disk.next()
     if (isAdd && fate >= lost + (mayBeLate ? late : 0)) return
     planned.run = null
-    if (isAdd && fate >= lost) world.at(planned.at + dice.disk.between(0, 300), what)
+    if (isAdd && fate >= lost) simulation.at(planned.at + prng.disk.between(0, 300), what)
   }
 }
 
@@ -314,7 +314,7 @@ export interface Home {
 
 // A list whose tabs stay in one cluster, as in older builds, and in worlds about nothing else.
 
-export function openLife(options: LifeOptions, changed: () => void, watch: ListWatch = {}): Promise<ListLife> {
+export function openLife(options: SupervisorOptions, changed: () => void, watch: ListWatch = {}): Promise<ListSupervisor> {
   const content = listKind(options.replication, watch).content({ isNew: () => true, isBehind: false })
-  return Life.open(options, content, changed)
+  return NodeSupervisor.open(options, content, changed)
 }

@@ -4,7 +4,7 @@ import { SETTINGS } from '../host/settings.ts'
 import { LIMITS, SESSIONS, TIMES } from '../limits.ts'
 import type { Settings } from '../raft/node.ts'
 import type { SessionLimits } from '../replica/sessions.ts'
-import type { Dice } from './prng.ts'
+import type { Prng } from './prng.ts'
 
 export interface NetworkProfile {
   /** The latency between two machines, without jitter. */
@@ -110,44 +110,44 @@ export const FAR: Millis = 250
 /** The small windows are filled by a few edits, and then grow. */
 export const WINDOWS = [200, 1_000, LIMITS.windowMin] as const
 
-export function drawProfile(dice: Dice): Profile {
-  const machinesMax = dice.pick([1, 2, 3, 3, 4])
-  const isAtLeaders = dice.chance(0.25)
-  const settings = drawSettings(dice, 0.25, 0.8)
+export function drawProfile(prng: Prng): Profile {
+  const machinesMax = prng.pick([1, 2, 3, 3, 4])
+  const isAtLeaders = prng.chance(0.25)
+  const settings = drawSettings(prng, 0.25, 0.8)
   const drawn: Profile = {
-    settings: isAtLeaders ? { ...settings, appendBytes: dice.pick([1, 200]), appendsInFlight: dice.pick([1, 2]) } : settings,
+    settings: isAtLeaders ? { ...settings, appendBytes: prng.pick([1, 200]), appendsInFlight: prng.pick([1, 2]) } : settings,
     isAtLeaders,
-    network: drawNetwork(dice),
-    disk: drawDisk(dice),
-    clock: { drift: dice.pick([0, 0.0001, 0.02]), rounding: dice.pick([0, 0.1, 1]) },
+    network: drawNetwork(prng),
+    disk: drawDisk(prng),
+    clock: { drift: prng.pick([0, 0.0001, 0.02]), rounding: prng.pick([0, 0.1, 1]) },
     machinesMax,
-    pagesMax: dice.pick(machinesMax > 2 ? [1, 2, 2, 3] : [2, 3, 4]),
-    arrivals: isAtLeaders ? dice.pick([2, 4, 4, 5]) : dice.pick([1, 2, 2, 3, 4, 5]),
-    quiet: isAtLeaders ? 5_000 : dice.pick([0, 3_000, 3_000, 5_000]),
-    chaos: dice.between(2_000, 8_000),
-    faultEvery: dice.pick([60, 200, 400, 800]),
-    commandEvery: dice.pick([20, 60, 150]),
+    pagesMax: prng.pick(machinesMax > 2 ? [1, 2, 2, 3] : [2, 3, 4]),
+    arrivals: isAtLeaders ? prng.pick([2, 4, 4, 5]) : prng.pick([1, 2, 2, 3, 4, 5]),
+    quiet: isAtLeaders ? 5_000 : prng.pick([0, 3_000, 3_000, 5_000]),
+    chaos: prng.between(2_000, 8_000),
+    faultEvery: prng.pick([60, 200, 400, 800]),
+    commandEvery: prng.pick([20, 60, 150]),
     ...ORDINARY,
   }
   // Newer settings are drawn last, so that old seeds still produce the same worlds.
-  const farewellCut = dice.pick([0, 0, 0.3, 1])
-  const [moves, copies] = [dice.pick([0, 0, 0, 1]), dice.chance(0.03) ? 1 : 0]
-  const checksumEvery = dice.pick([10, 60, LIMITS.checksumEvery, LIMITS.checksumEvery])
+  const farewellCut = prng.pick([0, 0, 0.3, 1])
+  const [moves, copies] = [prng.pick([0, 0, 0, 1]), prng.chance(0.03) ? 1 : 0]
+  const checksumEvery = prng.pick([10, 60, LIMITS.checksumEvery, LIMITS.checksumEvery])
   const later: Profile = {
     ...drawn,
     network: { ...drawn.network, farewellCut },
     moves,
     copies,
     checksumEvery,
-    newBuildAt: dice.pick([0, drawn.quiet / 2, Infinity, Infinity]),
-    oldBuilds: dice.pick([0, 0.3]),
-    ...drawSnapshots(dice, drawn.settings),
-    sessions: drawSessions(dice),
+    newBuildAt: prng.pick([0, drawn.quiet / 2, Infinity, Infinity]),
+    oldBuilds: prng.pick([0, 0.3]),
+    ...drawSnapshots(prng, drawn.settings),
+    sessions: drawSessions(prng),
   }
-  const isFar = dice.pick([false, false, false, true])
-  const lag = dice.pick([0, 0, 0, LAG])
-  const narrow = { ...later, settings: { ...later.settings, windowMin: dice.pick(WINDOWS) } }
-  const restAfter = dice.pick([Infinity, 10_000, 300, 50])
+  const isFar = prng.pick([false, false, false, true])
+  const lag = prng.pick([0, 0, 0, LAG])
+  const narrow = { ...later, settings: { ...later.settings, windowMin: prng.pick(WINDOWS) } }
+  const restAfter = prng.pick([Infinity, 10_000, 300, 50])
   return { ...(isFar ? asFar(narrow) : narrow), lag, restAfter }
 }
 
@@ -162,18 +162,18 @@ function asFar({ network, settings, ...rest }: Profile): Profile {
 }
 
 /** Limits so small that sessions of open tabs are forgotten. */
-function drawSessions(dice: Dice): SessionLimits {
+function drawSessions(prng: Prng): SessionLimits {
   return {
     ...SESSIONS,
-    count: dice.pick([1, 3, SESSIONS.count, SESSIONS.count]),
-    idle: dice.pick([1_000, 3_000, SESSIONS.idle, SESSIONS.idle]),
+    count: prng.pick([1, 3, SESSIONS.count, SESSIONS.count]),
+    idle: prng.pick([1_000, 3_000, SESSIONS.idle, SESSIONS.idle]),
   }
 }
 
 /** Most worlds take small snapshots often. A quarter of them take none. */
-function drawSnapshots(dice: Dice, settings: Settings): Pick<Profile, 'settings' | 'snapshotAfter'> {
-  const snapshotAfter = dice.pick([1, 300, 1_500, LIMITS.logBytesBeforeSnapshot])
-  const [chunkBytes, logTail] = [dice.pick([200, 1_000, LIMITS.chunkBytes]), dice.pick([0, 2, 10])]
+function drawSnapshots(prng: Prng, settings: Settings): Pick<Profile, 'settings' | 'snapshotAfter'> {
+  const snapshotAfter = prng.pick([1, 300, 1_500, LIMITS.logBytesBeforeSnapshot])
+  const [chunkBytes, logTail] = [prng.pick([200, 1_000, LIMITS.chunkBytes]), prng.pick([0, 2, 10])]
   return { snapshotAfter, settings: { ...settings, chunkBytes, logTail } }
 }
 
@@ -181,46 +181,46 @@ function drawSnapshots(dice: Dice, settings: Settings): Pick<Profile, 'settings'
  * Small batches and short timeouts exercise rules that otherwise rarely matter. `squeezed` and `preVote` are the probabilities of short
  * timeouts and of pre-vote.
  */
-export function drawSettings(dice: Dice, squeezed: number, preVote: number): Settings {
-  const isSqueezed = dice.chance(squeezed)
+export function drawSettings(prng: Prng, squeezed: number, preVote: number): Settings {
+  const isSqueezed = prng.chance(squeezed)
   return {
     ...SETTINGS,
-    electionMax: isSqueezed ? TIMES.electionMin + dice.pick([1, 5, 30]) : TIMES.electionMax,
+    electionMax: isSqueezed ? TIMES.electionMin + prng.pick([1, 5, 30]) : TIMES.electionMax,
     checkQuorum: isSqueezed ? 2 * TIMES.electionMax : TIMES.checkQuorum,
-    preVote: dice.chance(preVote),
-    appendBytes: dice.pick([1, 200, 2_000, LIMITS.appendBytes]),
-    appendsInFlight: dice.pick([1, 2, LIMITS.appendsInFlight]),
-    uncommittedMax: dice.pick([4, 50, LIMITS.proposalsInFlight]),
+    preVote: prng.chance(preVote),
+    appendBytes: prng.pick([1, 200, 2_000, LIMITS.appendBytes]),
+    appendsInFlight: prng.pick([1, 2, LIMITS.appendsInFlight]),
+    uncommittedMax: prng.pick([4, 50, LIMITS.proposalsInFlight]),
   }
 }
 
-function drawNetwork(dice: Dice): NetworkProfile {
+function drawNetwork(prng: Prng): NetworkProfile {
   return {
-    delayMax: dice.pick([2, 10, 40]),
-    handshake: dice.pick([
+    delayMax: prng.pick([2, 10, 40]),
+    handshake: prng.pick([
       [20, 60],
       [100, 400],
       [300, 1_200],
     ] as const),
-    loss: dice.pick([0, 0, 0.01, 0.1]),
-    duplicate: dice.pick([0, 0, 0.02, 0.2]),
-    reorder: dice.pick([0, 0, 0.02, 0.2]),
-    reorderMax: dice.pick([20, 300]),
-    spike: dice.pick([0, 0.01, 0.05]),
-    spikeMax: dice.pick([20, 200, 600]),
-    farewellLoss: dice.pick([0, 0.2, 0.5, 1]),
+    loss: prng.pick([0, 0, 0.01, 0.1]),
+    duplicate: prng.pick([0, 0, 0.02, 0.2]),
+    reorder: prng.pick([0, 0, 0.02, 0.2]),
+    reorderMax: prng.pick([20, 300]),
+    spike: prng.pick([0, 0.01, 0.05]),
+    spikeMax: prng.pick([20, 200, 600]),
+    farewellLoss: prng.pick([0, 0.2, 0.5, 1]),
     farewellCut: 0,
   }
 }
 
-function drawDisk(dice: Dice): DiskProfile {
-  const saveMin = dice.pick([0.3, 1, 4])
+function drawDisk(prng: Prng): DiskProfile {
+  const saveMin = prng.pick([0.3, 1, 4])
   return {
     saveMin,
-    saveMax: saveMin * dice.pick([2, 5, 20]),
-    slow: dice.pick([0, 0, 0.01, 0.05]),
-    slowMax: dice.pick([100, 600]),
-    failure: dice.pick([0, 0, 0, 0.002]),
+    saveMax: saveMin * prng.pick([2, 5, 20]),
+    slow: prng.pick([0, 0, 0.01, 0.05]),
+    slowMax: prng.pick([100, 600]),
+    failure: prng.pick([0, 0, 0, 0.002]),
     lost: 0.5,
     late: 0.25,
   }

@@ -1,7 +1,7 @@
 /** Random numbers from one seed. Each part of the world has its own stream, so that one more number here changes nothing there. */
 
 /** sfc32 (Chris Doty-Humphrey, PractRand): four 32-bit words. Fast, and passes the usual test batteries. */
-export class Dice {
+export class Prng {
   #a: number
   #b: number
   #c: number

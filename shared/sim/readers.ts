@@ -2,48 +2,48 @@
 import type { Millis } from '../host/ports.ts'
 import { readList, type ListRead } from '../list-client/list-client.ts'
 import type { Clients } from './clients.ts'
-import type { Dice } from './prng.ts'
+import type { Prng } from './prng.ts'
 import { NAME, seenOf } from './client-history.ts'
 import type { Oracle } from './oracle.ts'
 import type { SimPage } from './page.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 export class Readers {
-  readonly #world: World
+  readonly #simulation: Simulation
   readonly #oracle: Oracle
   readonly #clients: Clients
-  readonly #dice: Dice
+  readonly #prng: Prng
   /** How many reads of each living page are not answered yet. */
   readonly #waiting = new Map<SimPage, number>()
 
-  constructor(world: World, oracle: Oracle, clients: Clients) {
-    this.#world = world
+  constructor(simulation: Simulation, oracle: Oracle, clients: Clients) {
+    this.#simulation = simulation
     this.#oracle = oracle
     this.#clients = clients
-    this.#dice = world.dice('readers')
+    this.#prng = simulation.prng('readers')
   }
 
   /** A read now and then until `until`. */
   look(pages: () => readonly SimPage[], every: Millis, until: Millis): void {
-    this.#world.after(this.#dice.between(0, 2 * every), () => {
-      if (this.#world.now > until) return
+    this.#simulation.after(this.#prng.between(0, 2 * every), () => {
+      if (this.#simulation.now > until) return
       const ready = pages().filter(mayRead)
-      if (ready.length > 0) this.read(this.#dice.pick(ready))
+      if (ready.length > 0) this.read(this.#prng.pick(ready))
       this.look(pages, every, until)
     })
   }
 
   read(page: SimPage): void {
     page.deliver(() => {
-      const { life } = page
-      if (life === null) return
+      const { client } = page
+      if (client === null) return
       const { history } = this.#clients
       const agreed = this.#oracle.lastApplied
       const called = history.now()
       const subject = this.#subject()
       this.#waiting.set(page, this.waiting(page) + 1)
-      if (this.#world.isTracing) this.#world.trace(page.name, `reads, with ${agreed} agreed`)
-      void readList(life, 'linearizable').then((read) => {
+      if (this.#simulation.isTracing) this.#simulation.trace(page.name, `reads, with ${agreed} agreed`)
+      void readList(client, 'linearizable').then((read) => {
         if (!page.isAlive) return
         this.#waiting.set(page, this.waiting(page) - 1)
         this.#oracle.read(page.name, read, agreed)
@@ -59,7 +59,7 @@ export class Readers {
   /** The whole list is read. One item, or the name, is checked for linearizability. */
   #subject(): string {
     const items = this.#clients.items
-    return items.length === 0 || this.#dice.chance(0.2) ? NAME : this.#dice.pick(items)
+    return items.length === 0 || this.#prng.chance(0.2) ? NAME : this.#prng.pick(items)
   }
 }
 
@@ -68,6 +68,6 @@ function seenIn({ name, items }: ListRead, subject: string): unknown {
   return seenOf(items.find(({ id }) => id === subject) ?? null)
 }
 
-function mayRead({ isAlive, isFrozen, life }: SimPage): boolean {
-  return isAlive && !isFrozen && life !== null
+function mayRead({ isAlive, isFrozen, client }: SimPage): boolean {
+  return isAlive && !isFrozen && client !== null
 }

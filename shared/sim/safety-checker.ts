@@ -13,7 +13,7 @@ import type { Covered } from '../wire/snapshot.ts'
 import { isSameEntry, printOf } from './entry-equality.ts'
 import { Journals } from './disk-observer.ts'
 import type { OnDisk } from './disk-observer.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 /** The page that runs a node. */
 interface Runs {
@@ -48,9 +48,9 @@ function isIn(log: Log, { index, term }: Entry): boolean {
   return index < log.base.index || log.termAt(index) === term
 }
 
-export class Laws {
+export class SafetyChecker {
   readonly journals: Journals
-  readonly #world: World
+  readonly #simulation: Simulation
   readonly #onCommit: (entry: Entry) => void
   /** By the place of the journal, like the votes below. That is one for each node, unless its profile was copied. */
   readonly #lives = new Map<string, LiveNode>()
@@ -68,11 +68,11 @@ export class Laws {
   readonly #votes = new Map<string, NodeId>()
 
   /** `onCommit` is called with every entry of the committed log, in order. */
-  constructor(world: World, onCommit: (entry: Entry) => void) {
-    this.#world = world
+  constructor(simulation: Simulation, onCommit: (entry: Entry) => void) {
+    this.#simulation = simulation
     this.#onCommit = onCommit
     this.journals = new Journals(
-      world,
+      simulation,
       (place, disk) => this.#onDisk(place, disk),
       (entries) => {
         for (const entry of entries) this.#learn(entry, entry.term)
@@ -102,20 +102,21 @@ export class Laws {
 
   /** Checks the states of all nodes of a page after a turn. `mark` names its disk if that is a copy. */
   look(by: Runs, nodes: readonly RaftNode[], mark = ''): void {
-    for (const [place, life] of this.#lives) if (life.by === by && !nodes.some(({ id }) => id + mark === place)) this.#lives.delete(place)
+    for (const [place, client] of this.#lives)
+      if (client.by === by && !nodes.some(({ id }) => id + mark === place)) this.#lives.delete(place)
     for (const node of nodes) {
       const place = node.id + mark
-      const life = this.#lives.get(place)
-      if (life?.node === node) continue
-      if (life !== undefined && life.by !== by) this.#fail('one host a node', `${place} runs in ${life.by.name} and ${by.name}`)
+      const client = this.#lives.get(place)
+      if (client?.node === node) continue
+      if (client !== undefined && client.by !== by) this.#fail('one host a node', `${place} runs in ${client.by.name} and ${by.name}`)
       this.#lives.set(place, { by, node })
-      this.#compare(by, life?.by === by ? life.node : null, node)
+      this.#compare(by, client?.by === by ? client.node : null, node)
     }
   }
 
   /** A page has died. Its nodes may be started elsewhere. */
   forget(by: Runs): void {
-    for (const [id, life] of this.#lives) if (life.by === by) this.#lives.delete(id)
+    for (const [id, client] of this.#lives) if (client.by === by) this.#lives.delete(id)
   }
 
   /** What a message promises must be durable, and no two messages of one term may contradict each other. */
@@ -144,7 +145,7 @@ export class Laws {
   }
 
   #compare(by: Runs, before: RaftNode | null, after: RaftNode): void {
-    if (this.#world.isTracing) this.#describe(by, before, after)
+    if (this.#simulation.isTracing) this.#describe(by, before, after)
     this.#checkEntries(before, after)
     if (after.snapshot !== null && after.snapshot !== before?.snapshot) this.#checkSnapshot(after, after.snapshot)
     const isElected = after.role.name === 'leader' && !(before?.role.name === 'leader' && before.currentTerm === after.currentTerm)
@@ -271,10 +272,10 @@ export class Laws {
       return `${role.name} t${currentTerm} log ${log.lastIndex}@${log.lastTerm} disk ${saves.durable.lastIndex} commit ${commitIndex} {${members}}`
     }
     const [was, is] = [before === null ? null : stateOf(before), stateOf(after)]
-    if (was !== is) this.#world.trace(`${by.name}/${after.id}`, is)
+    if (was !== is) this.#simulation.trace(`${by.name}/${after.id}`, is)
   }
 
-  #fail(law: string, detail: string): void {
-    this.#world.fail(law, detail)
+  #fail(invariant: string, detail: string): void {
+    this.#simulation.fail(invariant, detail)
   }
 }

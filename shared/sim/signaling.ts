@@ -3,9 +3,9 @@
  * know.
  */
 import type { Millis } from '../host/ports.ts'
-import type { Dice } from './prng.ts'
+import type { Prng } from './prng.ts'
 import type { SimTransport } from './transport.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 const NEWS: readonly [Millis, Millis] = [1, 20]
 /** After an outage, the probability that a page reconnects later than others, who then see it as gone. */
@@ -13,16 +13,16 @@ const BEHIND = 0.3
 
 export class Signaling {
   isUp = true
-  readonly #world: World
+  readonly #simulation: Simulation
   readonly #transports: ReadonlySet<SimTransport>
-  readonly #dice: Dice
+  readonly #prng: Prng
   readonly #tellsWhoLeft: () => boolean
 
-  constructor(world: World, transports: ReadonlySet<SimTransport>, tellsWhoLeft: () => boolean) {
+  constructor(simulation: Simulation, transports: ReadonlySet<SimTransport>, tellsWhoLeft: () => boolean) {
     this.#tellsWhoLeft = tellsWhoLeft
-    this.#world = world
+    this.#simulation = simulation
     this.#transports = transports
-    this.#dice = world.dice('signaling')
+    this.#prng = simulation.prng('signaling')
   }
 
   joined(transport: SimTransport): void {
@@ -33,7 +33,7 @@ export class Signaling {
     this.isUp = isUp
     for (const transport of this.#transports) {
       this.#tell(transport)
-      if (isUp && this.#dice.chance(BEHIND)) this.left(transport)
+      if (isUp && this.#prng.chance(BEHIND)) this.left(transport)
     }
   }
 
@@ -54,6 +54,6 @@ export class Signaling {
   }
 
   #news(to: SimTransport, hear: () => void): void {
-    this.#world.after(this.#dice.between(...NEWS), () => to.station.deliver(hear))
+    this.#simulation.after(this.#prng.between(...NEWS), () => to.station.deliver(hear))
   }
 }

@@ -1,20 +1,20 @@
 /** Virtual time. Events run one after the other, and all promises settle between two of them. */
 import type { Millis } from '../host/ports.ts'
-import { Agenda } from './event-queue.ts'
+import { EventQueue } from './event-queue.ts'
 import type { Planned } from './event-queue.ts'
-import { Dice } from './prng.ts'
+import { Prng } from './prng.ts'
 
 /** A broken law, described in words. The seed reproduces it. */
 export interface Violation {
   readonly at: Millis
-  readonly law: string
+  readonly invariant: string
   readonly detail: string
 }
 
 /** Receives the lines of a trace: virtual time, tab and node, event. */
 export type Trace = (line: string) => void
 
-export interface WorldOptions {
+export interface SimulationOptions {
   readonly seed: number
   /** The limit on steps of nodes. A cluster that is busy for ever then fails instead of hanging. */
   readonly budget: number
@@ -33,8 +33,8 @@ const QUIET_WITHOUT_ANSWER = 4
 const MOMENT_MAX = 100_000
 const nothing = Promise.resolve()
 
-export class World {
-  readonly options: WorldOptions
+export class Simulation {
+  readonly options: SimulationOptions
   now: Millis = 0
   /** Steps of nodes so far. */
   steps = 0
@@ -44,7 +44,7 @@ export class World {
   /** The first broken law among the suspended ones. */
   tolerated: Violation | null = null
   readonly #suspended = new Set<string>()
-  readonly #agenda = new Agenda()
+  readonly #agenda = new EventQueue()
   #isTouched = false
   /** A promise that a port returned was settled. */
   #isAnswered = false
@@ -52,16 +52,16 @@ export class World {
   /** Events since time last advanced. */
   #events = 0
 
-  constructor(options: WorldOptions) {
+  constructor(options: SimulationOptions) {
     this.options = options
   }
 
-  dice(stream: string): Dice {
-    return new Dice(this.options.seed, stream)
+  prng(stream: string): Prng {
+    return new Prng(this.options.seed, stream)
   }
 
   /** A unique id. It is short, because messages consist mostly of ids. */
-  mintId(): string {
+  randomId(): string {
     return `i${++this.#minted}`
   }
 
@@ -94,21 +94,21 @@ export class World {
   }
 
   /** Violations of these laws no longer end the run. */
-  suspend(laws: readonly string[]): void {
-    for (const law of laws) this.#suspended.add(law)
+  suspend(invariants: readonly string[]): void {
+    for (const invariant of invariants) this.#suspended.add(invariant)
   }
 
   /** The first violation ends the run. */
-  fail(law: string, detail: string): void {
+  fail(invariant: string, detail: string): void {
     if (this.violation !== null) return
-    const violation = { at: this.now, law, detail }
-    if (this.#suspended.has(law)) {
-      if (this.tolerated === null) this.trace('law', `not asked for: ${law}: ${detail}`)
+    const violation = { at: this.now, invariant, detail }
+    if (this.#suspended.has(invariant)) {
+      if (this.tolerated === null) this.trace('law', `not asked for: ${invariant}: ${detail}`)
       this.tolerated ??= violation
       return
     }
     this.violation = violation
-    this.trace('law', `BROKEN ${law}: ${detail}`)
+    this.trace('law', `BROKEN ${invariant}: ${detail}`)
   }
 
   /** Runs until `end`, the first violation, or until `isDone` returns true (called after every event). */

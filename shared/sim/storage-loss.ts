@@ -6,15 +6,15 @@ import { isQuorum, NO_CONFIGURATION } from '../raft/quorum.ts'
 import { LEVELS } from '../limits.ts'
 import type { Configuration } from '../raft/types.ts'
 import { decodeRecord } from '../wire/journal-record.ts'
-import type { Laws } from './safety-checker.ts'
+import type { SafetyChecker } from './safety-checker.ts'
 import type { SimMachine } from './machine.ts'
 import type { Oracle } from './oracle.ts'
 import type { SimPage } from './page.ts'
-import type { World } from './simulation.ts'
+import type { Simulation } from './simulation.ts'
 
 interface Watched {
-  readonly world: World
-  readonly laws: Laws
+  readonly simulation: Simulation
+  readonly invariants: SafetyChecker
   readonly oracle: Oracle
   readonly machines: readonly SimMachine[]
 }
@@ -40,22 +40,22 @@ export class Losses {
 
   /** Changes the list in the page's memory but not its log. What the page shows is not checked from then on. */
   corrupt(page: SimPage): void {
-    if (page.life === null) return
-    const { world } = this.#watched
-    world.trace(page.name, 'is corrupt')
-    world.suspend(['equal lists', 'a read shows what is committed'])
+    if (page.client === null) return
+    const { simulation } = this.#watched
+    simulation.trace(page.name, 'is corrupt')
+    simulation.suspend(['equal lists', 'a read shows what is committed'])
     this.#corrupt.add(page)
-    page.life.replica.agreed.apply(LEVELS.min, { type: 'add', after: null, text: 'corrupt' }, { id: 'corrupt.1' })
+    page.client.replica.agreed.apply(LEVELS.min, { type: 'add', after: null, text: 'corrupt' }, { id: 'corrupt.1' })
   }
 
   /** True if the disks of these browsers hold a majority of the voters in every configuration that may be in force among them. */
   areEnough(machines: readonly SimMachine[], without: NodeId | null = null): boolean {
-    const { laws } = this.#watched
+    const { invariants } = this.#watched
     const all = machines.flatMap(({ storage }) => [...storage.journals.keys()])
     const stored = new Set(all.filter((node) => node !== without && !this.#rolledBack.has(node)))
-    if (laws.configuration.voters.length === 0) return false // No page has shown the new list yet.
-    const onDisk = [...stored].map((node) => laws.journals.of(node)?.configurations.at(-1)?.configuration ?? NO_CONFIGURATION)
-    return [laws.configuration, ...onDisk].every((inForce) => isMajority(inForce, stored))
+    if (invariants.configuration.voters.length === 0) return false // No page has shown the new list yet.
+    const onDisk = [...stored].map((node) => invariants.journals.of(node)?.configurations.at(-1)?.configuration ?? NO_CONFIGURATION)
+    return [invariants.configuration, ...onDisk].every((inForce) => isMajority(inForce, stored))
   }
 
   /** Deletes everything that this browser stored. Returns false, and does nothing, if that would end the list. */

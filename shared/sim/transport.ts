@@ -42,7 +42,7 @@ export interface Lane {
 }
 
 /** The network of a simulated world, as pages use it and the adversary troubles it. */
-export interface WorldNetwork {
+export interface SimulationNetwork {
   /** Makes the transport of a page that opens. */
   transport(station: Station, clock: Clock): Transport
   /** Checks all links, because it has changed who can reach whom. */

@@ -99,7 +99,7 @@ export function patienceOf({ main, options, routes }: Host, age: Millis): Millis
   return age < PATIENCE.youth ? PATIENCE.young : PATIENCE.living
 }
 
-export class Shortage {
+export class AdoptionTimer {
   #leaderlessSince: Millis | null = null
   #since: Millis | null = null
   #looks = 0

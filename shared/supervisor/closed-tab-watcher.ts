@@ -6,7 +6,7 @@ import type { Millis, TabId } from '../host/ports.ts'
 import { tabLock } from './held-locks.ts'
 import type { Locks } from './ports.ts'
 
-export class Deaths {
+export class ClosedTabWatcher {
   readonly #locks: Locks | null
   readonly #died: (tab: TabId) => void
   /** For each tab, a function that stops waiting for its lock. */

@@ -1,6 +1,6 @@
 /** Creates nodes: the first one of a cluster, and one that joins. Each is durable and noted in this browser before it does anything. */
 import { mint, store } from '../host/node-start.ts'
-import type { Alive, Minting } from '../host/node-start.ts'
+import type { OpenedNode, NodeIdentity } from '../host/node-start.ts'
 import type { Disk, MachineId, NodeId, Result, SaveError } from '../host/ports.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import { hashOf } from '../raft/hash.ts'
@@ -8,7 +8,7 @@ import type { Entry, Member } from '../raft/types.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import { rewrite } from '../wire/journal-rewrite.ts'
 import { nodeLock, type HeldLocks } from './held-locks.ts'
-import type { LifeOptions } from './options.ts'
+import type { SupervisorOptions } from './options.ts'
 
 /**
  * Stores a node that begins with a state: that of a new room, or of a list that can no longer agree on anything. It is the only voter, and
@@ -17,10 +17,10 @@ import type { LifeOptions } from './options.ts'
  */
 export async function beginWith(
   disk: Disk,
-  minting: Minting,
+  minting: NodeIdentity,
   state: HostedReplica<unknown>,
   tail: readonly Entry[] = [],
-): Promise<Result<Alive, SaveError> | null> {
+): Promise<Result<OpenedNode, SaveError> | null> {
   const bytes = state.snapshot()
   if (bytes === null || state.lastApplied === 0) return null
   const { node, machine, at: createdAt } = minting
@@ -36,22 +36,22 @@ export async function beginWith(
   return store(disk, node, rewrite({ ...minting, createdAt, incarnation: 1, ...born }, 1))
 }
 
-type Browser = Pick<LifeOptions, 'clock' | 'disk' | 'locks' | 'mintId' | 'registry' | 'room'>
+type Browser = Pick<SupervisorOptions, 'clock' | 'disk' | 'locks' | 'randomId' | 'registry' | 'room'>
 
 /**
  * Gives the node its ids, lets `create` store it, and notes it in this browser. Null if `create` stored nothing, and for guests, who cannot.
  * `epoch`: see `NodeRecord`. Missing for the first cluster.
  */
 export async function storeFounder(
-  { clock, locks, mintId, registry, room }: Browser,
+  { clock, locks, randomId, registry, room }: Browser,
   { cluster, epoch }: { readonly cluster: ClusterId; readonly epoch?: number },
-  create: (minting: Minting) => Promise<Result<Alive, SaveError> | null>,
+  create: (minting: NodeIdentity) => Promise<Result<OpenedNode, SaveError> | null>,
 ): Promise<Result<NodeId, SaveError> | null> {
-  const [node, machine] = [mintId(), await registry.machine()]
+  const [node, machine] = [randomId(), await registry.machine()]
   const lock = await locks?.take(nodeLock(node), 0)
   if (!lock) return null
   try {
-    const born = await create({ node, machine, cluster, nonce: mintId(), at: Math.round(clock.wall()) })
+    const born = await create({ node, machine, cluster, nonce: randomId(), at: Math.round(clock.wall()) })
     if (born?.ok !== true) return born
     born.value.journal.close()
     const { commitIndex: lastIndex } = born.value.saved
@@ -65,15 +65,15 @@ export async function storeFounder(
 
 /** A node that joins an existing cluster. */
 export async function mintMember(
-  options: LifeOptions,
+  options: SupervisorOptions,
   held: HeldLocks,
   machine: MachineId,
   cluster: ClusterId,
-): Promise<Result<Alive, SaveError>> {
-  const { disk, locks, registry, room, mintId, clock, epoch } = options
-  const node = mintId()
+): Promise<Result<OpenedNode, SaveError>> {
+  const { disk, locks, registry, room, randomId, clock, epoch } = options
+  const node = randomId()
   if (locks !== null && !(await held.take(nodeLock(node), 0))) throw new Error('no lock for a node that is new')
-  const minted = await mint(disk, { node, machine, cluster, nonce: mintId(), at: clock.wall() })
+  const minted = await mint(disk, { node, machine, cluster, nonce: randomId(), at: clock.wall() })
   if (!minted.ok) return minted
   const place = epoch === undefined ? {} : { cluster, epoch }
   if (locks !== null) await registry.putNode({ node, room, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false, ...place })

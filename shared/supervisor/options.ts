@@ -11,7 +11,7 @@ import type { Damage } from '../wire/journal-replay.ts'
 import type { Locks, Outbox, Registry } from './ports.ts'
 import type { HostedReplica, ReplicaSettings } from '../host/hosted-replica.ts'
 
-export interface LifePorts {
+export interface SupervisorPorts {
   readonly clock: Clock
   readonly disk: Disk
   readonly registry: Registry
@@ -19,12 +19,12 @@ export interface LifePorts {
   /** Null if the browser has none. This tab is then a guest, who neither votes nor stores anything. */
   readonly locks: Locks | null
   /** Returns a new random id in lower case. */
-  readonly mintId: () => string
+  readonly randomId: () => string
   /** Survives a reload of this tab. A duplicated tab starts with the same value. */
   readonly remembered: { get(room: string): NodeId | null; set(room: string, node: NodeId | null): void }
 }
 
-export interface LifeOptions extends LifePorts {
+export interface SupervisorOptions extends SupervisorPorts {
   readonly tab: TabId
   readonly room: string
   readonly transport: Transport
@@ -53,7 +53,7 @@ export interface LifeOptions extends LifePorts {
 }
 
 /** The replica of a life and its special commands. `R` is the type of results. */
-export interface Content<R, M extends HostedReplica<R>> extends Watch<R> {
+export interface ReplicaSetup<R, M extends HostedReplica<R>> extends Watch<R> {
   /** The first state, before any command. */
   readonly replica: M
   /** The command that replaces a lost one. */

@@ -6,13 +6,13 @@ import { membersOf, NO_CONFIGURATION } from '../raft/quorum.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Damage } from '../wire/journal-replay.ts'
 import { reopen } from '../host/node-start.ts'
-import type { Alive } from '../host/node-start.ts'
-import { candidates, compareLogs, isAllHere, nodesToAdopt, type AdoptionScene, type Shortage } from './adoption.ts'
+import type { OpenedNode } from '../host/node-start.ts'
+import { candidates, compareLogs, isAllHere, nodesToAdopt, type AdoptionScene, type AdoptionTimer } from './adoption.ts'
 import { nodeLock } from './held-locks.ts'
 import type { HeldLocks } from './held-locks.ts'
 import { lastOf } from './stored-log.ts'
 import { nodesThatAre } from './node-state.ts'
-import type { LifeOptions, WhyStopped } from './options.ts'
+import type { SupervisorOptions, WhyStopped } from './options.ts'
 import type { NodeRecord } from './ports.ts'
 import { termsToSkip } from './term-skip.ts'
 
@@ -21,7 +21,7 @@ export const RELOAD_MS = 2_000
 
 export interface OpenedOrphans {
   /** The nodes that were opened, the one with the newest log first. */
-  readonly alive: readonly Alive[]
+  readonly alive: readonly OpenedNode[]
   /** A journal is damaged or the disk does not answer. No other node may take its place. */
   readonly trouble: WhyStopped | null
 }
@@ -40,12 +40,12 @@ interface Needed extends Omit<AdoptionScene, 'held' | 'stored'> {
 const NONE: OpenedOrphans = { alive: [], trouble: null }
 
 export class Orphans {
-  readonly #options: LifeOptions
+  readonly #options: SupervisorOptions
   readonly #held: HeldLocks
   readonly #cluster: () => ClusterId | null
 
   /** `cluster`: the cluster of this tab, or null while it is unknown. */
-  constructor(options: LifeOptions, held: HeldLocks, cluster: () => ClusterId | null = () => null) {
+  constructor(options: SupervisorOptions, held: HeldLocks, cluster: () => ClusterId | null = () => null) {
     this.#options = options
     this.#held = held
     this.#cluster = cluster
@@ -93,13 +93,13 @@ export class Orphans {
   }
 
   /** Nodes of two clusters never run in one tab. */
-  async #onlyOf(cluster: ClusterId, started: readonly Alive[], stored: readonly NodeRecord[]): Promise<readonly Alive[]> {
+  async #onlyOf(cluster: ClusterId, started: readonly OpenedNode[], stored: readonly NodeRecord[]): Promise<readonly OpenedNode[]> {
     for (const one of started) if (one.saved.cluster !== cluster) await this.#putBack(one, stored)
     return started.filter(({ saved }) => saved.cluster === cluster)
   }
 
   /** An older build stored this node and did not say in which cluster it is. */
-  async #putBack({ journal, saved: { node, cluster, incarnation } }: Alive, stored: readonly NodeRecord[]): Promise<void> {
+  async #putBack({ journal, saved: { node, cluster, incarnation } }: OpenedNode, stored: readonly NodeRecord[]): Promise<void> {
     journal.close()
     // The next page opens the cluster of this tab.
     await this.#options.registry.putNode({ ...stored.find((one) => one.node === node)!, incarnation, cluster, epoch: -1 })
@@ -123,7 +123,7 @@ export class Orphans {
 
   /** Takes the lock, then opens the journal. Returns nothing if another tab runs the node or if it is retired. */
   async #open(record: NodeRecord, patience: Millis): Promise<OpenedOrphans> {
-    const { disk, registry, locks, mintId, recovery } = this.#options
+    const { disk, registry, locks, randomId, recovery } = this.#options
     const { node } = record
     if (!(await this.#held.take(nodeLock(node), 0))) {
       // If a document answers, it hosts the node, and this tab is a duplicate. If none does, the lock belongs to the document that this
@@ -131,7 +131,7 @@ export class Orphans {
       if (patience === 0 || locks === null || (await locks.ask(node))) return NONE
       if (!(await this.#held.take(nodeLock(node), patience))) return NONE
     }
-    const opened = await reopen(disk, node, mintId(), record.incarnation, (saved) =>
+    const opened = await reopen(disk, node, randomId(), record.incarnation, (saved) =>
       recovery === undefined ? 0 : termsToSkip(saved, this.#options),
     )
     if (opened.ok) return { alive: [opened.value], trouble: null }
@@ -160,12 +160,12 @@ export class Orphans {
 }
 
 /** The newest log first. */
-function byLog(nodes: readonly Alive[]): readonly Alive[] {
+function byLog(nodes: readonly OpenedNode[]): readonly OpenedNode[] {
   return nodes.toSorted((a, b) => compareLogs(lastOf(b.saved), lastOf(a.saved)))
 }
 
 /** What has to be known to choose nodes, from the nodes hosted here. */
-export function neededBy({ cluster, hosted, routes }: Host, { isUrgent, trustsHeld }: Shortage): Needed {
+export function neededBy({ cluster, hosted, routes }: Host, { isUrgent, trustsHeld }: AdoptionTimer): Needed {
   // The main node may be new, and know less than a node that was opened later.
   const newest = hosted.toSorted((a, b) => compareLogs(b.log, a.log))[0]
   // A change that is not committed may be rolled back, so removed voters may still be needed.

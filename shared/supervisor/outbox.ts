@@ -3,23 +3,23 @@ import type { Millis } from '../host/ports.ts'
 import type { Proposals, CommandStore } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import { sessionLock, type HeldLocks } from './held-locks.ts'
-import type { LifeOptions } from './options.ts'
+import type { SupervisorOptions } from './options.ts'
 import { TIMES } from '../limits.ts'
-import { lackOf, type Lack } from './storage-errors.ts'
+import { lackOf, type StorageError } from './storage-errors.ts'
 import { NotStored } from './ports.ts'
 
 /** A tab may close without ever having been connected to this one, so the outbox is checked now and then. */
 const SEEK_MS: Millis = 5_000
 
 /** The tab that gets the lock of a session completes its commands. */
-export class LeftSessions<R> {
-  readonly #options: LifeOptions
+export class AbandonedSessions<R> {
+  readonly #options: SupervisorOptions
   readonly #held: HeldLocks
   readonly #proposals: Proposals<R>
   readonly #replica: HostedReplica<R>
   #soughtAt: Millis = -Infinity
 
-  constructor(options: LifeOptions, held: HeldLocks, proposals: Proposals<R>, replica: HostedReplica<R>) {
+  constructor(options: SupervisorOptions, held: HeldLocks, proposals: Proposals<R>, replica: HostedReplica<R>) {
     this.#options = options
     this.#held = held
     this.#proposals = proposals
@@ -68,8 +68,8 @@ interface Unkept {
 
 /** Nothing waits for the outbox. A command that is agreed before it is stored has lost nothing. */
 export class OutboxWriter implements CommandStore {
-  readonly #options: Pick<LifeOptions, 'outbox' | 'room' | 'clock'>
-  readonly #lacks: (lack: Lack | null) => void
+  readonly #options: Pick<SupervisorOptions, 'outbox' | 'room' | 'clock'>
+  readonly #lacks: (lack: StorageError | null) => void
   #unkept: Unkept[] = []
   /** Writes run one after the other, so that the stored commands have no gaps. */
   #isKeeping = false
@@ -80,7 +80,7 @@ export class OutboxWriter implements CommandStore {
   readonly #told = new Map<string, number>()
   #isClearing = false
 
-  constructor(options: Pick<LifeOptions, 'outbox' | 'room' | 'clock'>, lacks: (lack: Lack | null) => void) {
+  constructor(options: Pick<SupervisorOptions, 'outbox' | 'room' | 'clock'>, lacks: (lack: StorageError | null) => void) {
     this.#options = options
     this.#lacks = lacks
   }

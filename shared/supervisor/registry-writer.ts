@@ -1,19 +1,19 @@
 /** What this browser remembers of a tab's nodes: hints for the next start, for example which journal is the newest. */
 import type { Host } from '../host/host.ts'
 import type { Millis, NodeId } from '../host/ports.ts'
-import type { LifeOptions } from './options.ts'
+import type { SupervisorOptions } from './options.ts'
 import type { NodeRecord } from './ports.ts'
 
 /** A note costs a write, so they are rare. A page that closes writes the newest at once. */
 const NOTE_MS = 5_000
 
-export class NodeNotes {
-  readonly #options: Pick<LifeOptions, 'registry' | 'room' | 'epoch' | 'recovery'>
+export class RegistryWriter {
+  readonly #options: Pick<SupervisorOptions, 'registry' | 'room' | 'epoch' | 'recovery'>
   readonly #host: Host
   readonly #noted = new Map<NodeId, string>()
   #notedAt: Millis = -Infinity
 
-  constructor(options: Pick<LifeOptions, 'registry' | 'room' | 'epoch' | 'recovery'>, host: Host) {
+  constructor(options: Pick<SupervisorOptions, 'registry' | 'room' | 'epoch' | 'recovery'>, host: Host) {
     this.#options = options
     this.#host = host
   }

@@ -10,12 +10,12 @@ import type { Damage, Replayed } from '../wire/journal-replay.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 
 /** The log of a node: a snapshot, and entries that may begin before the snapshot's end. */
-export interface KeptLog {
+export interface StoredLog {
   readonly snapshot: Pick<Snapshot, 'bytes'> | null
   readonly entries: readonly Entry[]
 }
 
-export function logOf({ snapshot, log }: RaftNode): KeptLog {
+export function logOf({ snapshot, log }: RaftNode): StoredLog {
   return { snapshot, entries: log.slice(log.base.index + 1) }
 }
 
@@ -27,7 +27,7 @@ export async function readJournal(disk: Disk, node: NodeId): Promise<Result<Repl
   return read.error.error
 }
 
-export function storedLog({ compaction, entries }: Replayed): KeptLog {
+export function storedLog({ compaction, entries }: Replayed): StoredLog {
   return { snapshot: compaction?.snapshot ?? null, entries }
 }
 
@@ -42,7 +42,7 @@ export function configurationIn({ entries, compaction }: Replayed): Configuratio
 }
 
 /** Only what is known to be committed, to be shown as agreed. */
-export function agreedLog(replayed: Replayed): KeptLog {
+export function agreedLog(replayed: Replayed): StoredLog {
   const { snapshot, entries } = storedLog(replayed)
   return { snapshot, entries: entries.filter(({ index }) => index <= replayed.commitIndex) }
 }
@@ -51,7 +51,7 @@ export function agreedLog(replayed: Replayed): KeptLog {
  * The state machine after this log, including its last entries: this browser may not know that they are committed, but others may have seen
  * them agreed. Null if this build cannot apply the log, because a newer build wrote it. `empty` has applied nothing yet.
  */
-export function afterLog<M extends HostedReplica<unknown>>(empty: M, { snapshot, entries }: KeptLog): M | null {
+export function afterLog<M extends HostedReplica<unknown>>(empty: M, { snapshot, entries }: StoredLog): M | null {
   if (snapshot !== null && !empty.restore(snapshot.bytes)) return null
   const left = entries.filter(({ index }) => index > empty.lastApplied)
   const batch = { first: left[0]?.index ?? 0, last: left.at(-1)?.index ?? 0 }

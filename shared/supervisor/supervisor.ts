@@ -6,17 +6,17 @@ import type { HostedReplica } from '../host/hosted-replica.ts'
 import { statusOf, type Status } from '../host/status.ts'
 import { LIMITS } from '../limits.ts'
 import { birthOf, ownerFor, sessionName } from '../replica/session-name.ts'
-import type { Alive } from '../host/node-start.ts'
-import { Deaths } from './closed-tab-watcher.ts'
+import type { OpenedNode } from '../host/node-start.ts'
+import { ClosedTabWatcher } from './closed-tab-watcher.ts'
 import { HeldLocks, nodeLock, sessionLock, tabLock } from './held-locks.ts'
 import { mintMember } from './create-node.ts'
-import { OutboxWriter, LeftSessions } from './outbox.ts'
-import { Lacks, type Lack } from './storage-errors.ts'
-import { NodeNotes } from './registry-writer.ts'
-import { unanswered, type Content, type LifeOptions, type Phase, type WhyStopped } from './options.ts'
+import { OutboxWriter, AbandonedSessions } from './outbox.ts'
+import { StorageErrors, type StorageError } from './storage-errors.ts'
+import { RegistryWriter } from './registry-writer.ts'
+import { unanswered, type ReplicaSetup, type SupervisorOptions, type Phase, type WhyStopped } from './options.ts'
 import { neededBy, Orphans, RELOAD_MS, type OpenedOrphans } from './orphans.ts'
 import type { NodeRecord, Person } from './ports.ts'
-import { patienceOf, Shortage } from './adoption.ts'
+import { patienceOf, AdoptionTimer } from './adoption.ts'
 
 const TICK_MS = 250
 const SLEPT_MS = 2_500
@@ -32,29 +32,29 @@ interface Who {
 /** What is remembered of nodes, read once this tab's own locks are held. These are only hints; the lock of each node decides. */
 type StoredNotes = Promise<readonly [readonly NodeRecord[], ...unknown[]]>
 
-export class Life<R, M extends HostedReplica<R>> {
+export class NodeSupervisor<R, M extends HostedReplica<R>> {
   readonly replica: M
   readonly proposals: Proposals<R>
   readonly host: Host
-  readonly #options: LifeOptions
+  readonly #options: SupervisorOptions
   readonly #changed: () => void
   readonly #who: Who
   readonly #held: HeldLocks
   readonly #orphans: Orphans
   readonly #store: OutboxWriter
-  readonly #sessions: LeftSessions<R>
+  readonly #sessions: AbandonedSessions<R>
   readonly #tooLong: R
-  readonly #deaths: Deaths
+  readonly #deaths: ClosedTabWatcher
   readonly #bornAt: Millis
   #phase: Phase = { at: 'opening' }
-  readonly #shortage = new Shortage()
+  readonly #shortage = new AdoptionTimer()
   #isAdopting = false
-  readonly #notes: NodeNotes
-  readonly #lacks = new Lacks(() => this.#changed())
+  readonly #notes: RegistryWriter
+  readonly #lacks = new StorageErrors(() => this.#changed())
   #hasLeft = false
   #hadStored = false
 
-  private constructor(options: LifeOptions, who: Who, content: Content<R, M>, changed: () => void) {
+  private constructor(options: SupervisorOptions, who: Who, content: ReplicaSetup<R, M>, changed: () => void) {
     const { machine, person, session, held } = who
     const { replica, wordsOf: words } = content
     this.#options = options
@@ -62,35 +62,39 @@ export class Life<R, M extends HostedReplica<R>> {
     this.#who = who
     this.#held = held
     this.#orphans = new Orphans(options, this.#held, () => this.host.cluster)
-    this.#deaths = new Deaths(options.locks, (tab) => this.host.gone(tab, true))
+    this.#deaths = new ClosedTabWatcher(options.locks, (tab) => this.host.handleTabGone(tab, true))
     this.#bornAt = options.clock.now()
     this.replica = replica
     this.#tooLong = content.tooLong
     this.#store = new OutboxWriter(options, (lack) => this.#lacks.note('outbox', lack))
     this.proposals = new Proposals(session, this.#store, content.filler, content.settled, (bytes) => replica.reworded(bytes))
-    this.#sessions = new LeftSessions(options, this.#held, this.proposals, replica)
+    this.#sessions = new AbandonedSessions(options, this.#held, this.proposals, replica)
     this.host = new Host(
       options.isInTouch === true ? (options.cluster ?? null) : null,
       { ...options, machine, person, words, votes: options.locks !== null, replica, proposals: this.proposals },
       {
         changed,
-        foundCluster: () => void this.#join(),
+        clusterDiscovered: () => void this.#join(),
         removed: (node) => this.host.remove(node),
         stopped: (node, stopped) => this.#stopped(node, stopped),
         waits: (node, lack) => this.#lacks.note(node, lack),
         transition: content.transition,
       },
     )
-    this.#notes = new NodeNotes(options, this.host)
+    this.#notes = new RegistryWriter(options, this.host)
   }
 
   /** Opens a list by its room: from stored data, otherwise from other tabs. Opening never creates a list. */
-  static async open<R, M extends HostedReplica<R>>(options: LifeOptions, content: Content<R, M>, changed: () => void): Promise<Life<R, M>> {
-    const { registry, locks, room, tab, mintId } = options
+  static async open<R, M extends HostedReplica<R>>(
+    options: SupervisorOptions,
+    content: ReplicaSetup<R, M>,
+    changed: () => void,
+  ): Promise<NodeSupervisor<R, M>> {
+    const { registry, locks, room, tab, randomId } = options
     const held = new HeldLocks(locks)
     // All requests at once, because the browser takes some time for each.
     const asked = registry.person()
-    const named = asked.then(({ id }) => sessionName(0, ownerFor(id, mintId())))
+    const named = asked.then(({ id }) => sessionName(0, ownerFor(id, randomId())))
     const ownSession = named.then((session) => held.take(sessionLock(session), 0))
     const remembered = Promise.all([registry.nodes(room), held.take(tabLock(tab), 0), ownSession])
     remembered.catch(() => {}) // The rejection is handled where this promise is awaited.
@@ -98,9 +102,9 @@ export class Life<R, M extends HostedReplica<R>> {
       held.releaseAll()
       throw error
     })
-    const life = new Life(options, { machine, person, session, held }, content, changed)
-    await life.#open(remembered)
-    return life
+    const supervisor = new NodeSupervisor(options, { machine, person, session, held }, content, changed)
+    await supervisor.#open(remembered)
+    return supervisor
   }
 
   /**
@@ -108,24 +112,24 @@ export class Life<R, M extends HostedReplica<R>> {
    * session.
    */
   static follow<R, M extends HostedReplica<R>>(
-    before: Life<R, M>,
-    options: LifeOptions,
-    content: Content<R, M>,
+    before: NodeSupervisor<R, M>,
+    options: SupervisorOptions,
+    content: ReplicaSetup<R, M>,
     changed: () => void,
-  ): Life<R, M> {
+  ): NodeSupervisor<R, M> {
     before.leave(false)
     const { person, held } = before.#who
     // An older session would count as forgotten in a cluster that has forgotten any. The log time of the new one may be behind, but
     // commands wait until it has been raised.
     const time = Math.max(before.replica.time, birthOf(before.proposals.session))
     // A new owner name as well: the log time of two clusters may be the same, and then the names of two sessions would be.
-    const session = sessionName(time, ownerFor(person.id, options.mintId()))
-    const life = new Life(options, { ...before.#who, session }, content, changed)
-    life.proposals.inherit(before.proposals)
+    const session = sessionName(time, ownerFor(person.id, options.randomId()))
+    const supervisor = new NodeSupervisor(options, { ...before.#who, session }, content, changed)
+    supervisor.proposals.inherit(before.proposals)
     const remembered = Promise.all([options.registry.nodes(options.room), held.take(sessionLock(session), 0)])
     remembered.catch(() => {}) // The rejection is handled where this promise is awaited.
-    void life.#open(remembered)
-    return life
+    void supervisor.#open(remembered)
+    return supervisor
   }
 
   get phase(): Phase {
@@ -138,7 +142,7 @@ export class Life<R, M extends HostedReplica<R>> {
   }
 
   /** Why edits may now be lost with this tab: the browser cannot store them. Null if it can. */
-  get lack(): Lack | null {
+  get lack(): StorageError | null {
     return this.#lacks.worst
   }
 
@@ -147,14 +151,14 @@ export class Life<R, M extends HostedReplica<R>> {
   }
 
   submit(bytes: Uint8Array): Promise<R> {
-    return this.give(bytes)?.result ?? Promise.resolve(this.#tooLong)
+    return this.enqueue(bytes)?.result ?? Promise.resolve(this.#tooLong)
   }
 
   /** Null for a command that no entry can hold: its number would never be used, and would block all later ones. */
-  give(bytes: Uint8Array): Submitted<R> | null {
+  enqueue(bytes: Uint8Array): Submitted<R> | null {
     if (bytes.length > LIMITS.entryBytes) return null
     this.host.resting.use()
-    const given = this.proposals.give(bytes, this.#options.clock.wall())
+    const given = this.proposals.enqueue(bytes, this.#options.clock.wall())
     this.host.propose()
     this.#changed()
     return given
@@ -222,7 +226,7 @@ export class Life<R, M extends HostedReplica<R>> {
     if (trouble !== null && this.host.main === null) this.#setPhase({ at: 'stopped', why: trouble })
   }
 
-  #host(alive: Alive): void {
+  #host(alive: OpenedNode): void {
     const { room, remembered } = this.#options
     if (this.#hasLeft) {
       this.#held.release(nodeLock(alive.saved.node))

@@ -1,7 +1,7 @@
 /** The links of a page. They stay up when the list goes on in another cluster, and the next listener is told about them. */
 import type { TabId, Transport, TransportListener } from '../host/ports.ts'
 
-export class Links implements Transport {
+export class SwitchableTransport implements Transport {
   readonly #transport: Transport
   #listener: TransportListener | null = null
   /** The last HELLO of each connected tab. */

@@ -7,13 +7,13 @@ import { configurationsIn } from '../raft/node.ts'
 import { membersOf } from '../raft/quorum.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
 import { configurationIn } from './stored-log.ts'
-import type { LifeOptions } from './options.ts'
+import type { SupervisorOptions } from './options.ts'
 
 /** Two starts from the same backup draw the same term once in this many times. Divergence detection covers that case (R22, C23). */
 const SKIP_MAX = 2 ** 16
 
 /** How many terms a stored node skips when it starts. */
-export function termsToSkip(saved: Replayed, { clock, device }: Pick<LifeOptions, 'clock' | 'device'>): number {
+export function termsToSkip(saved: Replayed, { clock, device }: Pick<SupervisorOptions, 'clock' | 'device'>): number {
   const { voters } = configurationIn(saved)
   const isSoleVoter = voters.length === 1 && voters[0]!.node === saved.node
   // A founder that was never elected has sent nothing to anybody.

@@ -1,20 +1,20 @@
 /** Names for messages, computed in the same way by the sender and by the receiver. */
 import type { Message } from '../raft/messages.ts'
 import type { Command, Millis } from '../raft/types.ts'
-import type { Note } from './types.ts'
+import type { MessageSummary } from './types.ts'
 
-export function noteOf(message: Message): Note {
+export function noteOf(message: Message): MessageSummary {
   const { type, from, to, term } = message
   return { type, from, to, term, key: keyOf(message), entries: entriesIn(message), yes: answerIn(message) }
 }
 
 /** True for a pre-vote, in a request or in its answer. It changes nothing at the voter. */
-export function isPreVote({ key }: Note): boolean {
+export function isPreVote({ key }: MessageSummary): boolean {
   return key.startsWith(PRE_VOTE)
 }
 
 /** The unique name of a message in a recording. A message that is sent again has the same name. */
-export function nameOf({ type, from, to, term, key }: Note): string {
+export function nameOf({ type, from, to, term, key }: MessageSummary): string {
   return `${type} ${from} ${to} ${term} ${key}`
 }
 

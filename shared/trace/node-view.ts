@@ -2,19 +2,19 @@
 import { configurationOf, leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
 import type { Entry, Index, Millis, NodeId } from '../raft/types.ts'
-import type { Cell, Event, Portrait } from './types.ts'
+import type { Cell, Event, NodeView } from './types.ts'
 
 /** How many of the newest log entries are drawn. */
 export const CELLS_MAX = 50
 
 /** Of a node that nobody has heard of its log. An empty log begins at 1. */
-export const UNKNOWN_LOG: Portrait['log'] = { first: 0, cells: [] }
+export const UNKNOWN_LOG: NodeView['log'] = { first: 0, cells: [] }
 
 /** Describes the bytes of a command in a word or two. */
 export type Words = (bytes: Uint8Array) => string
 
 /** `deadline` is by the node's own clock. */
-export function portraitOf(node: RaftNode, words: Words): Portrait {
+export function portraitOf(node: RaftNode, words: Words): NodeView {
   const first = firstDrawn(node)
   return {
     role: node.role.name,
@@ -33,8 +33,8 @@ export function portraitOf(node: RaftNode, words: Words): Portrait {
  * What a turn changed; empty if nothing. The log contains the entries from the first changed one on. `isLogAnew` is set if drawn entries
  * moved into a snapshot, so that the whole log is replaced.
  */
-export function changesOf(before: RaftNode, after: RaftNode, words: Words): { now: Partial<Portrait>; isLogAnew: boolean } {
-  const now: { -readonly [K in keyof Portrait]?: Portrait[K] } = {}
+export function changesOf(before: RaftNode, after: RaftNode, words: Words): { now: Partial<NodeView>; isLogAnew: boolean } {
+  const now: { -readonly [K in keyof NodeView]?: NodeView[K] } = {}
   if (after.role.name !== before.role.name) now.role = after.role.name
   if (after.currentTerm !== before.currentTerm) now.term = after.currentTerm
   if (after.votedFor !== before.votedFor) now.votedFor = after.votedFor

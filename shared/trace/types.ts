@@ -14,7 +14,7 @@ export interface Cell {
 }
 
 /** What is drawn of a node. */
-export interface Portrait {
+export interface NodeView {
   readonly role: RaftNode['role']['name']
   readonly term: Term
   readonly votedFor: NodeId | null
@@ -30,7 +30,7 @@ export interface Portrait {
 }
 
 /** A message, described in the same way by the sender and by the receiver. */
-export interface Note {
+export interface MessageSummary {
   readonly type: Message['type']
   readonly from: NodeId
   readonly to: NodeId
@@ -43,7 +43,7 @@ export interface Note {
 }
 
 /** What a person does to a cluster. */
-export type PracticeDeed =
+export type UserAction =
   | { readonly do: 'cut'; readonly some: readonly NodeId[]; readonly others: readonly NodeId[] }
   | { readonly do: 'mend' }
   | { readonly do: 'pause' | 'resume' | 'crash' | 'leave' | 'open'; readonly node: NodeId }
@@ -56,32 +56,32 @@ export type Event = { readonly at: Millis } & (
       /** A turn of a node. `now` has only what changed. Its log has the entries from `first` on. */
       readonly is: 'turn'
       readonly node: NodeId
-      readonly heard: readonly Note[]
-      readonly said: readonly Note[]
-      readonly now: Partial<Portrait>
+      readonly heard: readonly MessageSummary[]
+      readonly said: readonly MessageSummary[]
+      readonly now: Partial<NodeView>
     }
   | { readonly is: 'asked'; readonly node: NodeId; readonly edit: string; readonly text: string }
   | { readonly is: 'gone'; readonly node: NodeId }
-  | { readonly is: 'deed'; readonly deed: PracticeDeed }
+  | { readonly is: 'deed'; readonly deed: UserAction }
 )
 
 export type TurnEvent = Extract<Event, { is: 'turn' }>
 
-export interface Sailor {
+export interface Participant {
   readonly node: NodeId
   /** The person's id, from which the flag is drawn. */
   readonly person: string
   readonly name: string
 }
 
-export interface DrawnNode extends Portrait {
+export interface DrawnNode extends NodeView {
   readonly id: NodeId
   /** When the election timer was last started. */
   readonly timerSince: Millis
   readonly state: 'up' | 'paused' | 'gone'
 }
 
-export interface Flight extends Note {
+export interface Flight extends MessageSummary {
   readonly left: Millis
   /** Null if it was lost. */
   readonly arrives: Millis | null
@@ -96,19 +96,19 @@ export interface Edit {
 }
 
 /** Everything that is drawn for one moment. */
-export interface Picture {
+export interface ClusterFrame {
   readonly at: Millis
   readonly nodes: readonly DrawnNode[]
   readonly flights: readonly Flight[]
   readonly edits: readonly Edit[]
   /** The deeds that are still in effect. */
-  readonly faults: readonly PracticeDeed[]
+  readonly faults: readonly UserAction[]
 }
 
 export interface Recording {
   readonly version: 1
-  readonly crew: readonly Sailor[]
+  readonly crew: readonly Participant[]
   /** The picture before the first event. */
-  readonly from: Picture
+  readonly from: ClusterFrame
   readonly events: readonly Event[]
 }

@@ -4,9 +4,9 @@
  * by `parseFragment`.
  */
 import { formatLink, isSecret } from './share-link.ts'
-import type { Link } from './share-link.ts'
+import type { ShareLink } from './share-link.ts'
 
-export type LinkRead = { readonly link: Link } | { readonly problem: 'not-a-link' | 'half-a-link' }
+export type LinkRead = { readonly link: ShareLink } | { readonly problem: 'not-a-link' | 'half-a-link' }
 
 const SECRET = 22
 /** Longer texts are not searched for a link. */
@@ -35,12 +35,12 @@ export function readAddress({ href, host }: { readonly href: string; readonly ho
   return at < 0 ? null : readLink(href.slice(at), { host })
 }
 
-export function isLink(read: LinkRead | null): read is { readonly link: Link } {
+export function isLink(read: LinkRead | null): read is { readonly link: ShareLink } {
   return read !== null && 'link' in read
 }
 
 /** The address of an open list, without additions to the link. */
-export function cleanFragment(link: Link): string {
+export function cleanFragment(link: ShareLink): string {
   return formatLink(link).slice(1)
 }
 
@@ -59,7 +59,7 @@ function decoded(text: string): string {
   return plain.replaceAll(/&(?:#35|#x23|num);/gi, '#')
 }
 
-function afterHash(text: string): Link | null {
+function afterHash(text: string): ShareLink | null {
   for (const { index } of text.matchAll(/#/g)) {
     const rest = text.slice(index + 1, index + 1 + 10 * SECRET)
     const link = beginsWithLink(rest) ?? beginsBroken(rest)
@@ -68,7 +68,7 @@ function afterHash(text: string): Link | null {
   return null
 }
 
-function beginsWithLink(text: string): Link | null {
+function beginsWithLink(text: string): ShareLink | null {
   const secret = text.slice(0, SECRET)
   const tail = text.slice(SECRET)
   if (!isSecret(secret) || /^[A-Za-z0-9]/.test(tail)) return null
@@ -80,7 +80,7 @@ function beginsWithLink(text: string): Link | null {
  * The secret may be broken into two or three pieces. The last one must end exactly where the secret ends; otherwise the next line is
  * ordinary text.
  */
-function beginsBroken(text: string): Link | null {
+function beginsBroken(text: string): ShareLink | null {
   const pieces = text.trimStart().split(BREAK)
   for (let count = 1; count <= 3; count++) {
     const link = beginsWithLink(pieces.slice(0, count).join(''))
@@ -95,7 +95,7 @@ function looksDrawn(secret: string): boolean {
 }
 
 /** The secret without its address: as the whole text, or as a word that can be no ordinary one. */
-function bare(text: string): Link | null {
+function bare(text: string): ShareLink | null {
   const joined = text.replaceAll(BREAK, '')
   for (const [word] of [...text.matchAll(/[\w-]{22,}/g), ...joined.matchAll(/^\W*([\w-]{22,})\W*$/g)]) {
     const run = /[\w-]+/.exec(word)![0]

@@ -33,18 +33,18 @@ export function isSecret(text: string): boolean {
 export type LinkPage = 'list' | (typeof PANELS)[number]
 const PANELS = ['cluster', 'lab'] as const
 
-export interface Link {
+export interface ShareLink {
   readonly secret: EditSecret
   readonly page: LinkPage
 }
 
 /** `/#<secret>`, `/#<secret>/cluster` or `/#<secret>/lab`. */
-export function formatLink({ secret, page }: Link): string {
+export function formatLink({ secret, page }: ShareLink): string {
   return page === 'list' ? `/#${secret}` : `/#${secret}/${page}`
 }
 
 /** Reads the fragment of an address, with or without its `#`. Null unless `formatLink` could have written it. */
-export function parseFragment(fragment: string): Link | null {
+export function parseFragment(fragment: string): ShareLink | null {
   const [secret = '', page, ...rest] = fragment.replace(/^#/, '').split('/')
   if (!isSecret(secret) || rest.length > 0) return null
   if (page === undefined) return { secret, page: 'list' }

@@ -4,7 +4,7 @@
  */
 import { LIMITS } from '../limits.ts'
 import type { Millis } from '../raft/types.ts'
-import type { Event, Portrait } from '../trace/types.ts'
+import type { Event, NodeView } from '../trace/types.ts'
 import {
   bool,
   checked,
@@ -155,7 +155,7 @@ function eventFormat(words: IdTable): Format<SeenEvent> {
 }
 
 /** What changed of a portrait: position and value in turn. */
-function changes(word: Format<string>): Format<Partial<Portrait>> {
+function changes(word: Format<string>): Format<Partial<NodeView>> {
   const cell = group('cell.', {
     term: uint,
     kind: oneOf(['noop', 'configuration', 'command', 'level', 'checksum']),
@@ -173,18 +173,18 @@ function changes(word: Format<string>): Format<Partial<Portrait>> {
     log: row('log', group('log.', { first: uint, cells: list(row('cell', cell), CELLS_MAX) })),
     commitIndex: uint,
     voters: nodes,
-  } satisfies { readonly [K in keyof Portrait]: Format<Portrait[K]> }) as readonly [keyof Portrait, Format<unknown>][]
-  const read = (value: unknown): Partial<Portrait> => {
+  } satisfies { readonly [K in keyof NodeView]: Format<NodeView[K]> }) as readonly [keyof NodeView, Format<unknown>][]
+  const read = (value: unknown): Partial<NodeView> => {
     const pairs = readList(value, 'now', 2 * parts.length)
-    const now: Partial<Record<keyof Portrait, unknown>> = {}
+    const now: Partial<Record<keyof NodeView, unknown>> = {}
     for (let k = 0; k < pairs.length; k += 2) {
       const [part, of] = readChoice(pairs[k], 'now', parts)
       if (part in now) refuse('now', 'names a part twice')
       now[part] = of.take(pairs, k + 1, part)
     }
-    return now as Partial<Portrait>
+    return now as Partial<NodeView>
   }
-  const pack = (now: Partial<Portrait>): readonly unknown[] =>
+  const pack = (now: Partial<NodeView>): readonly unknown[] =>
     parts.flatMap(([part, of], place) => (now[part] === undefined ? [] : packed(of, now[part], place)))
   return one({ is: 'own' }, read, pack)
 }

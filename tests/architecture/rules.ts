@@ -97,7 +97,7 @@ const PLACES: Readonly<Record<string, Place>> = {
 const PACKAGES_OF_MANY_FILES: ReadonlySet<string> = new Set(['svelte', 'node:', '@noble/hashes'])
 
 const CLOCKS = ['Date', 'performance', 'setTimeout', 'setInterval', 'queueMicrotask', 'setImmediate']
-const DICE = ['Math', 'Math.random', 'crypto']
+const PRNG = ['Math', 'Math.random', 'crypto']
 const WAYS_AROUND = ['globalThis', 'console', 'eval']
 /** `life.host`, and taken from it by name. */
 const NODES = ['host', '.host']
@@ -125,7 +125,7 @@ const DETERMINISTIC = [
 const UNKNOWN_WORDS: readonly { readonly under: string; readonly words: readonly string[]; readonly why: string }[] = [
   ...DETERMINISTIC.map((under) => ({
     under,
-    words: [...CLOCKS, ...DICE, ...WAYS_AROUND],
+    words: [...CLOCKS, ...PRNG, ...WAYS_AROUND],
     why: 'time, randomness and I/O come through ports',
   })),
   { under: 'shared/raft', words: WAITING, why: 'the core is synchronous' },

@@ -61,4 +61,4 @@ test.each<[string, Scene, NodeId | null]>([
   ['L11: not by who does not lead', { line: 'A follower t2  1 2 |' }, null],
   ['L12: not to one that is late itself', { late: ['A', 'B'], known: { C: far } }, 'C'],
   ['L12: where all are late the leader stays', { late: ['A', 'B', 'C'] }, null],
-])('%s', (_, scene, to) => expect(advised(scene)).toBe(to))
+])('%s', (_, fixture, to) => expect(advised(fixture)).toBe(to))

@@ -57,7 +57,7 @@ describe('levels of members', () => {
     ['A12 A10: not while no majority answers', { tabs: [own, [['B'], 2]], silent: ['B'] }, 'nothing'],
     ['A13: a learner that can apply what all do is promoted', { records: { L: 2 }, tabs: [own, [['L'], 2]], level: 2 }, 'A1 B1 L2'],
     ['A13: one that cannot stays a learner', { tabs: [own, [['L'], 1]], level: 2 }, 'nothing'],
-  ])('%s', (_, scene, advice) => {
-    expect(inWords(advised(scene))).toBe(advice)
+  ])('%s', (_, fixture, advice) => {
+    expect(inWords(advised(fixture))).toBe(advice)
   })
 })

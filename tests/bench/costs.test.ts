@@ -1,6 +1,6 @@
 /** What needs no clock: how often and how much a cluster sends, saves, computes and draws. docs/costs.md has the numbers. */
 import { expect, test } from 'vitest'
-import { CountedWorld } from './counted-tabs.ts'
+import { CountedSimulation } from './counted-tabs.ts'
 import type { Costs, CountedTab } from './counted-tabs.ts'
 
 const ITEMS = 100
@@ -42,19 +42,19 @@ test('an edit, a newcomer and a rest cost what docs/costs.md says', async () => 
 })
 
 async function actsOfThree(): Promise<readonly Act[]> {
-  const { world, tabs } = await settled()
+  const { simulation, tabs } = await settled()
   const [leader, follower] = tabs as [CountedTab, CountedTab]
-  const second = await spent(tabs, () => world.clock.pass(SECOND))
+  const second = await spent(tabs, () => simulation.clock.pass(SECOND))
   const edits = async (title: string, tab: CountedTab, count: number): Promise<Act> => {
     const ms: number[] = []
     // All edits are made at the same moment between two frames.
-    await world.clock.pass(SECOND - (world.clock.now() % SECOND))
+    await simulation.clock.pass(SECOND - (simulation.clock.now() % SECOND))
     const all = await spent(tabs, async () => {
-      const [startedAt, before] = [world.clock.now(), leader.applied]
-      for (let k = 0; k < count; k++) tab.page!.wish({ do: 'add', after: null, items: [{ text: `Map ${k}`, done: false }] })
-      while (world.clock.now() < startedAt + SECOND) {
-        await world.clock.pass(1)
-        for (const [k, { applied }] of tabs.entries()) if (applied >= before + count) ms[k] ??= world.clock.now() - startedAt
+      const [startedAt, before] = [simulation.clock.now(), leader.applied]
+      for (let k = 0; k < count; k++) tab.page!.action({ do: 'add', after: null, items: [{ text: `Map ${k}`, done: false }] })
+      while (simulation.clock.now() < startedAt + SECOND) {
+        await simulation.clock.pass(1)
+        for (const [k, { applied }] of tabs.entries()) if (applied >= before + count) ms[k] ??= simulation.clock.now() - startedAt
       }
     })
     return { title, ms, costs: all.map((costs, k) => less(costs, second[k]!)) }
@@ -64,29 +64,29 @@ async function actsOfThree(): Promise<readonly Act[]> {
     await edits('an edit in the second tab', follower, 1),
     await edits(`${MANY} edits at once in the second tab`, follower, MANY),
   ]
-  await world.clock.pass(UNTIL_REST)
-  const rest = await spent(tabs, () => world.clock.pass(MINUTE))
+  await simulation.clock.pass(UNTIL_REST)
+  const rest = await spent(tabs, () => simulation.clock.pass(MINUTE))
   return [...edited, { title: 'a second without edits', costs: second, ms: [] }, { title: 'a minute of rest', costs: rest, ms: [] }]
 }
 
 async function newcomer(): Promise<Act> {
-  const { world, tabs } = await settled()
-  const startedAt = world.clock.now()
-  const all = [...tabs, await world.open()]
-  const costs = await spent(all, () => world.until(() => all.every(({ voters }) => voters === all.length)))
-  return { title: `a newcomer to ${ITEMS} items, until it votes`, costs, ms: [...tabs.map(() => NaN), world.clock.now() - startedAt] }
+  const { simulation, tabs } = await settled()
+  const startedAt = simulation.clock.now()
+  const all = [...tabs, await simulation.open()]
+  const costs = await spent(all, () => simulation.until(() => all.every(({ voters }) => voters === all.length)))
+  return { title: `a newcomer to ${ITEMS} items, until it votes`, costs, ms: [...tabs.map(() => NaN), simulation.clock.now() - startedAt] }
 }
 
 /** Three tabs that vote, the first of which leads. */
-async function settled(): Promise<{ readonly world: CountedWorld; readonly tabs: readonly CountedTab[] }> {
-  const world = new CountedWorld()
-  const tabs = [await world.found(Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))]
+async function settled(): Promise<{ readonly simulation: CountedSimulation; readonly tabs: readonly CountedTab[] }> {
+  const simulation = new CountedSimulation()
+  const tabs = [await simulation.found(Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))]
   for (const count of [2, 3]) {
-    tabs.push(await world.open())
-    await world.until(() => tabs.every(({ voters }) => voters === count))
+    tabs.push(await simulation.open())
+    await simulation.until(() => tabs.every(({ voters }) => voters === count))
   }
-  await world.clock.pass(SECOND)
-  return { world, tabs }
+  await simulation.clock.pass(SECOND)
+  return { simulation, tabs }
 }
 
 async function spent(tabs: readonly CountedTab[], work: () => Promise<void>): Promise<readonly Costs[]> {

@@ -40,16 +40,16 @@ const FRAME_MS = 20
 let opening: AirTab | null = null
 
 vi.mock('../../client/network/lazy-mesh.ts', async (original): Promise<typeof LaterMeshes> => {
-  const { LaterMesh } = await original<typeof LaterMeshes>()
+  const { LazyMesh } = await original<typeof LaterMeshes>()
   return {
-    LaterMesh,
+    LazyMesh,
     newTab: () => opening!.tab,
-    openMeshLater: ({ clock }) => new LaterMesh(() => Promise.resolve(opening!.mesh), clock),
+    openMeshLater: ({ clock }) => new LazyMesh(() => Promise.resolve(opening!.mesh), clock),
     canLink: () => true,
   }
 })
 
-export class CountedWorld {
+export class CountedSimulation {
   readonly clock = new MemoryClock()
   readonly #air = new MemoryAir(this.clock)
 
@@ -64,7 +64,7 @@ export class CountedWorld {
   async found(items: readonly string[]): Promise<CountedTab> {
     const tab = this.#place()
     const first = items.map((text) => ({ text, done: false }))
-    const founded = await this.#during(lists.foundList(tab.browser, 'Camping', false, first))
+    const founded = await this.#during(lists.createList(tab.browser, 'Camping', false, first))
     if (!founded.ok) throw new Error(founded.error.type)
     location.hash = founded.value
     return this.#load(tab)
@@ -124,7 +124,7 @@ export class CountedTab {
       registry: noted(new MemoryRegistry(storage)),
       outbox: noted(new MemoryOutbox(storage)),
       locks: new MemoryMachine(clock).open(),
-      mintId: () => `${air.tab}${++ids}`.padStart(32, '0'),
+      randomId: () => `${air.tab}${++ids}`.padStart(32, '0'),
       remembered: { get: () => remembered, set: (_, node) => void (remembered = node) },
       isPrivate: () => false,
       newerBuild: { isReady: () => false, ready: new Promise(() => {}) },
@@ -139,11 +139,11 @@ export class CountedTab {
 
   /** How many voters this tab knows. */
   get voters(): number {
-    return this.page!.open?.life.status.voters.length ?? 0
+    return this.page!.open?.client.status.voters.length ?? 0
   }
 
   get applied(): number {
-    return this.page!.open!.life.status.lastApplied
+    return this.page!.open!.client.status.lastApplied
   }
 
   load(): void {

@@ -5,7 +5,7 @@ import { p50, p99, round, suffixed } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { untilShown, untilWhole } from './reopen.ts'
 import { withRoomFor } from './large-list-build.ts'
-import { LATEST_MS, closeTabs, foundList, inOneBrowser, leaderFirst, openTab, pause, untilVoters } from './tabs.ts'
+import { LATEST_MS, closeTabs, createList, inOneBrowser, leaderFirst, openTab, pause, untilVoters } from './tabs.ts'
 
 /** The time between two edits while the new tab joins. */
 const EDIT_EVERY_MS = 100
@@ -39,7 +39,7 @@ export async function joinAndReopen(
   size: Size,
 ): Promise<Figures> {
   const [first, ...rest] = contexts as [BrowserContext, ...BrowserContext[]]
-  const pages = [await foundList(first, base)]
+  const pages = [await createList(first, base)]
   const url = pages[0]!.url()
   await fillList(pages[0]!, size)
   for (const context of rest) {

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { WebSocket } from 'ws'
 import { WebsocketProvider } from 'y-websocket'
 import * as Y from 'yjs'
-import { foundList } from '../../client/tab/create-list.ts'
+import { createList } from '../../client/tab/create-list.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { portsOn } from '../../server/keeper/ports.ts'
 import { KeeperRegistry } from '../../server/keeper/registry.ts'
@@ -56,7 +56,7 @@ async function fill(folder: string, count: number): Promise<readonly string[]> {
   const items = Array.from({ length: ITEMS }, (_, k) => ({ text: `Item ${k}`, done: false }))
   const secrets: string[] = []
   for (let k = 0; k < count; k++) {
-    const founded = await foundList(ports, `List ${k}`, false, items)
+    const founded = await createList(ports, `List ${k}`, false, items)
     if (founded.ok) secrets.push(founded.value)
   }
   await storage.writeAll()
@@ -119,7 +119,7 @@ async function editsWithoutKeeper(): Promise<readonly number[]> {
   const [first, second] = [new NodeBrowser(port, { openChannel: openDirect }), new NodeBrowser(port, { openChannel: openDirect })]
   const secret = await first.found(...Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))
   const [one, other] = [await first.open(secret), await second.open(secret)]
-  await one.until(({ life }) => life.status.voters.length === 2)
+  await one.until(({ client }) => client.status.voters.length === 2)
   const edits = await exchange(one, other)
   const ended = once(child, 'exit')
   child.kill()

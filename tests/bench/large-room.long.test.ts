@@ -2,40 +2,40 @@
 import { expect, test, vi } from 'vitest'
 import { decodeHello } from '../../shared/wire/hello.ts'
 import { encodeWatch } from '../../shared/wire/trace-frames.ts'
-import { CountedWorld } from './counted-tabs.ts'
+import { CountedSimulation } from './counted-tabs.ts'
 import type { CountedTab } from './counted-tabs.ts'
 
 const TABS = 13
-const hostOf = ({ page }: CountedTab) => page!.open!.life.host
+const hostOf = ({ page }: CountedTab) => page!.open!.client.host
 
 test('V6: a tab reports an edit only to an open panel, and a lost leader only if no other one follows', async () => {
-  const world = new CountedWorld()
-  const tabs = [await world.found(['Tent'])]
-  while (tabs.length < TABS) tabs.push(await world.open())
-  await world.clock.pass(20_000)
+  const simulation = new CountedSimulation()
+  const tabs = [await simulation.found(['Tent'])]
+  while (tabs.length < TABS) tabs.push(await simulation.open())
+  await simulation.clock.pass(20_000)
   const [one, watching, other] = tabs.slice(-3) as [CountedTab, CountedTab, CountedTab]
   const reportedTo = (tab: CountedTab) => hostOf(tab).reports.of(one.air.tab)[0]!.commitIndex
   const greeting = () => hostOf(other).routes.peer(one.air.tab)!
 
-  one.page!.wish({ do: 'add', after: null, items: [{ text: 'Map', done: false }] })
-  await world.clock.pass(1_000)
+  one.page!.action({ do: 'add', after: null, items: [{ text: 'Map', done: false }] })
+  await simulation.clock.pass(1_000)
   hostOf(watching).traffic.send(one.air.tab, encodeWatch({ cluster: hostOf(one).cluster!, looking: 1 }))
-  await world.clock.pass(1_000)
+  await simulation.clock.pass(1_000)
   expect(reportedTo(watching)).toBe(one.applied)
   expect(reportedTo(other)).toBeLessThan(one.applied)
 
   // What it says is compared, not what arrives: the leader that leaves is also its carrier.
   const [said, term] = [vi.spyOn(one.air.mesh, 'setHello'), hostOf(one).main!.currentTerm]
   hostOf(tabs[0]!).leave()
-  await world.clock.pass(10_000)
+  await simulation.clock.pass(10_000)
   expect(hostOf(one).main!.currentTerm).toBeGreaterThan(term)
   expect(said.mock.calls.map(([bytes]) => decodeHello(bytes)).filter((read) => !read.ok || read.value.led !== true)).toEqual([])
 
   // All that vote lose each other, and go on carrying.
-  const voters = tabs.slice(1).filter((tab) => one.page!.open!.life.status.voters.includes(hostOf(tab).main!.id))
+  const voters = tabs.slice(1).filter((tab) => one.page!.open!.client.status.voters.includes(hostOf(tab).main!.id))
   for (const voter of voters) voter.air.mesh.cut(voters.map(({ air }) => air.tab))
   hostOf(one).resting.use()
-  await world.clock.pass(20_000)
+  await simulation.clock.pass(20_000)
   expect(greeting().hello.led).toBe(false)
   expect(reportedTo(other)).toBe(one.applied)
 })

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { startChromium } from '../support/browser.ts'
 import { p50 } from './figures.ts'
 import type { Figures } from './figures.ts'
-import { closeTabs, foundList, leaderFirst, pause } from './tabs.ts'
+import { closeTabs, createList, leaderFirst, pause } from './tabs.ts'
 
 declare global {
   interface Window {
@@ -43,7 +43,7 @@ async function classOf(size: number, coming: Coming, base: string): Promise<Figu
       await context.addInitScript('globalThis.__name = (named) => named')
       await context.addInitScript(takeNotes)
     }
-    const founder = await foundList(machines[0]!.context, base)
+    const founder = await createList(machines[0]!.context, base)
     await founder.evaluate(() => window.flotilla.add('Welcome'))
     const firstTerm = await founder.evaluate(() => window.flotilla.status()!.term)
     const blank = Array.from({ length: size - 1 }, (_, k) => machines[(k + 1) % MACHINES]!.context.newPage())

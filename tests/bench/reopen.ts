@@ -1,6 +1,6 @@
 /** Opens a tab while no other is open. */
 import type { BrowserContext, Page } from 'playwright-core'
-import { LATEST_MS, foundList } from './tabs.ts'
+import { LATEST_MS, createList } from './tabs.ts'
 
 const REOPENINGS = 10
 const LOG = 50_000
@@ -24,7 +24,7 @@ export async function reopenings(context: BrowserContext, url: string): Promise<
 
 /** A list with a long log, reloaded by its only tab: from navigation until everything is applied and the list is drawn. */
 export async function openLong(context: BrowserContext, base: string): Promise<number> {
-  const page = await foundList(context, base)
+  const page = await createList(context, base)
   const lastIndex = await lengthenLog(page, LOG)
   await page.reload({ waitUntil: 'commit' })
   const took = await untilShown(page, lastIndex)

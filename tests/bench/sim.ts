@@ -2,7 +2,7 @@
 import { bundleSimulator } from '../../scripts/sim-bundle.ts'
 import type { runBareSeed } from '../sim/core/run.ts'
 import type { runSeed } from '../sim/harness/run.ts'
-import type { Verdict } from '../sim/harness/run-result.ts'
+import type { RunResult } from '../sim/harness/run-result.ts'
 import type { Figures } from './figures.ts'
 
 /** The first worlds warm up the engine and are not counted. */
@@ -26,12 +26,12 @@ async function load<T>(entry: string): Promise<T> {
   return (await import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`)) as T
 }
 
-async function timed(run: (seed: number) => Promise<Verdict>): Promise<{ readonly events: number; readonly seconds: number }> {
+async function timed(run: (seed: number) => Promise<RunResult>): Promise<{ readonly events: number; readonly seconds: number }> {
   let [startedAt, events] = [performance.now(), 0]
   for (let seed = 1; seed <= WARM + SEEDS; seed++) {
     if (seed === WARM + 1) [startedAt, events] = [performance.now(), 0]
     const { steps, violation } = await run(seed)
-    if (violation !== null) throw new Error(`seed ${seed}: ${violation.law}`)
+    if (violation !== null) throw new Error(`seed ${seed}: ${violation.invariant}`)
     events += steps
   }
   return { events, seconds: (performance.now() - startedAt) / 1_000 }

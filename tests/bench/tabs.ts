@@ -55,7 +55,7 @@ export async function openTab(context: BrowserContext, url: string): Promise<Pag
 }
 
 /** Creates a list and returns its first tab. */
-export async function foundList(context: BrowserContext, base: string): Promise<Page> {
+export async function createList(context: BrowserContext, base: string): Promise<Page> {
   const page = await context.newPage()
   await page.goto(base)
   const name = page.getByRole('textbox', { name: 'Name a new list' })
@@ -68,7 +68,7 @@ export async function foundList(context: BrowserContext, base: string): Promise<
 
 /** Creates a list with one tab in each of these browsers. As many of them as can become voters. */
 export async function openCluster([first, ...rest]: readonly BrowserContext[], base: string): Promise<readonly Page[]> {
-  const pages = [await foundList(first!, base)]
+  const pages = [await createList(first!, base)]
   for (const context of rest) pages.push(await openTab(context, pages[0]!.url()))
   await untilVoters(pages, Math.min(pages.length, LIMITS.votersMax))
   return pages

@@ -8,7 +8,7 @@ import { start } from '../../shared/raft/node.ts'
 import type { Save } from '../../shared/raft/persistence.ts'
 import type { Input } from '../../shared/raft/step.ts'
 import type { Entry, Millis, NodeId, Term } from '../../shared/raft/types.ts'
-import { Agenda } from '../../shared/sim/event-queue.ts'
+import { EventQueue } from '../../shared/sim/event-queue.ts'
 import { serverOf, type SceneServer } from '../support/cluster-node.ts'
 import { appendEntries } from '../support/cluster-messages.ts'
 import { SETTINGS, configuration, drawnEntry } from '../support/cluster-diagram.ts'
@@ -16,7 +16,7 @@ import { SETTINGS, configuration, drawnEntry } from '../support/cluster-diagram.
 /** Computed for each message and save from a random number in [0, 1). */
 export type Delay = (random: number) => Millis
 
-export interface World {
+export interface Simulation {
   readonly servers: number
   /** How many servers are down besides the leader that crashes. */
   readonly failed: number
@@ -44,8 +44,8 @@ export interface Outcome {
 const TERM: Term = 1
 const EVENTS_MAX = 1_000_000
 
-export function elect(world: World, dice: () => number, { firstTermOnly = false } = {}): Outcome {
-  const election = new Election(world, dice)
+export function elect(simulation: Simulation, prng: () => number, { firstTermOnly = false } = {}): Outcome {
+  const election = new Election(simulation, prng)
   for (let count = 0; count < EVENTS_MAX; count++) {
     const outcome = election.outcome(firstTermOnly)
     if (outcome !== null) return outcome
@@ -55,26 +55,26 @@ export function elect(world: World, dice: () => number, { firstTermOnly = false 
 }
 
 class Election {
-  readonly #world: World
-  readonly #dice: () => number
+  readonly #simulation: Simulation
+  readonly #prng: () => number
   /** None of them crashes, so each has a core. */
   readonly #servers = new Map<NodeId, SceneServer>()
-  readonly #agenda = new Agenda()
+  readonly #agenda = new EventQueue()
   #now: Millis = 0
   #firstLeader: Term | null = null
   /** The highest term. Once it exceeds the first term with a candidate, that term is over. */
   #highest: Term = TERM
   readonly #heard = new Set<NodeId>()
 
-  constructor(world: World, dice: () => number) {
-    this.#world = world
-    this.#dice = dice
-    const { servers, failed, electionMin, electionMax, preVote } = world
+  constructor(simulation: Simulation, prng: () => number) {
+    this.#simulation = simulation
+    this.#prng = prng
+    const { servers, failed, electionMin, electionMax, preVote } = simulation
     const settings = { ...SETTINGS, electionMin, electionMax, heartbeat: electionMin / 2, preVote }
     const ids = Array.from({ length: servers }, (_, k) => `s${k}`)
     const [leader, ...others] = ids as [NodeId, ...NodeId[]]
     for (const [k, id] of others.slice(failed).entries()) {
-      const entries = logOf(ids, world.logsDiffer ? 1 + k : 1)
+      const entries = logOf(ids, simulation.logsDiffer ? 1 + k : 1)
       const durable: Durable = { currentTerm: TERM, votedFor: leader, entries, commitIndex: 1 }
       this.#servers.set(id, serverOf(start(id, durable, settings, { now: 0, random: 0 })))
       // The last heartbeat reaches all servers at the same time. Their answers are lost, because the leader has crashed.
@@ -105,7 +105,7 @@ class Election {
   #act(id: NodeId, input: Input): void {
     const server = this.#server(id)
     const before = server.core!
-    const { output, leaving } = server.step([input], { now: this.#now, random: this.#dice() })
+    const { output, leaving } = server.step([input], { now: this.#now, random: this.#prng() })
     const node = server.core!
     if (node.role.name === 'leader' && before.role.name !== 'leader') {
       this.#firstLeader ??= node.currentTerm
@@ -115,7 +115,7 @@ class Election {
     for (const message of leaving) this.#send(message)
     const { save } = output
     if (save === null) return
-    const took = this.#world.save(this.#dice())
+    const took = this.#simulation.save(this.#prng())
     if (took === 0) this.#saved(id, save)
     else this.#agenda.add(this.#now + took, () => this.#saved(id, save))
   }
@@ -126,7 +126,7 @@ class Election {
   }
 
   #send(message: Message): void {
-    if (this.#servers.has(message.to)) this.#agenda.add(this.#now + this.#world.latency(this.#dice()), () => this.#receive(message))
+    if (this.#servers.has(message.to)) this.#agenda.add(this.#now + this.#simulation.latency(this.#prng()), () => this.#receive(message))
   }
 
   #receive(message: Message): void {

@@ -1,7 +1,7 @@
 /** Published results about Raft's elections, and the same measurements with our core. */
-import { diceOf } from '../support/prng.ts'
+import { prngOf } from '../support/prng.ts'
 import { elect } from './election.ts'
-import type { Delay, World } from './election.ts'
+import type { Delay, Simulation } from './election.ts'
 
 /** The size of a cluster, how many servers are up, and the latency as a part of the range of election timeouts. */
 export interface SplitCase {
@@ -37,7 +37,7 @@ export function splitVoteRate({ servers, available, latency }: SplitCase): numbe
 /** How often the first term with a candidate has no leader. As in the formula, logs are equal and writing takes no time. */
 export function measureSplitVotes({ servers, available, latency }: SplitCase, elections: number, preVote: boolean): number {
   const range = 100
-  const world: World = {
+  const simulation: Simulation = {
     servers,
     failed: servers - 1 - available,
     electionMin: 150,
@@ -47,9 +47,9 @@ export function measureSplitVotes({ servers, available, latency }: SplitCase, el
     preVote,
     logsDiffer: false,
   }
-  const dice = diceOf(1)
+  const prng = prngOf(1)
   let split = 0
-  for (let count = 0; count < elections; count++) if (!elect(world, dice, { firstTermOnly: true }).firstTermWon) split++
+  for (let count = 0; count < elections; count++) if (!elect(simulation, prng, { firstTermOnly: true }).firstTermWon) split++
   return split / elections
 }
 
@@ -98,9 +98,9 @@ export function measureDowntime(
   elections: number,
   preVote: boolean,
 ): Downtime {
-  const world: World = { servers: 5, failed: 0, electionMin, electionMax, ...machines, preVote, logsDiffer: true }
-  const dice = diceOf(1)
-  const took = Array.from({ length: elections }, () => elect(world, dice).electedAfter! - (dice() * electionMin) / 2)
+  const simulation: Simulation = { servers: 5, failed: 0, electionMin, electionMax, ...machines, preVote, logsDiffer: true }
+  const prng = prngOf(1)
+  const took = Array.from({ length: elections }, () => elect(simulation, prng).electedAfter! - (prng() * electionMin) / 2)
   return { p50: quantile(took, 0.5), p99: quantile(took, 0.99), max: quantile(maxima(took), 0.5) }
 }
 

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { TabClock, messageTasks, timerAlarm, type OneTimer } from '../../shared/adapters/clock.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
-import { clockScenes, type ClockWorld } from './clock.ts'
+import { clockScenes, type ClockEnvironment } from './clock.ts'
 
-const memory = (): ClockWorld => {
+const memory = (): ClockEnvironment => {
   const clock = new MemoryClock()
   return { clock, later: (ms) => clock.pass(ms) }
 }
 
 /** Node has no web Workers, so this uses timers, as a page does if Workers fail. */
-const timers = (): ClockWorld => ({
+const timers = (): ClockEnvironment => ({
   clock: new TabClock({ monotonic: () => performance.now(), wall: () => Date.now(), alarm: timerAlarm, tasks: messageTasks }),
   later: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
 })

@@ -2,7 +2,7 @@
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { check, same, within, type Scene } from './scenario.ts'
 
-export interface ClockWorld {
+export interface ClockEnvironment {
   readonly clock: Clock
   /** Lets at least this much time pass. */
   readonly later: (ms: Millis) => Promise<void>
@@ -10,7 +10,7 @@ export interface ClockWorld {
 
 const AT_ALL_MS = 20_000
 
-export const clockScenes: readonly Scene<ClockWorld>[] = [
+export const clockScenes: readonly Scene<ClockEnvironment>[] = [
   {
     title: 'time never goes back, and passes',
     async play({ clock, later }) {
@@ -38,41 +38,41 @@ export const clockScenes: readonly Scene<ClockWorld>[] = [
   },
   {
     title: 'a wake is never early and never within the call that asks for it',
-    async play(world) {
+    async play(environment) {
       for (const delay of [-5, 0, 0.4, 1, 7.7, 30]) {
-        const at = world.clock.now() + delay
+        const at = environment.clock.now() + delay
         let inside = true
-        const woken = wakeAt(world.clock, at, () => check(!inside, 'called back within wake'))
+        const woken = wakeAt(environment.clock, at, () => check(!inside, 'called back within wake'))
         inside = false
-        await pass(world, woken, delay)
+        await pass(environment, woken, delay)
         check((await woken) >= at, `woken ${at - (await woken)} ms early`)
       }
     },
   },
   {
     title: 'wakes come in order of their times, whatever the order of asking',
-    async play(world) {
-      const now = world.clock.now()
+    async play(environment) {
+      const now = environment.clock.now()
       const order: number[] = []
-      const wakes = [40, 5, 60, 20].map((delay) => wakeAt(world.clock, now + delay, () => order.push(delay)))
-      await pass(world, Promise.all(wakes), 60)
+      const wakes = [40, 5, 60, 20].map((delay) => wakeAt(environment.clock, now + delay, () => order.push(delay)))
+      await pass(environment, Promise.all(wakes), 60)
       same(order, [5, 20, 40, 60], 'order')
     },
   },
   {
     title: 'a cancelled wake never comes, the others do; cancelling again is fine',
-    async play(world) {
-      const now = world.clock.now()
+    async play(environment) {
+      const now = environment.clock.now()
       const came: string[] = []
-      const cancel = world.clock.wake(now + 10, () => came.push('cancelled at once'))
-      const cancelLater = world.clock.wake(now + 30, () => came.push('cancelled later'))
-      const kept = wakeAt(world.clock, now + 40, () => {})
+      const cancel = environment.clock.wake(now + 10, () => came.push('cancelled at once'))
+      const cancelLater = environment.clock.wake(now + 30, () => came.push('cancelled later'))
+      const kept = wakeAt(environment.clock, now + 40, () => {})
       cancel()
       cancel()
-      await world.later(5)
+      await environment.later(5)
       const before = [...came] // A page that was stalled may have been woken by now.
       cancelLater()
-      await pass(world, kept, 60)
+      await pass(environment, kept, 60)
       cancel()
       same(came, before, 'came')
       check(!came.includes('cancelled at once'), 'a cancelled wake came')
@@ -80,17 +80,17 @@ export const clockScenes: readonly Scene<ClockWorld>[] = [
   },
   {
     title: 'a wake that is due when it is asked for comes in a task of its own, unless it is cancelled',
-    async play(world) {
-      const { clock } = world
+    async play(environment) {
+      const { clock } = environment
       const came: string[] = []
       const due = [clock.now(), clock.now() - 50].map((at, k) => wakeAt(clock, at, () => came.push(`due ${k}`)))
       const cancel = clock.wake(clock.now(), () => came.push('cancelled'))
       cancel()
       await Promise.resolve()
       same(came, [], 'came within the task that asked')
-      await pass(world, Promise.all(due), 0)
+      await pass(environment, Promise.all(due), 0)
       await pass(
-        world,
+        environment,
         wakeAt(clock, clock.now(), () => came.push('next')),
         0,
       )
@@ -99,15 +99,15 @@ export const clockScenes: readonly Scene<ClockWorld>[] = [
   },
   {
     title: 'of wakes that are due, one may ask for another while the rest wait',
-    async play(world) {
-      const { clock } = world
+    async play(environment) {
+      const { clock } = environment
       const asked = new Promise<void>((resolve) => {
         clock.wake(clock.now(), () => clock.wake(clock.now(), resolve))
       })
       const other = wakeAt(clock, clock.now(), () => {})
-      await pass(world, Promise.all([asked, other]), 0)
+      await pass(environment, Promise.all([asked, other]), 0)
       await pass(
-        world,
+        environment,
         wakeAt(clock, clock.now(), () => {}),
         0,
       )
@@ -115,32 +115,32 @@ export const clockScenes: readonly Scene<ClockWorld>[] = [
   },
   {
     title: 'an earlier wake asked for later still comes first, and each comes once',
-    async play(world) {
-      const now = world.clock.now()
+    async play(environment) {
+      const now = environment.clock.now()
       const order: string[] = []
-      const late = wakeAt(world.clock, now + 60, () => order.push('late'))
-      const early = wakeAt(world.clock, now + 10, () => order.push('early'))
-      await pass(world, Promise.all([late, early]), 60)
-      await world.later(30)
+      const late = wakeAt(environment.clock, now + 60, () => order.push('late'))
+      const early = wakeAt(environment.clock, now + 10, () => order.push('early'))
+      await pass(environment, Promise.all([late, early]), 60)
+      await environment.later(30)
       same(order, ['early', 'late'], 'order')
     },
   },
   {
     title: 'of a deadline put off a hundred times only the last comes, once',
-    async play(world) {
+    async play(environment) {
       const came: number[] = []
       const cancelled = new Set<number>()
       let cancel = (): void => {}
-      const start = world.clock.now()
+      const start = environment.clock.now()
       for (let i = 0; i < 100; i++) {
         cancel()
         if (!came.includes(i - 1)) cancelled.add(i - 1)
-        cancel = world.clock.wake(start + 30 + i / 2, () => came.push(i))
-        if (i % 10 === 0) await world.later(1)
+        cancel = environment.clock.wake(start + 30 + i / 2, () => came.push(i))
+        if (i % 10 === 0) await environment.later(1)
       }
       await pass(
-        world,
-        wakeAt(world.clock, start + 120, () => {}),
+        environment,
+        wakeAt(environment.clock, start + 120, () => {}),
         150,
       )
       same(
@@ -153,8 +153,8 @@ export const clockScenes: readonly Scene<ClockWorld>[] = [
   },
   {
     title: 'a callback may ask for the next wake',
-    async play(world) {
-      const { clock } = world
+    async play(environment) {
+      const { clock } = environment
       const start = clock.now()
       const times: Millis[] = []
       const chain = new Promise<void>((resolve) => {
@@ -165,7 +165,7 @@ export const clockScenes: readonly Scene<ClockWorld>[] = [
         }
         clock.wake(start + 5, next)
       })
-      await pass(world, chain, 40)
+      await pass(environment, chain, 40)
       const gaps = times.map((time, i) => time - (times[i - 1] ?? start))
       check(
         gaps.every((gap) => gap >= 5),
@@ -175,17 +175,17 @@ export const clockScenes: readonly Scene<ClockWorld>[] = [
   },
   {
     title: 'a callback that cancels another due one is obeyed',
-    async play(world) {
-      const at = world.clock.now() + 10
+    async play(environment) {
+      const at = environment.clock.now() + 10
       const came: string[] = []
       const cancels: (() => void)[] = []
       const either = (name: string) => (): void => {
         came.push(name)
         for (const cancel of cancels) cancel()
       }
-      cancels.push(world.clock.wake(at, either('first')), world.clock.wake(at, either('second')))
-      const end = wakeAt(world.clock, at + 20, () => {})
-      await pass(world, end, 40)
+      cancels.push(environment.clock.wake(at, either('first')), environment.clock.wake(at, either('second')))
+      const end = wakeAt(environment.clock, at + 20, () => {})
+      await pass(environment, end, 40)
       same(came, ['first'], 'came')
     },
   },
@@ -217,7 +217,7 @@ function wakeAt(clock: Clock, at: Millis, also: () => void): Promise<Millis> {
   })
 }
 
-async function pass(world: ClockWorld, event: Promise<unknown>, ms: Millis): Promise<void> {
-  await world.later(Math.max(ms, 0))
+async function pass(environment: ClockEnvironment, event: Promise<unknown>, ms: Millis): Promise<void> {
+  await environment.later(Math.max(ms, 0))
   await within(AT_ALL_MS, 'a wake', event)
 }

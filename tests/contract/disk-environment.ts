@@ -3,7 +3,7 @@ import type { Disk, Journal, JournalRecord, JournalStart, NodeId, Result } from 
 import type { Loss } from './lose.ts'
 import { check } from './scenario.ts'
 
-export interface DiskWorld {
+export interface DiskEnvironment {
   /** A Disk for the same storage, as another page of this browser has it. */
   readonly disk: () => Disk
   /** A new node id. */
@@ -52,7 +52,7 @@ export async function saved(journal: Journal, number: number, content: Uint8Arra
 }
 
 /** Reads all records without writing anything, because `begin` refuses. */
-export async function stored({ disk }: Pick<DiskWorld, 'disk'>, node: NodeId): Promise<readonly JournalRecord[]> {
+export async function stored({ disk }: Pick<DiskEnvironment, 'disk'>, node: NodeId): Promise<readonly JournalRecord[]> {
   const outcome = await disk().open(node, (records): Result<JournalStart, readonly JournalRecord[]> => ({ ok: false, error: records }))
   check(!outcome.ok && outcome.error.type === 'refused', `reading ${node}: ${JSON.stringify(outcome)}`)
   return outcome.error.error

@@ -4,19 +4,19 @@ import { diskScenes } from './disk.ts'
 import { outboxScenes } from './outbox.ts'
 import { registryScenes } from './registry.ts'
 import { playable } from './scenario.ts'
-import { databaseDiskWorld, databaseOriginWorld, memoryDiskWorld, memoryOriginWorld } from './environments.ts'
+import { databaseDiskEnvironment, databaseOriginEnvironment, memoryDiskEnvironment, memoryOriginEnvironment } from './environments.ts'
 
 describe.each([
-  ['in memory', memoryDiskWorld],
-  ['in fake-indexeddb', () => databaseDiskWorld(null)],
-])('Disk %s', (_, makeWorld) => {
-  test.each(playable(diskScenes, makeWorld()))('$title', ({ play }) => play(makeWorld()))
+  ['in memory', memoryDiskEnvironment],
+  ['in fake-indexeddb', () => databaseDiskEnvironment(null)],
+])('Disk %s', (_, makeEnvironment) => {
+  test.each(playable(diskScenes, makeEnvironment()))('$title', ({ play }) => play(makeEnvironment()))
 })
 
 describe.each([
-  ['in memory', memoryOriginWorld],
-  ['in fake-indexeddb', databaseOriginWorld],
-])('Registry and Outbox %s', (_, makeWorld) => {
-  test.each(registryScenes)('Registry: $title', ({ play }) => play(makeWorld()))
-  test.each(outboxScenes)('Outbox: $title', ({ play }) => play(makeWorld()))
+  ['in memory', memoryOriginEnvironment],
+  ['in fake-indexeddb', databaseOriginEnvironment],
+])('Registry and Outbox %s', (_, makeEnvironment) => {
+  test.each(registryScenes)('Registry: $title', ({ play }) => play(makeEnvironment()))
+  test.each(outboxScenes)('Outbox: $title', ({ play }) => play(makeEnvironment()))
 })

@@ -5,11 +5,11 @@ import { MemoryDisk, MemoryOutbox, MemoryRegistry, MemoryStorage } from '../../s
 import { OriginDatabase } from '../../client/storage/origin-database.ts'
 import { DatabaseOutbox } from '../../client/storage/outbox.ts'
 import { DatabaseRegistry } from '../../client/storage/registry.ts'
-import type { DiskWorld } from './disk-environment.ts'
+import type { DiskEnvironment } from './disk-environment.ts'
 import { loseNext } from './lose.ts'
-import type { OriginWorld } from './registry.ts'
+import type { OriginEnvironment } from './registry.ts'
 
-export function memoryDiskWorld(): DiskWorld {
+export function memoryDiskEnvironment(): DiskEnvironment {
   const storage = new MemoryStorage()
   return {
     disk: () => new MemoryDisk(storage),
@@ -29,12 +29,12 @@ export function memoryDiskWorld(): DiskWorld {
   }
 }
 
-export function memoryOriginWorld(): OriginWorld {
+export function memoryOriginEnvironment(): OriginEnvironment {
   const storage = new MemoryStorage()
   return { page: () => ({ registry: new MemoryRegistry(storage), outbox: new MemoryOutbox(storage) }), room: unused }
 }
 
-export function databaseDiskWorld(buckets: Buckets | null, setRoom?: DiskWorld['room']): DiskWorld {
+export function databaseDiskEnvironment(buckets: Buckets | null, setRoom?: DiskEnvironment['room']): DiskEnvironment {
   /** Only the adapter knows where a journal is, and tests that damage it. */
   const place = async (node: string): Promise<{ readonly factory: IDBFactory; readonly name: string }> => {
     const name = `flotilla-node-${node}`
@@ -61,7 +61,7 @@ export function databaseDiskWorld(buckets: Buckets | null, setRoom?: DiskWorld['
 }
 
 /** Every page has its own connection, as a tab does. */
-export function databaseOriginWorld(): OriginWorld {
+export function databaseOriginEnvironment(): OriginEnvironment {
   return {
     page: () => {
       const origin = new OriginDatabase(indexedDB)

@@ -33,7 +33,7 @@ afterAll(async () => {
   for (const folder of folders) rmSync(folder, { recursive: true })
 })
 
-const diskWorld = () => {
+const diskEnvironment = () => {
   const storage = emptyStorage()
   return {
     disk: () => new KeeperDisk(storage),
@@ -52,15 +52,15 @@ const diskWorld = () => {
   }
 }
 
-const originWorld = () => {
+const originEnvironment = () => {
   const storage = emptyStorage()
   return { page: () => ({ registry: new KeeperRegistry(storage), outbox: new KeeperOutbox(storage) }), room: unused }
 }
 
 describe("a keeper's database", () => {
-  test.each(playable(diskScenes, diskWorld()))('Disk: $title', ({ play }) => play(diskWorld()))
-  test.each(registryScenes)('Registry: $title', ({ play }) => play(originWorld()))
-  test.each(outboxScenes)('Outbox: $title', ({ play }) => play(originWorld()))
+  test.each(playable(diskScenes, diskEnvironment()))('Disk: $title', ({ play }) => play(diskEnvironment()))
+  test.each(registryScenes)('Registry: $title', ({ play }) => play(originEnvironment()))
+  test.each(outboxScenes)('Outbox: $title', ({ play }) => play(originEnvironment()))
 })
 
 test('what was stored is there after the process was killed and started again', async () => {

@@ -1,11 +1,11 @@
 import { describe, test } from 'vitest'
 import { TabClock, messageTasks, timerAlarm } from '../../shared/adapters/clock.ts'
 import { MemoryMachine, type MemoryLocks } from '../../shared/adapters/memory-locks.ts'
-import { LocalDocument, locksScenes, type LocksDocument, type LocksWorld } from './locks.ts'
+import { LocalDocument, locksScenes, type LocksDocument, type LocksEnvironment } from './locks.ts'
 import { playable } from './scenario.ts'
 import { unused } from './environments.ts'
 
-function memory(): LocksWorld {
+function memory(): LocksEnvironment {
   const machine = new MemoryMachine(
     new TabClock({ monotonic: () => performance.now(), wall: () => Date.now(), alarm: timerAlarm, tasks: messageTasks }),
   )

@@ -16,7 +16,7 @@ export interface LocksDocument {
   answerFor(nodes: readonly string[]): Promise<void>
 }
 
-export interface LocksWorld {
+export interface LocksEnvironment {
   /** A new document of the machine. */
   readonly open: () => Promise<LocksDocument>
   /** A new name. */
@@ -78,7 +78,7 @@ export class LocalDocument implements LocksDocument {
 /** Longer than any scene takes. */
 const PATIENCE = 20_000
 
-export const locksScenes: readonly Scene<LocksWorld>[] = [
+export const locksScenes: readonly Scene<LocksEnvironment>[] = [
   {
     title: 'one document holds a lock, until it lets go',
     async play({ open, name }) {
@@ -188,7 +188,10 @@ export const locksScenes: readonly Scene<LocksWorld>[] = [
   },
 ]
 
-async function dies({ open, name }: Pick<LocksWorld, 'open' | 'name'>, die: (document: LocksDocument) => Promise<void>): Promise<void> {
+async function dies(
+  { open, name }: Pick<LocksEnvironment, 'open' | 'name'>,
+  die: (document: LocksDocument) => Promise<void>,
+): Promise<void> {
   const [a, b, lock, other] = [await open(), await open(), name(), name()]
   check((await a.take(lock, 0)) && (await a.take(other, 0)), 'take')
   const waiting = b.take(lock, PATIENCE)

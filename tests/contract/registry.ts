@@ -3,7 +3,7 @@ import type { ListRecord, NodeRecord, Outbox, Registry } from '../../shared/supe
 import type { Loss } from './lose.ts'
 import { check, same, type Scene } from './scenario.ts'
 
-export interface OriginWorld {
+export interface OriginEnvironment {
   /** Another page of the same browser, with its stored data. */
   readonly page: () => { readonly registry: Registry; readonly outbox: Outbox }
   /** A new room. */
@@ -24,87 +24,87 @@ const list = (room: string, visitedAt: number, name = 'Groceries'): ListRecord =
 
 const node = (node: string, room: string): NodeRecord => ({ node, room, lastTerm: 1, lastIndex: 2, incarnation: 3, retired: false })
 
-export const registryScenes: readonly Scene<OriginWorld>[] = [
+export const registryScenes: readonly Scene<OriginEnvironment>[] = [
   {
     title: 'pages that ask at once are told the same machine and the same person',
-    async play(world) {
-      const pages = Array.from({ length: 6 }, () => world.page().registry)
+    async play(environment) {
+      const pages = Array.from({ length: 6 }, () => environment.page().registry)
       const answers = await Promise.all(pages.flatMap((page) => [page.machine(), page.person().then(({ id }) => id)]))
       const machines = new Set(answers.filter((_, i) => i % 2 === 0))
       const people = new Set(answers.filter((_, i) => i % 2 === 1))
       same([machines.size, people.size], [1, 1], 'machines and people')
       check(/^[0-9a-z]{16,}$/.test([...machines][0] ?? ''), 'a machine is named in lower case and digits')
       check(![...people].some((person) => machines.has(person)), 'a person is not a machine')
-      same(await world.page().registry.machine(), [...machines][0], 'machine later')
+      same(await environment.page().registry.machine(), [...machines][0], 'machine later')
     },
   },
   {
     title: 'what is remembered and kept while the browser lets go of the database is there, once',
-    async play(world) {
+    async play(environment) {
       for (const loss of ['idle', 'stored', 'not-stored'] as const) {
-        const room = world.room()
-        const { registry, outbox } = world.page()
+        const room = environment.room()
+        const { registry, outbox } = environment.page()
         await registry.machine()
-        world.lose?.(loss)
+        environment.lose?.(loss)
         await registry.putList(list(room, 1_000))
-        world.lose?.(loss)
+        environment.lose?.(loss)
         await outbox.put(room, 's', 1, Uint8Array.of(1))
-        world.lose?.(loss)
+        environment.lose?.(loss)
         await outbox.put(room, 's', 2, Uint8Array.of(2))
-        world.lose?.(loss)
+        environment.lose?.(loss)
         await outbox.settle(room, 's', 1)
         same((await registry.lists()).filter((one) => one.room === room).length, 1, `${loss}: lists`)
-        const [session] = await world.page().outbox.sessions(room)
+        const [session] = await environment.page().outbox.sessions(room)
         same(session, { session: 's', settled: 1, last: 2, commands: [{ seq: 2, command: Uint8Array.of(2) }] }, `${loss}: session`)
       }
     },
   },
   {
     title: 'a person keeps the id when named',
-    async play(world) {
-      const { id } = await world.page().registry.person()
-      await world.page().registry.setPersonName('Ada')
-      same(await world.page().registry.person(), { id, name: 'Ada' }, 'person')
-      await world.page().registry.setPersonName('')
-      same(await world.page().registry.person(), { id, name: '' }, 'person')
+    async play(environment) {
+      const { id } = await environment.page().registry.person()
+      await environment.page().registry.setPersonName('Ada')
+      same(await environment.page().registry.person(), { id, name: 'Ada' }, 'person')
+      await environment.page().registry.setPersonName('')
+      same(await environment.page().registry.person(), { id, name: '' }, 'person')
     },
   },
   {
     title: 'lists come back, last visit first, the newest record of each',
-    async play(world) {
-      const [a, b] = [world.room(), world.room()]
-      const { registry } = world.page()
+    async play(environment) {
+      const [a, b] = [environment.room(), environment.room()]
+      const { registry } = environment.page()
       await registry.putList(list(a, 1_000))
       await registry.putList(list(b, 2_000))
       await registry.putList(list(a, 3_000, 'Renamed'))
-      const ours = (await world.page().registry.lists()).filter(({ room }) => room === a || room === b)
+      const ours = (await environment.page().registry.lists()).filter(({ room }) => room === a || room === b)
       same(ours, [list(a, 3_000, 'Renamed'), list(b, 2_000)], 'lists')
     },
   },
   {
     title: 'nodes are found by their list, and forgotten one by one',
-    async play(world) {
-      const [a, b] = [world.room(), world.room()]
-      const { registry } = world.page()
+    async play(environment) {
+      const [a, b] = [environment.room(), environment.room()]
+      const { registry } = environment.page()
       await registry.putNode(node(`${a}1`, a))
       await registry.putNode(node(`${a}2`, a))
       await registry.putNode(node(`${b}1`, b))
       await registry.putNode({ ...node(`${a}1`, a), lastIndex: 9, retired: true })
-      const later = world.page().registry
+      const later = environment.page().registry
       const found = [...(await later.nodes(a))].sort((x, y) => (x.node < y.node ? -1 : 1))
       same(found, [{ ...node(`${a}1`, a), lastIndex: 9, retired: true }, node(`${a}2`, a)], 'nodes of a')
       await later.removeNode(`${a}1`)
       await later.removeNode('never-seen')
-      same(await world.page().registry.nodes(a), [node(`${a}2`, a)], 'nodes of a')
-      same(await world.page().registry.nodes(b), [node(`${b}1`, b)], 'nodes of b')
+      same(await environment.page().registry.nodes(a), [node(`${a}2`, a)], 'nodes of a')
+      same(await environment.page().registry.nodes(b), [node(`${b}1`, b)], 'nodes of b')
     },
   },
   {
     title: 'forgetting a list forgets its nodes and its outbox, and no other',
-    async play(world) {
-      const a = world.room()
+    async play(environment) {
+      const a = environment.room()
       const rooms = [a, `${a}x`, a.slice(0, -1)] // A name must not match others that begin with it.
-      const { registry, outbox } = world.page()
+      const { registry, outbox } = environment.page()
       for (const room of rooms) {
         await registry.putList(list(room, 1_000))
         await registry.putNode(node(`of-${room}`, room))
@@ -113,7 +113,7 @@ export const registryScenes: readonly Scene<OriginWorld>[] = [
         await outbox.settle(room, 't', 1)
       }
       await registry.forgetList(a)
-      const later = world.page()
+      const later = environment.page()
       const left = (await later.registry.lists()).map(({ room }) => room).filter((room) => rooms.includes(room))
       same(left.sort(), rooms.slice(1).sort(), 'lists')
       for (const room of rooms) {

@@ -1,13 +1,16 @@
 /** A contract is a list of scenes: functions that throw if they fail, so that they run in vitest and in a page. */
-export interface Scene<World> {
+export interface Scene<Simulation> {
   readonly title: string
   /** What the environment must support for this scene. Otherwise it is skipped. */
-  readonly needs?: keyof World
-  readonly play: (world: World) => Promise<void>
+  readonly needs?: keyof Simulation
+  readonly play: (environment: Simulation) => Promise<void>
 }
 
-export function playable<World extends object>(scenes: readonly Scene<World>[], world: World): readonly Scene<World>[] {
-  return scenes.filter(({ needs }) => needs === undefined || world[needs] !== undefined)
+export function playable<Simulation extends object>(
+  scenes: readonly Scene<Simulation>[],
+  environment: Simulation,
+): readonly Scene<Simulation>[] {
+  return scenes.filter(({ needs }) => needs === undefined || environment[needs] !== undefined)
 }
 
 export function check(condition: boolean, what: string): asserts condition {

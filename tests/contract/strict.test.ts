@@ -5,12 +5,12 @@ import { diskScenes } from './disk.ts'
 import { outboxScenes } from './outbox.ts'
 import { registryScenes } from './registry.ts'
 import { playable } from './scenario.ts'
-import { databaseDiskWorld, databaseOriginWorld } from './environments.ts'
+import { databaseDiskEnvironment, databaseOriginEnvironment } from './environments.ts'
 
 test('J2: every write of journals, registry and outbox is strict', async () => {
   const begun = vi.spyOn(IDBDatabase.prototype, 'transaction')
-  for (const { play } of playable(diskScenes, databaseDiskWorld(null))) await play(databaseDiskWorld(null))
-  for (const { play } of [...registryScenes, ...outboxScenes]) await play(databaseOriginWorld())
+  for (const { play } of playable(diskScenes, databaseDiskEnvironment(null))) await play(databaseDiskEnvironment(null))
+  for (const { play } of [...registryScenes, ...outboxScenes]) await play(databaseOriginEnvironment())
   const writes = begun.mock.calls.filter(([, mode]) => mode === 'readwrite')
   const damaging = writes.filter(([stores, , options]) => stores === 'records' && options === undefined) // These come from the contract tests themselves.
   expect(writes.length).toBeGreaterThan(100)

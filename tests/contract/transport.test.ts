@@ -2,11 +2,11 @@ import { describe, test, vi } from 'vitest'
 import { MemoryNet } from '../../shared/adapters/memory-transport.ts'
 import { Recorder } from '../support/recorder.ts'
 import { transportScenes } from './transport.ts'
-import type { TransportWorld } from './watched.ts'
+import type { TransportEnvironment } from './watched.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 
-function memoryWorld(): TransportWorld {
+function memoryEnvironment(): TransportEnvironment {
   const net = new MemoryNet()
   let count = 0
   return {
@@ -20,5 +20,5 @@ function memoryWorld(): TransportWorld {
 }
 
 describe('Transport in memory', () => {
-  for (const { title, play } of transportScenes) test(title, () => play(memoryWorld()))
+  for (const { title, play } of transportScenes) test(title, () => play(memoryEnvironment()))
 })

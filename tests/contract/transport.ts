@@ -1,10 +1,10 @@
 /** The contract of every Transport. */
 import { LIMITS } from '../../shared/limits.ts'
 import { same, type Scene } from './scenario.ts'
-import { bytesOf, isOf, Watched, type TransportWorld } from './watched.ts'
+import { bytesOf, isOf, Watched, type TransportEnvironment } from './watched.ts'
 
-async function linked(world: TransportWorld): Promise<readonly [Watched, Watched]> {
-  const [a, b] = [await Watched.opened(world), await Watched.opened(world)]
+async function linked(environment: TransportEnvironment): Promise<readonly [Watched, Watched]> {
+  const [a, b] = [await Watched.opened(environment), await Watched.opened(environment)]
   await Promise.all([a.untilUp(b), b.untilUp(a)])
   return [a, b]
 }
@@ -25,11 +25,11 @@ async function deliver(a: Watched, b: Watched, message: string): Promise<void> {
   }
 }
 
-export const transportScenes: readonly Scene<TransportWorld>[] = [
+export const transportScenes: readonly Scene<TransportEnvironment>[] = [
   {
     title: 'three tabs meet: each is up with both others, once, and has their hellos',
-    async play(world) {
-      const tabs = [await Watched.opened(world), await Watched.opened(world), await Watched.opened(world)]
+    async play(environment) {
+      const tabs = [await Watched.opened(environment), await Watched.opened(environment), await Watched.opened(environment)]
       for (const tab of tabs) for (const other of tabs) if (tab !== other) await tab.untilUp(other)
       for (const tab of tabs) for (const other of tabs) if (tab !== other) await tab.say(other, 'in touch')
       for (const tab of tabs) {
@@ -43,8 +43,8 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   },
   {
     title: 'small messages arrive once and in order, both ways at once',
-    async play(world) {
-      const [a, b] = await linked(world)
+    async play(environment) {
+      const [a, b] = await linked(environment)
       const texts = Array.from({ length: 200 }, (_, at) => `message ${at}`)
       await Promise.all(texts.flatMap((text) => [a.say(b, text), b.say(a, text)]))
       await Promise.all([b.untilHears(a, texts.at(-1)!), a.untilHears(b, texts.at(-1)!)])
@@ -54,8 +54,8 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   },
   {
     title: 'a message of any size up to the limit arrives whole',
-    async play(world) {
-      const [a, b] = await linked(world)
+    async play(environment) {
+      const [a, b] = await linked(environment)
       const words = [bytesOf(''), bytesOf('x'), bytesOf('x'.repeat(9_999))]
       for (const size of [16_374, 16_375, 16_376, 16_383, 16_384, 32_750, 32_751, 300_000, LIMITS.messageBytes])
         words.push(`pattern:${size}`)
@@ -65,8 +65,8 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   },
   {
     title: 'what cannot be sent is dropped without a word: to a stranger, to itself, too long',
-    async play(world) {
-      const [a, b] = await linked(world)
+    async play(environment) {
+      const [a, b] = await linked(environment)
       await a.say(a, 'to itself')
       await a.call('send', 'nobody', bytesOf('x'))
       await a.call('send', b.id, `pattern:${LIMITS.messageBytes + 1}`)
@@ -79,8 +79,8 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   },
   {
     title: 'a hello that changes is told over the link that is up',
-    async play(world) {
-      const [a, b] = await linked(world)
+    async play(environment) {
+      const [a, b] = await linked(environment)
       await a.call('setHello', bytesOf('changed'))
       await b.until('hears the new hello', () => b.hellosOf(a).includes('changed'))
       same(b.told.filter(({ type }) => type === 'down').length, 0, 'how often down')
@@ -89,9 +89,9 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   },
   {
     title: 'a cut loses everything both ways and shows as down; healed, the link is up again with the hello of now',
-    async play(world) {
-      const [a, b] = await linked(world)
-      const c = await Watched.opened(world)
+    async play(environment) {
+      const [a, b] = await linked(environment)
+      const c = await Watched.opened(environment)
       await Promise.all([a.untilUp(c), b.untilUp(c)])
       await a.call('cut', [b.id])
       await Promise.all([a.say(b, 'lost'), b.say(a, 'lost'), a.call('setHello', bytesOf('said during the cut'))])
@@ -110,12 +110,12 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   },
   {
     title: 'a tab that was cut by its peer as well is back only when both have healed',
-    async play(world) {
-      const [a, b] = await linked(world)
+    async play(environment) {
+      const [a, b] = await linked(environment)
       await Promise.all([a.call('cut', [b.id]), b.call('cut', [a.id])])
       await Promise.all([a.untilDown(b), b.untilDown(a)])
       await a.call('heal')
-      const c = await Watched.opened(world)
+      const c = await Watched.opened(environment)
       await Promise.all([a.untilUp(c), c.untilUp(a)])
       same(a.hellosOf(b).length, 1, 'how often a met b')
       await b.call('heal')
@@ -124,9 +124,9 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   },
   {
     title: 'a farewell arrives as the last message, and who gets none sees the link go as well',
-    async play(world) {
-      const [a, b] = await linked(world)
-      const c = await Watched.opened(world)
+    async play(environment) {
+      const [a, b] = await linked(environment)
+      const c = await Watched.opened(environment)
       await Promise.all([c.untilUp(a), c.untilUp(b), a.untilUp(c), b.untilUp(c)])
       await a.call('farewell', [[b.id, bytesOf('f'.repeat(1024))]])
       await Promise.all([b.untilDown(a), c.untilDown(a)])
@@ -143,8 +143,8 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   },
   {
     title: 'a farewell behind a large message still arrives, and is the last',
-    async play(world) {
-      const [a, b] = await linked(world)
+    async play(environment) {
+      const [a, b] = await linked(environment)
       await a.call('send', b.id, `pattern:${1024 * 1024}`)
       await a.call('farewell', [[b.id, bytesOf('bye')]])
       await b.untilDown(a)
@@ -153,12 +153,12 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   },
   {
     title: 'a refused tab is told why, loses the link, and gets none again',
-    async play(world) {
-      const [a, b] = await linked(world)
+    async play(environment) {
+      const [a, b] = await linked(environment)
       await a.call('refuse', b.id, 'another cluster – “über”')
       await b.until('is told', (told) => told.some((event) => event.type === 'refused' && event.reason === 'another cluster – “über”'))
       await Promise.all([b.untilDown(a), a.untilDown(b)])
-      const c = await Watched.opened(world)
+      const c = await Watched.opened(environment)
       await Promise.all([a.untilUp(c), b.untilUp(c), c.untilUp(a), c.untilUp(b)])
       await Promise.all([a.say(b, 'x'), b.say(a, 'x'), c.say(a, 'last'), c.say(b, 'last')])
       await Promise.all([a.untilHears(c, 'last'), b.untilHears(c, 'last')])
@@ -168,8 +168,8 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   },
   {
     title: 'after close nothing more is told, and nothing throws',
-    async play(world) {
-      const [a, b] = await linked(world)
+    async play(environment) {
+      const [a, b] = await linked(environment)
       await a.call('close')
       await b.untilDown(a)
       const before = a.told.length
@@ -184,7 +184,7 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
       ] as const) {
         await a.call(name, ...args)
       }
-      const c = await Watched.opened(world)
+      const c = await Watched.opened(environment)
       await c.untilUp(b)
       same(a.told.length, before, 'how much a was told')
       same(
@@ -197,9 +197,9 @@ export const transportScenes: readonly Scene<TransportWorld>[] = [
   {
     title: 'a tab that is gone without a word is down after its silence',
     needs: 'crash',
-    async play(world) {
-      const [a, b] = await linked(world)
-      await world.crash!(a.tab)
+    async play(environment) {
+      const [a, b] = await linked(environment)
+      await environment.crash!(a.tab)
       await b.untilDown(a)
     },
   },

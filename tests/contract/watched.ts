@@ -14,7 +14,7 @@ export interface TransportTab {
   events(after: number): Promise<readonly TransportEvent[]>
 }
 
-export interface TransportWorld {
+export interface TransportEnvironment {
   /** Opens a new tab. Its id is greater than all earlier ones. */
   open(): Promise<TransportTab>
   /** The tab disappears without a farewell. */
@@ -37,8 +37,8 @@ export class Watched {
     this.tab = tab
   }
 
-  static async opened(world: TransportWorld, hello?: string): Promise<Watched> {
-    const watched = new Watched(await world.open())
+  static async opened(environment: TransportEnvironment, hello?: string): Promise<Watched> {
+    const watched = new Watched(await environment.open())
     await watched.call('setHello', bytesOf(hello ?? `hello of ${watched.id}`))
     return watched
   }

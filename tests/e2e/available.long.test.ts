@@ -3,33 +3,33 @@ import { afterAll, expect, test } from 'vitest'
 import { leftBehind, twoAges } from '../support/available.ts'
 import { killMachine } from '../support/kill.ts'
 import { serveSiteApart, type SiteApart } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
 let site: SiteApart
-const stage = new Stage(async () => (site = await serveSiteApart()))
-afterAll(() => stage.close())
+const environment = new TestEnvironment(async () => (site = await serveSiteApart()))
+afterAll(() => environment.close())
 
-for (const { title, play } of [leftBehind, twoAges]) test(title, () => stage.play((scene) => play(scene, site)))
+for (const { title, play } of [leftBehind, twoAges]) test(title, () => environment.play((scenario) => play(scenario, site)))
 
 test('without a leader, a second tab of a browser goes on as the first one did, which is closed', () =>
-  stage.play(async (scene) => {
-    const both = await scene.cluster(['E', 'F'], 'Two tabs')
+  environment.play(async (scenario) => {
+    const both = await scenario.cluster(['E', 'F'], 'Two tabs')
     await both[0]!.add('Tent')
-    await scene.agree()
-    const leading = await scene.leader(both)
+    await scenario.agree()
+    const leading = await scenario.leader(both)
     const left = both.find((tab) => tab !== leading)!
     const [gone, here] = leading === both[0] ? ['E', 'F'] : ['F', 'E']
-    await killMachine(await stage.machine(gone))
+    await killMachine(await environment.machine(gone))
     await left.add('Rope')
-    const second = await scene.open(here, 'Second', left.link)
+    const second = await scenario.open(here, 'Second', left.link)
     await second.row('Tent').waitFor()
     await left.close()
-    await scene.until('the waiting edit is there', async () => (await second.shown()).length === 2)
+    await scenario.until('the waiting edit is there', async () => (await second.shown()).length === 2)
     expect((await second.shown()).map(({ text, standing }) => [text, standing])).toEqual([
       ['Tent', 'agreed'],
       ['Rope', 'pending'],
     ])
-    await scene.until('it hosts the node of the closed tab, so only that of the lost browser is missing', async () => {
+    await scenario.until('it hosts the node of the closed tab, so only that of the lost browser is missing', async () => {
       const { voters, hosted } = (await second.status())!
       return voters.filter((voter) => !hosted.includes(voter)).length === 1
     })

@@ -1,15 +1,15 @@
 /** Tabs that cannot reach each other, any other tab, or the signaling server. The page says so in words and loses nothing. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { serveSiteApart, type SiteApart } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 import type { Flotilla } from '../../client/tab/console.ts'
 
 declare const flotilla: Flotilla
 
 let site: SiteApart
-const stage = new Stage(async () => (site = await serveSiteApart()))
-afterAll(() => stage.close())
+const environment = new TestEnvironment(async () => (site = await serveSiteApart()))
+afterAll(() => environment.close())
 
 const countOf = (texts: readonly string[], text: string): number => texts.filter((other) => other === text).length
 
@@ -23,19 +23,21 @@ async function signalingSwitch(tab: Tab): Promise<{ isOn: boolean }> {
 
 describe('§5.4: five tabs cut into three and two', () => {
   test('the three go on, the two keep what they type in words, over a reload too, and healing agrees it exactly once', () =>
-    stage.play(async (scene) => {
-      scene.expectTrouble(/socket\.io|ERR_FAILED|WebSocket/)
-      const tabs = await scene.cluster(['A', 'B', 'C', 'D', 'E'], 'Cut in two')
+    environment.play(async (scenario) => {
+      scenario.expectTrouble(/socket\.io|ERR_FAILED|WebSocket/)
+      const tabs = await scenario.cluster(['A', 'B', 'C', 'D', 'E'], 'Cut in two')
       await tabs[0]!.addAll(['Before'])
-      await scene.agree()
+      await scenario.agree()
       // The leader is one of the two. It has entries of its own, which must be replaced.
       const reloaded = tabs.at(-1)!
-      const leader = await scene.leader(tabs)
+      const leader = await scenario.leader(tabs)
       const few = [leader === reloaded ? tabs[0]! : leader, reloaded]
       const many = tabs.filter((tab) => !few.includes(tab))
       for (const tab of few) await tab.cut(many)
 
-      await scene.until('the two know that they are too few', async () => (await scene.statuses(few)).every(({ majority }) => !majority))
+      await scenario.until('the two know that they are too few', async () =>
+        (await scenario.statuses(few)).every(({ majority }) => !majority),
+      )
       for (const [i, tab] of few.entries()) await tab.add(`Few ${i + 1}`)
       for (const tab of few) {
         await tab.slip('Waiting for').waitFor()
@@ -56,7 +58,7 @@ describe('§5.4: five tabs cut into three and two', () => {
       expect((await few[1]!.shown()).find(({ text }) => text === 'Few 2')?.standing).toBe('pending')
 
       for (const [i, tab] of many.entries()) await tab.add(`Many ${i + 1}`)
-      expect((await scene.agree(many)).toSorted()).toEqual(['Before', 'Many 1', 'Many 2', 'Many 3'])
+      expect((await scenario.agree(many)).toSorted()).toEqual(['Before', 'Many 1', 'Many 2', 'Many 3'])
       for (const tab of few) expect((await tab.items()).map(({ text }) => text)).toEqual(['Before'])
       const fresh = await many[2]!.page.evaluate(() => flotilla.read('linearizable'))
       expect(fresh.ok && fresh.items.length, 'Q1: of the three any tab reads what all agreed').toBe(4)
@@ -67,7 +69,7 @@ describe('§5.4: five tabs cut into three and two', () => {
       signaling.isOn = false
       await reloaded.reload()
       await reloaded.page.getByRole('button', { name: 'Cluster: Only you right now' }).waitFor()
-      await scene.until('it is the same node and shows what it keeps', async () => {
+      await scenario.until('it is the same node and shows what it keeps', async () => {
         const shown = await reloaded.shown()
         return (await reloaded.status())?.id === id && shown.some(({ text, standing }) => text === 'Few 2' && standing === 'pending')
       })
@@ -79,62 +81,64 @@ describe('§5.4: five tabs cut into three and two', () => {
       const read = await late
       const seen = read.ok ? read.items.map(({ text }) => text) : []
       expect(seen, 'Q1: what was agreed elsewhere before').toEqual(expect.arrayContaining(['Before', 'Many 1', 'Many 2', 'Many 3']))
-      const texts = await scene.agree(tabs)
+      const texts = await scenario.agree(tabs)
       expect(texts.toSorted()).toEqual(['Before', 'Few 1', 'Few 2', 'Many 1', 'Many 2', 'Many 3'])
       await told
-      await scene.seated(tabs)
+      await scenario.seated(tabs)
     }))
 })
 
 describe('the signaling server', () => {
   test('killed: tabs in touch go on; started again: a new tab joins', () =>
-    stage.play(async (scene) => {
-      scene.expectTrouble(/socket\.io|ERR_CONNECTION_REFUSED|WebSocket/)
-      const tabs = await scene.cluster(['A', 'A', 'B'], 'No introductions')
+    environment.play(async (scenario) => {
+      scenario.expectTrouble(/socket\.io|ERR_CONNECTION_REFUSED|WebSocket/)
+      const tabs = await scenario.cluster(['A', 'A', 'B'], 'No introductions')
       await site.kill()
-      await scene.until('they notice', async () => (await scene.statuses(tabs)).every(({ signaling }) => signaling === 'down'))
+      await scenario.until('they notice', async () => (await scenario.statuses(tabs)).every(({ signaling }) => signaling === 'down'))
       for (const tab of tabs) await tab.add(`${tab.name} meanwhile`)
-      expect(await scene.agree(tabs)).toHaveLength(3)
+      expect(await scenario.agree(tabs)).toHaveLength(3)
       await tabs[2]!.slip('Nobody else can join right now').waitFor()
       await site.restart()
-      const late = await scene.open('B', 'B4', tabs[0]!.link)
-      await scene.seated([...tabs, late])
+      const late = await scenario.open('B', 'B4', tabs[0]!.link)
+      await scenario.seated([...tabs, late])
       await late.add('late')
-      expect(await scene.agree()).toHaveLength(4)
-      await scene.until('all are introduced again', async () => (await scene.statuses(tabs)).every(({ signaling }) => signaling === 'up'))
+      expect(await scenario.agree()).toHaveLength(4)
+      await scenario.until('all are introduced again', async () =>
+        (await scenario.statuses(tabs)).every(({ signaling }) => signaling === 'up'),
+      )
     }))
 })
 
 describe('nobody here', () => {
   test('a link whose holders are away: it waits in words, creates nothing, and joins by itself when one comes', () =>
-    stage.play(async (scene) => {
-      const first = await scene.found('A', 'A1', 'Holidays')
+    environment.play(async (scenario) => {
+      const first = await scenario.found('A', 'A1', 'Holidays')
       const { link } = first
       await first.addAll(['Passport'])
       await first.close()
-      const waiting = await scene.open('B', 'B2', link)
+      const waiting = await scenario.open('B', 'B2', link)
       await waiting.page.getByText('Looking for somebody who has this list').waitFor()
       await waiting.page.getByRole('heading', { name: 'Nobody with this list is here right now' }).waitFor()
       expect(await waiting.status()).toMatchObject({ id: null, hosted: [], voters: [], leader: null, majority: false })
       expect(await waiting.page.getByRole('textbox', { name: 'Add an item' }).count()).toBe(0)
       // No list was created: the front page of that browser shows none.
-      const front = await scene.open('B', 'B3')
+      const front = await scenario.open('B', 'B3')
       await front.page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
       expect(await front.page.getByRole('link', { name: /Holidays/ }).count()).toBe(0)
 
-      const again = await scene.open('A', 'A4', link)
-      await scene.until('it joined', async () => (await waiting.items()).length === 1)
-      await scene.seated([again, waiting])
+      const again = await scenario.open('A', 'A4', link)
+      await scenario.until('it joined', async () => (await waiting.items()).length === 1)
+      await scenario.seated([again, waiting])
       await waiting.add('Towels')
-      expect(await scene.agree([again, waiting])).toEqual(['Passport', 'Towels'])
+      expect(await scenario.agree([again, waiting])).toEqual(['Passport', 'Towels'])
     }))
 
   test('a copy of this browser whose other voter is away opens at once, keeps edits, and agrees them when it is back', () =>
-    stage.play(async (scene) => {
-      const [ours, theirs] = await scene.cluster(['A', 'B'], 'Two machines')
+    environment.play(async (scenario) => {
+      const [ours, theirs] = await scenario.cluster(['A', 'B'], 'Two machines')
       const { link } = ours!
       await ours!.addAll(['Shared'])
-      await scene.agree()
+      await scenario.agree()
       await theirs!.crash()
       await ours!.reload()
       await ours!.page.getByRole('checkbox', { name: 'Shared' }).waitFor({ state: 'attached' })
@@ -148,15 +152,15 @@ describe('nobody here', () => {
         .getByText(/^waits for \w+$/)
         .waitFor()
       expect((await ours!.status())!).toMatchObject({ majority: false, pending: 1 })
-      const back = await scene.open('B', 'B3', link)
-      const texts = await scene.agree([ours!, back])
+      const back = await scenario.open('B', 'B3', link)
+      const texts = await scenario.agree([ours!, back])
       expect(countOf(texts, 'Kept')).toBe(1)
       expect(texts).toHaveLength(2)
     }))
 
   test('a link that leads to no list opens the front page, which says so', () =>
-    stage.play(async (scene) => {
-      const tab = await scene.open('A', 'A1', `${scene.url}#not-a-list`)
+    environment.play(async (scenario) => {
+      const tab = await scenario.open('A', 'A1', `${scenario.url}#not-a-list`)
       await tab.page.getByRole('alert').filter({ hasText: 'That is not a link to a list' }).waitFor()
       await tab.page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
       expect(await tab.status()).toBe(null)

@@ -3,39 +3,39 @@ import type { Browser } from 'puppeteer-core'
 import { afterAll, describe, expect, test } from 'vitest'
 import { findFirefox, startFirefox } from '../support/browser.ts'
 import { FirefoxTab } from '../support/firefox-tab.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
+const environment = new TestEnvironment()
 let firefox: Browser | null = null
 afterAll(async () => {
   await firefox?.close()
-  await stage.close()
+  await environment.close()
 })
 
 describe.skipIf(findFirefox() === null)('Firefox among Chromium', () => {
   test("joins, agrees edits both ways, and goes on when the leader's tab is closed", () =>
-    stage.play(async (scene) => {
-      const chromium = await scene.cluster(['A', 'A'], 'Two kinds')
+    environment.play(async (scenario) => {
+      const chromium = await scenario.cluster(['A', 'A'], 'Two kinds')
       firefox = await startFirefox()
-      const fox = scene.take(new FirefoxTab('F3', await firefox.newPage()))
+      const fox = scenario.take(new FirefoxTab('F3', await firefox.newPage()))
       await fox.open(chromium[0]!.link)
       const tabs = [...chromium, fox]
-      await scene.seated(tabs)
+      await scenario.seated(tabs)
 
       await fox.add('From Firefox')
       await chromium[0]!.add('From Chromium')
-      expect((await scene.agree()).toSorted()).toEqual(['From Chromium', 'From Firefox'])
+      expect((await scenario.agree()).toSorted()).toEqual(['From Chromium', 'From Firefox'])
       await Promise.all(tabs.map((tab) => tab.addAll(Array.from({ length: 10 }, (_, i) => `${tab.name} ${i + 1}`))))
-      expect(new Set(await scene.agree()).size).toBe(32)
+      expect(new Set(await scenario.agree()).size).toBe(32)
 
-      const leader = await scene.leader(tabs)
+      const leader = await scenario.leader(tabs)
       await leader.close()
       const rest = tabs.filter((tab) => tab !== leader)
-      await scene.until('the others have a leader among them', async () => {
-        const all = await scene.statuses(rest)
+      await scenario.until('the others have a leader among them', async () => {
+        const all = await scenario.statuses(rest)
         return all.every(({ leader: known }) => known !== null && all.some(({ id }) => id === known))
       })
       for (const tab of rest) await tab.add(`${tab.name} afterwards`)
-      expect(await scene.agree()).toHaveLength(34)
+      expect(await scenario.agree()).toHaveLength(34)
     }))
 })

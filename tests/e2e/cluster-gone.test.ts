@@ -2,31 +2,31 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import { killMachine } from '../support/kill.ts'
 import { expectNothingLost, goOn, pouring } from '../support/edit-load.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 describe("the leader's tab", () => {
   test.each(['closed', 'crashed'] as const)('%s with edits under way: nothing agreed is lost, the others elect and go on', (how) =>
-    stage.play(async (scene) => {
-      const tabs = await scene.cluster(['A', 'A', 'A'], `Leader ${how}`)
-      await pouring(scene, tabs)
-      const leader = await scene.leader(tabs)
+    environment.play(async (scenario) => {
+      const tabs = await scenario.cluster(['A', 'A', 'A'], `Leader ${how}`)
+      await pouring(scenario, tabs)
+      const leader = await scenario.leader(tabs)
       const rest = tabs.filter((tab) => tab !== leader)
       await (how === 'closed' ? leader.close() : leader.crash())
-      await scene.until('the others have a leader among them', async () => {
-        const all = await scene.statuses(rest)
+      await scenario.until('the others have a leader among them', async () => {
+        const all = await scenario.statuses(rest)
         return all.every(({ leader: known }) => known !== null && all.some(({ id }) => id === known))
       })
-      await goOn(scene, rest)
+      await goOn(scenario, rest)
       for (const tab of rest) await tab.stopPouring()
-      expectNothingLost(await scene.agree(rest), tabs)
-      for (const { elections, electionMs, bytes } of await scene.statuses(rest)) {
+      expectNothingLost(await scenario.agree(rest), tabs)
+      for (const { elections, electionMs, bytes } of await scenario.statuses(rest)) {
         expect(Math.min(elections, electionMs ?? 0, bytes.sent, bytes.received)).toBeGreaterThan(0)
       }
-      await scene.until('whoever leads tells how far the other is', async () =>
-        (await scene.statuses(rest)).some(
+      await scenario.until('whoever leads tells how far the other is', async () =>
+        (await scenario.statuses(rest)).some(
           ({ members, lastIndex, entriesPerMessage }) =>
             entriesPerMessage !== null &&
             members.some(({ progress }) => progress?.matchIndex === lastIndex && progress.roundTripMs !== null),
@@ -37,14 +37,14 @@ describe("the leader's tab", () => {
 })
 
 test('the whole browser is killed and started again: everything agreed is there, and editable', () =>
-  stage.play(async (scene) => {
-    const tabs = await scene.cluster(['K', 'K', 'K'], 'Killed')
+  environment.play(async (scenario) => {
+    const tabs = await scenario.cluster(['K', 'K', 'K'], 'Killed')
     const { link } = tabs[0]!
-    await pouring(scene, tabs)
-    await killMachine(await stage.machine('K'))
-    await stage.restart('K')
-    const again = await scene.open('K', 'again', link)
+    await pouring(scenario, tabs)
+    await killMachine(await environment.machine('K'))
+    await environment.restart('K')
+    const again = await scenario.open('K', 'again', link)
     await again.add('by hand')
-    await scene.until('the edit is agreed', async () => (await again.items()).some(({ text }) => text === 'by hand'))
-    expectNothingLost(await scene.agree([again]), tabs)
+    await scenario.until('the edit is agreed', async () => (await again.items()).some(({ text }) => text === 'by hand'))
+    expectNothingLost(await scenario.agree([again]), tabs)
   }))

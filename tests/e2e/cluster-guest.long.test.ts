@@ -6,12 +6,12 @@ import { goOn } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { serveSite } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
 // Browsers trust localhost by name. Under any other name, the same server is a stranger on plain http.
 const ELSEWHERE = 'flotilla.test'
-const stage = new Stage(serveSite, () => startChromium({ args: [`--host-resolver-rules=MAP ${ELSEWHERE} 127.0.0.1`] }))
-afterAll(() => stage.close())
+const environment = new TestEnvironment(serveSite, () => startChromium({ args: [`--host-resolver-rules=MAP ${ELSEWHERE} 127.0.0.1`] }))
+afterAll(() => environment.close())
 
 function fromElsewhere(link: string): string {
   const url = new URL(link)
@@ -20,99 +20,99 @@ function fromElsewhere(link: string): string {
 }
 
 test('a guest sees the list and edits it, says why it only follows, never votes, and is nobody new after a reload', () =>
-  stage.play(async (scene) => {
-    const voter = await scene.found('A', 'A1', 'Potluck')
+  environment.play(async (scenario) => {
+    const voter = await scenario.found('A', 'A1', 'Potluck')
     await voter.add('Bread')
-    const guest = await scene.open('B', 'guest', fromElsewhere(voter.link))
+    const guest = await scenario.open('B', 'guest', fromElsewhere(voter.link))
     expect(await guest.page.evaluate(() => [isSecureContext, 'locks' in navigator])).toEqual([false, false])
-    await scene.until('the guest is a learner', async () => {
+    await scenario.until('the guest is a learner', async () => {
       const { learners, voters } = (await voter.status())!
       const { id } = (await guest.status())!
       return id !== null && learners.includes(id) && !voters.includes(id)
     })
     await guest.slip('This page forgets the list when you close it').waitFor()
     await guest.add('Cake')
-    expect((await scene.agree()).toSorted()).toEqual(['Bread', 'Cake'])
+    expect((await scenario.agree()).toSorted()).toEqual(['Bread', 'Cake'])
 
     const before = (await guest.status())!.id
     await guest.reload()
-    await scene.until('a new learner came for it, and the old one went', async () => {
+    await scenario.until('a new learner came for it, and the old one went', async () => {
       const { learners, voters } = (await voter.status())!
       const { id } = (await guest.status())!
       return id !== null && id !== before && learners.length === 1 && learners[0] === id && voters.length === 1
     })
-    expect((await scene.agree()).toSorted()).toEqual(['Bread', 'Cake'])
+    expect((await scenario.agree()).toSorted()).toEqual(['Bread', 'Cake'])
 
     // The voter alone is a majority, with or without the guest.
     await guest.crash()
     await voter.add('Salad')
-    expect(await scene.agree([voter])).toHaveLength(3)
+    expect(await scenario.agree([voter])).toHaveLength(3)
   }))
 
 test('somebody who tries to begin a list as a guest is told why that cannot be', () =>
-  stage.play(async (scene) => {
-    const guest = await scene.open('B', 'guest', fromElsewhere(scene.url))
+  environment.play(async (scenario) => {
+    const guest = await scenario.open('B', 'guest', fromElsewhere(scenario.url))
     await guest.found('Potluck')
     await guest.page.getByRole('alert').filter({ hasText: 'A list cannot begin here: the address is not https' }).waitFor()
     expect(await guest.status()).toBeNull()
   }))
 
 test('G3, G4: the only browser that stored the list is lost for good, and a newcomer goes on with what a guest still has', () =>
-  stage.play(async (scene) => {
-    const ana = await scene.found('lost', 'Ana', 'Potluck')
+  environment.play(async (scenario) => {
+    const ana = await scenario.found('lost', 'Ana', 'Potluck')
     const { link } = ana
-    const guest = await scene.open('B', 'guest', fromElsewhere(link))
+    const guest = await scenario.open('B', 'guest', fromElsewhere(link))
     for (const text of ['Bread', 'Cake', 'Salad']) await ana.add(text)
-    await scene.agree()
+    await scenario.agree()
     await ana.edit('Bread', 'Rye bread')
     await ana.check('Cake')
-    const all = await scene.agree()
-    const machine = await stage.machine('lost')
+    const all = await scenario.agree()
+    const machine = await environment.machine('lost')
     await killMachine(machine)
     await rm(machine.profile, { recursive: true, force: true, maxRetries: 5 })
 
     await guest.add('Plates')
-    const chi = await scene.open('C', 'Chi', link)
-    await scene.until('the newcomer sees the list', async () => (await chi.shown()).length === all.length)
+    const chi = await scenario.open('C', 'Chi', link)
+    await scenario.until('the newcomer sees the list', async () => (await chi.shown()).length === all.length)
     await goOn(chi)
-    await scene.until('both may edit', async () => (await scene.statuses([guest, chi])).every(({ leader }) => leader !== null))
+    await scenario.until('both may edit', async () => (await scenario.statuses([guest, chi])).every(({ leader }) => leader !== null))
     await chi.add('Cups')
     await guest.add('Forks')
-    const texts = await scene.agree([guest, chi])
+    const texts = await scenario.agree([guest, chi])
     expect(texts.toSorted()).toEqual([...all, 'Cups', 'Forks', 'Plates'].toSorted())
     expect((await chi.items()).find(({ text }) => text === 'Cake')).toMatchObject({ done: true })
 
     await guest.close()
     await chi.reload()
-    await scene.until('the list is stored here', async () => (await chi.items()).length === texts.length)
-    expect(await scene.agree([chi])).toEqual(texts)
+    await scenario.until('the list is stored here', async () => (await chi.items()).length === texts.length)
+    expect(await scenario.agree([chi])).toEqual(texts)
     await chi.add('Napkins')
-    expect(await scene.agree([chi])).toHaveLength(texts.length + 1)
+    expect(await scenario.agree([chi])).toHaveLength(texts.length + 1)
   }))
 
 test('C13: an older page that has nothing is asked to reload by a guest whose list it cannot read, and then goes on with it', () =>
-  stage.play(async (scene) => {
-    scene.expectTrouble(/LOCAL_NETWORK_ACCESS_CHECKS/) // Chromium asks for the identity of pages that came from no network.
-    const ana = await scene.found('A', 'Ana', 'Garden work')
+  environment.play(async (scenario) => {
+    scenario.expectTrouble(/LOCAL_NETWORK_ACCESS_CHECKS/) // Chromium asks for the identity of pages that came from no network.
+    const ana = await scenario.found('A', 'Ana', 'Garden work')
     const { link } = ana
-    const guest = await scene.open('B', 'guest', fromElsewhere(link))
+    const guest = await scenario.open('B', 'guest', fromElsewhere(link))
     await ana.add('Rake')
     await ana.press('Rake', 't')
-    await scene.agree()
+    await scenario.agree()
     await guest
       .row('Rake')
       .getByText(/ is on it$/)
       .waitFor()
     await ana.close()
 
-    const { context } = await stage.machine('older')
+    const { context } = await environment.machine('older')
     await releasedPage(context, 'd7a43f6')
-    const older = await scene.open('older', 'Older', link)
+    const older = await scenario.open('older', 'Older', link)
     await older.slip('Reload to join them').waitFor()
     await context.unrouteAll()
     await older.slip('Reload to join them').getByRole('button', { name: 'Reload' }).click()
     await goOn(older)
     await older.add('Hoe')
-    await scene.until('both edit', async () => (await older.items()).length === 2 && (await guest.items()).length === 2)
-    expect(await scene.agree()).toEqual(['Rake', 'Hoe'])
+    await scenario.until('both edit', async () => (await older.items()).length === 2 && (await guest.items()).length === 2)
+    expect(await scenario.agree()).toEqual(['Rake', 'Hoe'])
   }))

@@ -2,32 +2,32 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import { startPlainChromium, throttling } from '../support/plain-chromium.ts'
 import { serveSite } from '../support/site.ts'
-import { Stage, type Scene } from '../support/environment.ts'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage(serveSite, startPlainChromium)
-afterAll(() => stage.close())
+const environment = new TestEnvironment(serveSite, startPlainChromium)
+afterAll(() => environment.close())
 
 describe('hidden tabs', () => {
   test('a hidden, throttled leader agrees edits of the tab in front and its own', () =>
-    stage.play(async (scene) => {
-      const tabs = await scene.cluster(['P', 'P', 'P'], 'Hidden')
-      const leader = await scene.leader(tabs)
+    environment.play(async (scenario) => {
+      const tabs = await scenario.cluster(['P', 'P', 'P'], 'Hidden')
+      const leader = await scenario.leader(tabs)
       const front = tabs.find((tab) => tab !== leader)!
       await front.page.bringToFront()
-      await scene.until('the leader is hidden', async () => (await throttling(leader.page)).state === 'hidden')
-      await scene.until('its timers are throttled', async () => (await throttling(leader.page)).gap > 500)
+      await scenario.until('the leader is hidden', async () => (await throttling(leader.page)).state === 'hidden')
+      await scenario.until('its timers are throttled', async () => (await throttling(leader.page)).gap > 500)
       expect((await throttling(front.page)).state).toBe('visible')
 
       await front.add('By hand, in front')
       await front.addAll(Array.from({ length: 20 }, (_, i) => `In front ${i + 1}`))
       await leader.addAll(Array.from({ length: 20 }, (_, i) => `Behind ${i + 1}`))
       expect(await throttling(leader.page)).toMatchObject({ state: 'hidden' })
-      await scene.until('all have all items', async () =>
+      await scenario.until('all have all items', async () =>
         (await Promise.all(tabs.map((tab) => tab.items()))).every((items) => items.length === 41),
       )
       for (const tab of tabs) await tab.page.bringToFront()
-      expect(new Set(await scene.agree()).size).toBe(41)
+      expect(new Set(await scenario.agree()).size).toBe(41)
     }))
 })
 
@@ -35,7 +35,7 @@ describe('hidden tabs', () => {
 const TRIPS_MAX = 5
 
 /** Leaves the list's page and goes back to it. Returns whether it came from the cache. In both cases it must be the same node again. */
-async function thereAndBack(scene: Scene, tab: Tab, tabs: readonly Tab[]): Promise<boolean> {
+async function thereAndBack(scenario: Scenario, tab: Tab, tabs: readonly Tab[]): Promise<boolean> {
   const { id } = (await tab.status())!
   await tab.page.bringToFront()
   const openedAt = await tab.page.evaluate(() => {
@@ -43,24 +43,26 @@ async function thereAndBack(scene: Scene, tab: Tab, tabs: readonly Tab[]): Promi
     addEventListener('pageshow', ({ persisted }) => sessionStorage.setItem('persisted', String(persisted)))
     return performance.timeOrigin
   })
-  await tab.page.goto(`${scene.url}healthz`)
+  await tab.page.goto(`${scenario.url}healthz`)
   const others = tabs.filter((other) => other !== tab)
-  await scene.until('the others go on', async () => (await scene.statuses(others)).every(({ leader }) => leader !== null && leader !== id))
+  await scenario.until('the others go on', async () =>
+    (await scenario.statuses(others)).every(({ leader }) => leader !== null && leader !== id),
+  )
   const texts = [...(await others[0]!.items()).map(({ text }) => text), `While ${tab.name} was away at ${openedAt}`]
   await others[0]!.addAll(texts.slice(-1))
   await tab.page.goBack({ waitUntil: 'commit' })
   // Until it gets an event, a restored page looks as before.
-  await scene.until('it loads anew', () => tab.page.evaluate((old) => 'flotilla' in window && performance.timeOrigin !== old, openedAt))
-  await scene.until('it is the same node again', async () => (await tab.status())?.id === id)
+  await scenario.until('it loads anew', () => tab.page.evaluate((old) => 'flotilla' in window && performance.timeOrigin !== old, openedAt))
+  await scenario.until('it is the same node again', async () => (await tab.status())?.id === id)
   const { isCached, types } = await tab.page.evaluate(() => ({
     isCached: sessionStorage.getItem('persisted') === 'true',
     types: performance.getEntriesByType('navigation').map((entry) => (entry as PerformanceNavigationTiming).type),
   }))
   expect(types).toEqual([isCached ? 'reload' : 'back_forward'])
-  await scene.seated(tabs)
-  const hosted = (await scene.statuses(tabs)).flatMap((status) => status.hosted)
+  await scenario.seated(tabs)
+  const hosted = (await scenario.statuses(tabs)).flatMap((status) => status.hosted)
   expect(new Set(hosted).size).toBe(hosted.length)
-  await scene.until('all have all items', async () =>
+  await scenario.until('all have all items', async () =>
     (await Promise.all(tabs.map((one) => one.items()))).every((items) => items.length === texts.length),
   )
   return isCached
@@ -68,19 +70,19 @@ async function thereAndBack(scene: Scene, tab: Tab, tabs: readonly Tab[]): Promi
 
 describe('the back-forward cache', () => {
   test('a page that comes back from it loads anew as the same node, and never lives twice', { timeout: 300_000 }, () =>
-    stage.play(async (scene) => {
-      scene.expectTrouble(/404/) // The browser asks for an icon, because this address is not a page.
-      const tabs = await scene.cluster(['P', 'P', 'P'], 'There and back')
+    environment.play(async (scenario) => {
+      scenario.expectTrouble(/404/) // The browser asks for an icon, because this address is not a page.
+      const tabs = await scenario.cluster(['P', 'P', 'P'], 'There and back')
       await tabs[0]!.addAll(['Before'])
-      await scene.until('all have the item', async () =>
+      await scenario.until('all have the item', async () =>
         (await Promise.all(tabs.map((tab) => tab.items()))).every(({ length }) => length === 1),
       )
       for (const leads of [true, false]) {
         let isCached = false
         for (let trips = 0; trips < TRIPS_MAX && !isCached; trips++) {
-          const leader = await scene.leader(tabs)
+          const leader = await scenario.leader(tabs)
           isCached = await thereAndBack(
-            scene,
+            scenario,
             tabs.find((tab) => (tab === leader) === leads)!,
             tabs,
           )

@@ -3,10 +3,10 @@ import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { writeRecording } from '../../client/visualizer/playback/recording-file.ts'
 import { drawn, pictureOf } from '../visualizer/fixture.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 /** Sizes are measured in one frame and used in the next. */
 async function laidOut(page: Page): Promise<void> {
@@ -40,8 +40,8 @@ const faultsIn = (page: Page) =>
   })
 
 test('the panel of real tabs can be read on a phone with letters of twice the size', () =>
-  stage.play(async (scene) => {
-    const [tab] = await scene.cluster(['S', 'S', 'S'], 'Trip')
+  environment.play(async (scenario) => {
+    const [tab] = await scenario.cluster(['S', 'S', 'S'], 'Trip')
     const { page } = tab!
     await page.bringToFront()
     await page.getByRole('button', { name: 'List menu' }).click()
@@ -62,8 +62,8 @@ test('the panel of real tabs can be read on a phone with letters of twice the si
   }))
 
 test('Now keeps the focus when it has nothing more to do', () =>
-  stage.play(async (scene) => {
-    const tab = await scene.found('S', 'S1', 'Trip')
+  environment.play(async (scenario) => {
+    const tab = await scenario.found('S', 'S1', 'Trip')
     const { page } = tab
     await tab.cluster.click()
     await page.getByRole('button', { name: 'Last election' }).click()
@@ -75,8 +75,8 @@ test('Now keeps the focus when it has nothing more to do', () =>
   }))
 
 test('what a side of a cut can do stands above that side, also from right to left; buttons are not printed', () =>
-  stage.play(async (scene) => {
-    const { page } = await scene.open('T', 'T1', `${scene.url}#practice`)
+  environment.play(async (scenario) => {
+    const { page } = await scenario.open('T', 'T1', `${scenario.url}#practice`)
     await page.setViewportSize({ width: 1280, height: 800 })
     await page.getByRole('button', { name: 'Next' }).waitFor()
     const ids = ['ana', 'ben', 'chi', 'dov', 'eve']

@@ -1,7 +1,7 @@
 /** A list gets more tabs: duplicated ones, one that the share sheet opens, and more than may vote. */
 import { afterAll, expect, test } from 'vitest'
 import type { Flotilla } from '../../client/tab/console.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 declare const flotilla: Flotilla
@@ -12,34 +12,34 @@ declare global {
   }
 }
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 test('a duplicated tab is a different node, and both live', () =>
-  stage.play(async (scene) => {
-    const [first] = await scene.cluster(['A', 'A'], 'Choir')
+  environment.play(async (scenario) => {
+    const [first] = await scenario.cluster(['A', 'A'], 'Choir')
     const remembered = (tab: Tab): Promise<string> => tab.page.evaluate(() => JSON.stringify(sessionStorage))
     const original = await remembered(first!)
     const opened = first!.context.waitForEvent('page')
     await first!.page.evaluate(() => void window.open(location.href))
     const page = await opened
     // A duplicated tab begins with the session storage of the original.
-    const twin = scene.adopt(page, 'twin')
-    const tabs = scene.tabs as readonly Tab[]
-    await scene.seated(tabs)
+    const twin = scenario.adopt(page, 'twin')
+    const tabs = scenario.tabs as readonly Tab[]
+    await scenario.seated(tabs)
     const [before, after] = [(await first!.status())!, (await twin.status())!]
     expect(original).toContain(before.id)
     expect(after.id).not.toBe(before.id)
-    expect((await scene.statuses(tabs)).flatMap(({ hosted }) => hosted).toSorted()).toEqual([...after.voters].toSorted())
+    expect((await scenario.statuses(tabs)).flatMap(({ hosted }) => hosted).toSorted()).toEqual([...after.voters].toSorted())
     await first!.add('Alto')
     await twin.add('Bass')
-    expect((await scene.agree()).toSorted()).toEqual(['Alto', 'Bass'])
+    expect((await scenario.agree()).toSorted()).toEqual(['Alto', 'Bass'])
   }))
 
 test('"Open another tab" on the share sheet joins, and "Copy link" copies what joins', () =>
-  stage.play(async (scene) => {
-    const first = await scene.found('A', 'A1', 'Book club')
-    await first.context.grantPermissions(['clipboard-read', 'clipboard-write'], { origin: new URL(scene.url).origin })
+  environment.play(async (scenario) => {
+    const first = await scenario.found('A', 'A1', 'Book club')
+    await first.context.grantPermissions(['clipboard-read', 'clipboard-write'], { origin: new URL(scenario.url).origin })
     await first.page.getByRole('button', { name: 'Share' }).click()
     const sheet = first.page.getByRole('dialog', { name: 'Share "Book club"' })
     await sheet.getByRole('button', { name: 'Copy link' }).click()
@@ -47,15 +47,15 @@ test('"Open another tab" on the share sheet joins, and "Copy link" copies what j
     expect(new URL(await first.page.evaluate(() => navigator.clipboard.readText())).hash).toBe(new URL(first.link).hash)
     const opened = first.context.waitForEvent('page')
     await sheet.getByRole('link', { name: 'Open another tab' }).click()
-    const second = scene.adopt(await opened, 'A2')
-    await scene.seated([first, second])
+    const second = scenario.adopt(await opened, 'A2')
+    await scenario.seated([first, second])
     await second.add('Middlemarch')
-    expect(await scene.agree()).toEqual(['Middlemarch'])
+    expect(await scenario.agree()).toEqual(['Middlemarch'])
   }))
 
 test('a fourth joins as a learner and becomes a voter, a fifth too, a sixth stays a learner and follows', () =>
-  stage.play(async (scene) => {
-    const tabs = [...(await scene.cluster(['A', 'A', 'A'], 'Regatta'))]
+  environment.play(async (scenario) => {
+    const tabs = [...(await scenario.cluster(['A', 'A', 'A'], 'Regatta'))]
     await tabs[0]!.addAll(Array.from({ length: 30 }, (_, i) => `Boat ${i + 1}`))
     // The nodes report this in every step, because a fast learner is one for less time than a look at the page takes.
     const learners = new Set<string>()
@@ -69,26 +69,26 @@ test('a fourth joins as a learner and becomes a voter, a fifth too, a sixth stay
       }),
     )
     for (const name of ['A4', 'A5']) {
-      const tab = await scene.open('A', name, tabs[0]!.link)
-      await scene.until(`${name} votes`, async () => {
+      const tab = await scenario.open('A', name, tabs[0]!.link)
+      await scenario.until(`${name} votes`, async () => {
         const own = await tab.status()
         return own !== null && own.id !== null && own.voters.includes(own.id)
       })
       const id = (await tab.status())!.id!
-      await scene.until(`${name} learned before`, async () => learners.has(id))
+      await scenario.until(`${name} learned before`, async () => learners.has(id))
       tabs.push(tab)
     }
-    await scene.seated(tabs)
-    const sixth = await scene.open('A', 'A6', tabs[0]!.link)
-    await scene.until('the sixth is a learner', async () => {
+    await scenario.seated(tabs)
+    const sixth = await scenario.open('A', 'A6', tabs[0]!.link)
+    await scenario.until('the sixth is a learner', async () => {
       const status = await sixth.status()
       return status !== null && status.id !== null && status.learners.includes(status.id) && status.voters.length === 5
     })
     await sixth.add('Boat of the sixth')
-    expect(await scene.agree()).toHaveLength(31)
+    expect(await scenario.agree()).toHaveLength(31)
     expect((await sixth.status())!.voters).toHaveLength(5)
     await sixth.page.getByRole('button', { name: 'Cluster: 6 tabs, all in touch' }).click()
     const panel = sixth.page.getByRole('complementary', { name: 'Cluster' })
-    await scene.until('the panel has a row for each tab, and one of heads', async () => (await panel.getByRole('row').count()) === 7)
-    await scene.until('the panel says who learns', async () => (await panel.getByRole('cell', { name: 'Learner' }).count()) === 1)
+    await scenario.until('the panel has a row for each tab, and one of heads', async () => (await panel.getByRole('row').count()) === 7)
+    await scenario.until('the panel says who learns', async () => (await panel.getByRole('cell', { name: 'Learner' }).count()) === 1)
   }))

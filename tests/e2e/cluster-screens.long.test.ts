@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const SCREENS = join(import.meta.dirname, '../../artefacts/screens')
@@ -10,9 +10,9 @@ const DESKTOP = { width: 1280, height: 800 }
 const PHONE = { width: 390, height: 844 }
 const ITEMS = ['Tent', 'Camping stove and two gas cartridges', 'Coffee', 'Head torch', 'Sunscreen', 'Map of the islands', 'Rope, 30 m']
 
-const stage = new Stage()
+const environment = new TestEnvironment()
 beforeAll(() => mkdirSync(SCREENS, { recursive: true }))
-afterAll(() => stage.close())
+afterAll(() => environment.close())
 
 async function shoot({ page }: Tab, name: string, size = DESKTOP, colours: 'light' | 'dark' = 'light'): Promise<void> {
   await page.setViewportSize(size)
@@ -35,22 +35,22 @@ async function shootAll(tab: Tab, name: string): Promise<void> {
 
 describe('pictures', () => {
   test('front page, empty list, list, panel and sheets', () =>
-    stage.play(async (scene) => {
-      const tab = await scene.open('S', 'S1')
+    environment.play(async (scenario) => {
+      const tab = await scenario.open('S', 'S1')
       await tab.page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
       await shootAll(tab, 'front-empty')
       await tab.found('Island weekend')
       await tab.page.getByText('Yours alone for now.').waitFor()
-      await scene.until('it leads', async () => (await tab.status())?.role === 'leader')
+      await scenario.until('it leads', async () => (await tab.status())?.role === 'leader')
       await shootAll(tab, 'empty')
 
-      const others = [await scene.open('S', 'S2', tab.link), await scene.open('T', 'T3', tab.link)]
-      await scene.seated([tab, ...others])
+      const others = [await scenario.open('S', 'S2', tab.link), await scenario.open('T', 'T3', tab.link)]
+      await scenario.seated([tab, ...others])
       for (const text of ITEMS) await tab.add(text)
       await tab.check('Coffee')
-      await scene.until('it is all agreed', async () => (await others[1]!.items()).filter(({ done }) => done).length === 1)
+      await scenario.until('it is all agreed', async () => (await others[1]!.items()).filter(({ done }) => done).length === 1)
       // The mark of the last agreement fades by itself.
-      await scene.until('nothing is being said', async () => (await tab.page.getByRole('button', { name: 'Got it' }).count()) === 1)
+      await scenario.until('nothing is being said', async () => (await tab.page.getByRole('button', { name: 'Got it' }).count()) === 1)
       await shoot(tab, 'list-twin')
       await tab.page.getByRole('button', { name: 'Got it' }).click()
       await shootAll(tab, 'list')
@@ -85,18 +85,18 @@ describe('pictures', () => {
       await shoot(tab, 'keyboard')
       await tab.page.keyboard.press('Escape')
 
-      const front = await scene.open('S', 'S4')
+      const front = await scenario.open('S', 'S4')
       await front.page.getByRole('link', { name: /Island weekend/ }).waitFor()
       await shootAll(front, 'front')
     }))
 
   test('looking, waiting and alone', () =>
-    stage.play(async (scene) => {
-      const tabs = await scene.cluster(['S', 'T', 'V'], 'Garden work')
+    environment.play(async (scenario) => {
+      const tabs = await scenario.cluster(['S', 'T', 'V'], 'Garden work')
       for (const text of ITEMS) await tabs[0]!.add(text)
-      await scene.agree()
+      await scenario.agree()
       await tabs[0]!.cut(tabs.slice(1))
-      await scene.until('it is alone', async () => !(await tabs[0]!.status())!.majority)
+      await scenario.until('it is alone', async () => !(await tabs[0]!.status())!.majority)
       await tabs[0]!.add('Wheelbarrow')
       await tabs[0]!
         .row('Wheelbarrow')
@@ -105,7 +105,7 @@ describe('pictures', () => {
       await shootAll(tabs[0]!, 'alone')
       for (const tab of tabs) await tab.close()
 
-      const stranger = await scene.open('U', 'U4', tabs[0]!.link)
+      const stranger = await scenario.open('U', 'U4', tabs[0]!.link)
       await stranger.page.getByText('Looking for somebody who has this list').waitFor()
       await shoot(stranger, 'looking')
       await stranger.page.getByRole('heading', { name: 'Nobody with this list is here right now' }).waitFor()

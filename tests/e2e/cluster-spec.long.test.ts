@@ -8,7 +8,7 @@ import { merge } from '../spec/merge.ts'
 import type { Seen } from '../spec/merge.ts'
 import { observe } from '../spec/observe.ts'
 import { print } from '../spec/print.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 declare global {
@@ -17,8 +17,8 @@ declare global {
   }
 }
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 const LEFT = 'recorded:'
 
@@ -65,22 +65,22 @@ function seen(text: string): readonly Seen[] {
 
 describe('three tabs of one machine and one of another', () => {
   test('do nothing that the specification does not allow while they form a cluster, edit, and lose their leader', () =>
-    stage.play(async (scene) => {
-      for (const name of ['A', 'B']) await recordAll((await stage.machine(name)).context)
-      const tabs = await scene.cluster(['A', 'A', 'A', 'B'], 'Regatta')
+    environment.play(async (scenario) => {
+      for (const name of ['A', 'B']) await recordAll((await environment.machine(name)).context)
+      const tabs = await scenario.cluster(['A', 'A', 'A', 'B'], 'Regatta')
       for (const tab of tabs) await tab.addAll([1, 2, 3, 4, 5].map((n) => `${tab.name} ${n}`))
-      await scene.agree()
-      const leader = await scene.leader(tabs)
+      await scenario.agree()
+      const leader = await scenario.leader(tabs)
       const others = tabs.filter((tab) => tab !== leader)
       const streams = new Map<Tab, readonly Seen[]>([[leader, await take(leader.page)]])
       // Another page of the same browser reads what the first one stored at its end.
       const reader = await leader.context.newPage()
       await leader.close()
-      await scene.leader(others)
+      await scenario.leader(others)
       for (const tab of others) await tab.addAll([1, 2, 3].map((n) => `${tab.name} after ${n}`))
-      expect(await scene.agree()).toHaveLength(29)
+      expect(await scenario.agree()).toHaveLength(29)
       for (const tab of others) streams.set(tab, await take(tab.page))
-      await reader.goto(scene.url)
+      await reader.goto(scenario.url)
       const last = await takeLeft(reader)
       await reader.close()
       streams.set(leader, [...streams.get(leader)!, ...last])

@@ -1,15 +1,15 @@
 /** Several tabs, on one machine and on two, find each other, vote, and keep one list. */
 import { afterAll, describe, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 describe('three tabs of one machine and one of another', () => {
   test('concurrent edits from each arrive everywhere, once, in one order', () =>
-    stage.play(async (scene) => {
-      const tabs = await scene.cluster(['A', 'A', 'A', 'B'], 'Potluck')
+    environment.play(async (scenario) => {
+      const tabs = await scenario.cluster(['A', 'A', 'A', 'B'], 'Potluck')
       const bulk = (tab: Tab): readonly string[] => Array.from({ length: 20 }, (_, i) => `${tab.name} bulk ${i + 1}`)
       const typed = (tab: Tab): readonly string[] => [1, 2, 3].map((n) => `${tab.name} typed ${n}`)
       await Promise.all([
@@ -19,27 +19,27 @@ describe('three tabs of one machine and one of another', () => {
           for (const i of [0, 1, 2]) for (const tab of tabs) await tab.add(typed(tab)[i]!)
         })(),
       ])
-      const texts = await scene.agree()
+      const texts = await scenario.agree()
       expect(texts.toSorted()).toEqual(tabs.flatMap((tab) => [...bulk(tab), ...typed(tab)]).toSorted())
       for (const tab of tabs) expect(texts.filter((text) => text.startsWith(`${tab.name} bulk`))).toEqual(bulk(tab))
 
       const [one, two] = [tabs[0]!, tabs[3]!]
       const [first, second] = [texts[0]!, texts[1]!]
       await Promise.all([one.check(first), two.edit(second, 'Soup'), tabs[1]!.rename('Garden potluck')])
-      await scene.until('every tab shows the check, the edit and the name', async () => {
+      await scenario.until('every tab shows the check, the edit and the name', async () => {
         const all = await Promise.all(tabs.map((tab) => tab.items()))
         const named = await Promise.all(tabs.map((tab) => tab.page.title()))
         return (
           all.every((items) => items[0]!.done && items[1]!.text === 'Soup') && named.every((title) => title.startsWith('Garden potluck'))
         )
       })
-      await scene.agree()
+      await scenario.agree()
     }))
 })
 
 test('every tab is told of an edit when its log has it, and then that it is agreed', () =>
-  stage.play(async (scene) => {
-    const tabs = await scene.cluster(['A', 'A', 'B'], 'Told')
+  environment.play(async (scenario) => {
+    const tabs = await scenario.cluster(['A', 'A', 'B'], 'Told')
     const heard = await Promise.all(
       tabs.map((tab) =>
         tab.page.evaluateHandle(() => {
@@ -57,7 +57,7 @@ test('every tab is told of an edit when its log has it, and then that it is agre
         }),
       ),
     )
-    await scene.agree()
+    await scenario.agree()
     const expected = ids.flatMap((id) => [`received ${id}`, `agreed ${id}`])
     for (const events of heard) {
       const told = await events.jsonValue()

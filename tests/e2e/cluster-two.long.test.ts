@@ -2,46 +2,46 @@
 import { rm } from 'node:fs/promises'
 import { afterAll, expect, test } from 'vitest'
 import { killMachine } from '../support/kill.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 test('A7, E19: the other browser is killed and its profile deleted: edits are agreed again, and a newcomer can edit, too', () =>
-  stage.play(async (scene) => {
-    const [ana, ben] = await scene.cluster(['A', 'B'], 'Two people')
+  environment.play(async (scenario) => {
+    const [ana, ben] = await scenario.cluster(['A', 'B'], 'Two people')
     await ana!.add('Tent')
-    await scene.agree()
+    await scenario.agree()
     // Of two tabs, the one that edited last leads (L13).
-    await scene.until('the device in hand leads', async () => (await ana!.status())!.role === 'leader')
+    await scenario.until('the device in hand leads', async () => (await ana!.status())!.role === 'leader')
 
-    const machine = await stage.machine('B')
+    const machine = await environment.machine('B')
     await killMachine(machine)
     await rm(machine.profile, { recursive: true, force: true, maxRetries: 10 })
     await ana!.add('Stove')
-    await scene.until('it is agreed', async () => (await ana!.items()).some(({ text }) => text === 'Stove'))
+    await scenario.until('it is agreed', async () => (await ana!.items()).some(({ text }) => text === 'Stove'))
     expect((await ana!.status())!.voters).toEqual([(await ana!.status())!.id])
 
-    const again = await scene.open('C', 'C3', ben!.link)
-    await scene.until('the newcomer sees the list', async () => (await again.shown()).length === 2)
+    const again = await scenario.open('C', 'C3', ben!.link)
+    await scenario.until('the newcomer sees the list', async () => (await again.shown()).length === 2)
     await again.add('Rope')
-    expect(await scene.agree([ana!, again])).toEqual(['Tent', 'Stove', 'Rope'])
+    expect(await scenario.agree([ana!, again])).toEqual(['Tent', 'Stove', 'Rope'])
   }))
 
 test('K7: who forgets a list that went on without the others leaves it first: they can edit it', () =>
-  stage.play(async (scene) => {
-    const [ana, ben] = await scene.cluster(['D', 'E'], 'Garden work')
+  environment.play(async (scenario) => {
+    const [ana, ben] = await scenario.cluster(['D', 'E'], 'Garden work')
     const { link } = ben!
     await ana!.add('Rake')
-    await scene.agree()
+    await scenario.agree()
     // Ben closes first, so only Ana's browser can agree on anything.
     await ben!.close()
     await ana!.add('Spade')
-    await scene.until('she goes on alone', async () => (await ana!.items()).length === 2)
-    const front = await scene.open('D', 'D3')
+    await scenario.until('she goes on alone', async () => (await ana!.items()).length === 2)
+    const front = await scenario.open('D', 'D3')
     await ana!.close()
 
-    const again = await scene.open('E', 'E4', link)
+    const again = await scenario.open('E', 'E4', link)
     await front.page.reload()
     await front.page.getByRole('link', { name: /Garden work/ }).hover()
     await front.page.getByRole('button', { name: 'Actions for Garden work' }).click()
@@ -50,8 +50,8 @@ test('K7: who forgets a list that went on without the others leaves it first: th
     await front.page.getByRole('link', { name: /Garden work/ }).waitFor({ state: 'detached' })
 
     await again.add('Seeds')
-    await scene.until('it is agreed', async () => (await again.items()).length === 3)
-    await scene.until('nothing of it is left in the browser that forgot it', async () =>
+    await scenario.until('it is agreed', async () => (await again.items()).length === 3)
+    await scenario.until('nothing of it is left in the browser that forgot it', async () =>
       front.page.evaluate(async () => (await indexedDB.databases()).length > 0 && (await navigator.locks.query()).held?.length === 0),
     )
     expect((await again.shown()).map(({ text }) => text).toSorted()).toEqual(['Rake', 'Seeds', 'Spade'])

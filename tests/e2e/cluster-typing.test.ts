@@ -1,13 +1,13 @@
 /** Text that was typed while the page was reloaded is all there, once. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 test('a reload in the middle of typing loses nothing and sends nothing twice', () =>
-  stage.play(async (scene) => {
-    const tab = await scene.open('A', 'A1')
+  environment.play(async (scenario) => {
+    const tab = await scenario.open('A', 'A1')
     const { keyboard } = tab.page
     const texts = async () => (await tab.items()).map(({ text }) => text)
     const box = tab.page.getByRole('textbox', { name: 'Add an item', exact: true })
@@ -26,42 +26,42 @@ test('a reload in the middle of typing loses nothing and sends nothing twice', (
     await keyboard.type('Rope')
     await tab.reload()
     await tab.page.getByRole('textbox', { name: 'Add an item here' }).press('Escape')
-    await scene.until('the open line is an item', async () => (await texts()).includes('Rope'))
+    await scenario.until('the open line is an item', async () => (await texts()).includes('Rope'))
     await box.fill('Kite')
     await box.press('Enter')
     await tab.reload()
-    await scene.until('what was entered is there', async () => (await texts()).includes('Kite'))
+    await scenario.until('what was entered is there', async () => (await texts()).includes('Kite'))
     expect(await box.inputValue()).toBe('')
     expect(await texts()).toEqual(['Tent and pegs, four', 'Rope', 'Stove', 'Kite'])
   }))
 
 test('words typed before a tab was closed are there in the next one, once', () =>
-  stage.play(async (scene) => {
-    const tab = await scene.open('A', 'A1')
+  environment.play(async (scenario) => {
+    const tab = await scenario.open('A', 'A1')
     await tab.found('Island weekend')
     await tab.add('Tent')
     await tab.add('Stove')
-    await scene.until('both are agreed', async () => (await tab.status())?.pending === 0)
+    await scenario.until('both are agreed', async () => (await tab.status())?.pending === 0)
     await tab.page.getByRole('textbox', { name: 'Add an item', exact: true }).fill('Kite')
     await tab.row('Tent').getByText('Tent').click()
     await tab.page.keyboard.press('End')
     await tab.page.keyboard.type(' for six')
     await tab.close()
 
-    const next = await scene.open('A', 'A2', tab.link)
+    const next = await scenario.open('A', 'A2', tab.link)
     await next.row('Stove').waitFor()
     const box = next.page.getByRole('textbox', { name: 'Add an item', exact: true })
     await expect.poll(() => box.inputValue()).toBe('Kite')
-    await scene.until('it is on the list', async () => (await next.items())[0]?.text === 'Tent for six')
+    await scenario.until('it is on the list', async () => (await next.items())[0]?.text === 'Tent for six')
 
-    const third = await scene.open('A', 'A3', tab.link)
+    const third = await scenario.open('A', 'A3', tab.link)
     await third.row('Stove').waitFor()
     expect(await third.page.getByRole('textbox', { name: 'Add an item', exact: true }).inputValue()).toBe('')
     await next.close()
     await third.add('Rope')
     await third.close()
-    const last = await scene.open('A', 'A4', tab.link)
+    const last = await scenario.open('A', 'A4', tab.link)
     await last.row('Rope').waitFor()
-    await scene.until('it is agreed, once', async () => (await last.status())?.pending === 0)
+    await scenario.until('it is agreed, once', async () => (await last.status())?.pending === 0)
     expect((await last.items()).map(({ text }) => text)).toEqual(['Tent for six', 'Stove', 'Rope'])
   }))

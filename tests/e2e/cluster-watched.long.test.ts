@@ -5,13 +5,13 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { readRecording } from '../../client/visualizer/playback/recording-file.ts'
 import { pictureAfter } from '../../client/visualizer/playback/apply-event.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 import { leftToTranslators } from '../ui/translator.ts'
 
 const SCREENS = join(import.meta.dirname, '../../artefacts/screens')
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 const panelOf = ({ page }: Tab) => page.getByRole('complementary', { name: 'Cluster' })
 
@@ -82,17 +82,17 @@ function expectAgreement(all: readonly Shown[], own: string): void {
 }
 
 test('from its first picture on, a panel says only what is so', () =>
-  stage.play(async (scene) => {
-    const tabs = await scene.cluster(['A', 'B', 'B'], 'Island weekend')
+  environment.play(async (scenario) => {
+    const tabs = await scenario.cluster(['A', 'B', 'B'], 'Island weekend')
     // Two followers may still be connecting to each other. A panel draws a tab that does not vote once it is connected.
-    await scene.until('all tabs are connected to one another', async () =>
-      (await scene.statuses(tabs)).every(({ peers }) => peers.length === 2 && peers.every(({ nodes }) => nodes.length === 1)),
+    await scenario.until('all tabs are connected to one another', async () =>
+      (await scenario.statuses(tabs)).every(({ peers }) => peers.length === 2 && peers.every(({ nodes }) => nodes.length === 1)),
     )
     for (const tab of tabs) {
       const shown = await noteAll(tab)
       await tab.cluster.click()
       // Each tab reports four times a second.
-      await scene.until('all tabs have reported', async () => new Set((await shown()).map(({ clock }) => clock)).size > 5)
+      await scenario.until('all tabs have reported', async () => new Set((await shown()).map(({ clock }) => clock)).size > 5)
       const all = await shown()
       expect(new Set(all.map(({ boats }) => boats.length))).toEqual(new Set([3]))
       expect(all.filter(({ boats, sentence }) => /gone|back|no leader/i.test([sentence, ...boats].join()))).toEqual([])
@@ -102,9 +102,9 @@ test('from its first picture on, a panel says only what is so', () =>
   }))
 
 test('five tabs, and the leader’s is closed: the panel says who campaigned, who voted and who leads now', () =>
-  stage.play(async (scene) => {
-    const tabs = await scene.cluster(['A', 'A', 'A', 'A', 'A'], 'Island weekend')
-    const old = await scene.leader(tabs)
+  environment.play(async (scenario) => {
+    const tabs = await scenario.cluster(['A', 'A', 'A', 'A', 'A'], 'Island weekend')
+    const old = await scenario.leader(tabs)
     const others = tabs.filter((tab) => tab !== old)
     const [watching, later] = others
     await watching!.cluster.click()
@@ -112,7 +112,7 @@ test('five tabs, and the leader’s is closed: the panel says who campaigned, wh
     const shown = await noteAll(watching!)
     const before = (await old.status())!.term
     await old.close()
-    await scene.seated(others)
+    await scenario.seated(others)
     const term = (await watching!.status())!.term
     expect(term).toBeGreaterThan(before)
     await later!.cluster.click()
@@ -128,7 +128,7 @@ test('five tabs, and the leader’s is closed: the panel says who campaigned, wh
       ['during it', watching!],
       ['afterwards', later!],
     ] as const) {
-      await scene.until(`a panel opened ${when} tells the election`, async () => {
+      await scenario.until(`a panel opened ${when} tells the election`, async () => {
         const all = await sentences(tab)
         const missing = told.filter((words) => !all.some((text) => words.test(text)))
         if (missing.length > 0) throw new Error(`${missing.join(', ')} in ${all.join('\n')}`)
@@ -143,8 +143,8 @@ test('five tabs, and the leader’s is closed: the panel says who campaigned, wh
   }))
 
 test('on a practice list the tools act on the tabs themselves, and whoever sits there can end it', () =>
-  stage.play(async (scene) => {
-    const first = await scene.found('A', 'A1', 'Island weekend')
+  environment.play(async (scenario) => {
+    const first = await scenario.found('A', 'A1', 'Island weekend')
     await first.cluster.click()
     await panelOf(first).getByRole('button', { name: 'Whole window' }).click()
     expect(first.page.url()).toMatch(/\/lab$/)
@@ -152,18 +152,18 @@ test('on a practice list the tools act on the tabs themselves, and whoever sits 
     expect(await first.page.getByRole('toolbar', { name: 'Lab tools' }).count()).toBe(0)
     await first.page.getByRole('button', { name: 'Begin a practice list' }).click()
     await first.page.waitForURL(/#practice[\w-]{14}$/)
-    const tabs = [first, await scene.open('A', 'A2', first.link), await scene.open('A', 'A3', first.link)]
-    await scene.seated(tabs)
+    const tabs = [first, await scenario.open('A', 'A2', first.link), await scenario.open('A', 'A3', first.link)]
+    await scenario.seated(tabs)
 
     await first.cluster.click()
     await panelOf(first).getByRole('button', { name: 'Whole window' }).click()
     const boat = (node: string | null) => first.page.locator(`button[data-node="${node}"]`)
     // A leader that is cut off is replaced, and follows once the network is whole.
-    const old = (await (await scene.leader(tabs)).status())!.id
+    const old = (await (await scenario.leader(tabs)).status())!.id
     await boat(old).click()
     await first.page.getByRole('button', { name: 'Partition', exact: true }).click()
-    await scene.until('another leads', async () => {
-      const all = await scene.statuses(tabs)
+    await scenario.until('another leads', async () => {
+      const all = await scenario.statuses(tabs)
       return all.some(({ id, role }) => role === 'leader' && id !== old)
     })
     for (const tab of tabs) {
@@ -171,7 +171,7 @@ test('on a practice list the tools act on the tabs themselves, and whoever sits 
       await tab.page.getByRole('button', { name: `Cluster: ${words}` }).waitFor()
     }
     await first.page.getByRole('button', { name: 'Mend everything' }).click()
-    await scene.leader(tabs)
+    await scenario.leader(tabs)
     await boat(old).click()
 
     const { id } = (await tabs[1]!.status())!
@@ -196,8 +196,8 @@ type States = readonly string[]
 const inTurn = (all: States): States => all.filter((state, i) => state !== all[i - 1])
 
 test('a saved recording has what each tab’s own transitions told, state by state', () =>
-  stage.play(async (scene) => {
-    const tabs = await scene.cluster(['A', 'A', 'A'], 'Island weekend')
+  environment.play(async (scenario) => {
+    const tabs = await scenario.cluster(['A', 'A', 'A'], 'Island weekend')
     const [first, ...others] = tabs
     await first!.cluster.click()
     await panelOf(first!).getByRole('button', { name: 'Whole window' }).click()
@@ -217,8 +217,8 @@ test('a saved recording has what each tab’s own transitions told, state by sta
     }
     // The button is there before the other tabs have heard that the panel is open.
     await others[0]!.page.evaluate(() => window.flotilla.add('Map'))
-    await scene.until('all tabs tell the panel what they do', async () => {
-      const [seen, all] = [await statesOf(), await scene.statuses(tabs)]
+    await scenario.until('all tabs tell the panel what they do', async () => {
+      const [seen, all] = [await statesOf(), await scenario.statuses(tabs)]
       return all.every(({ id, role, term, commitIndex }) => seen.get(id!)?.at(-1) === `${role} of ${term}, ${commitIndex} committed`)
     })
     for (const tab of tabs) {
@@ -233,9 +233,9 @@ test('a saved recording has what each tab’s own transitions told, state by sta
       })
     }
     for (const text of ['Tent', 'Stove', 'Rope']) await others[0]!.page.evaluate((text) => window.flotilla.add(text), text)
-    await scene.agree(tabs)
+    await scenario.agree(tabs)
     const told = await Promise.all(tabs.map(({ page }) => page.evaluate(() => (window as unknown as { told: [string, string][] }).told)))
-    await scene.until('the recording has come so far', async () => {
+    await scenario.until('the recording has come so far', async () => {
       const seen = await statesOf()
       return told.every((of) => {
         const [node] = of[0]!

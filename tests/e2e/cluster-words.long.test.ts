@@ -1,10 +1,10 @@
 /** What the page says of the others: true, and where one sees it. */
 import { afterAll, describe, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 /** Whoever has just opened a link is asked. */
 async function callMe({ page }: Tab, name: string): Promise<void> {
@@ -24,8 +24,8 @@ async function forgetting({ page }: Tab, list: string): Promise<string> {
 
 describe('people', () => {
   test('news name who did it', () =>
-    stage.play(async (scene) => {
-      const [ana, ben] = await scene.cluster(['A', 'B'], 'Garden work')
+    environment.play(async (scenario) => {
+      const [ana, ben] = await scenario.cluster(['A', 'B'], 'Garden work')
       const told = ben!.slip(/You are on the list.*To the others you are \w+\./s)
       await told.waitFor()
       await callMe(ben!, 'Ben')
@@ -36,13 +36,13 @@ describe('people', () => {
       // Every tab calls a tab by the same code, and goes on to when it is lost.
       for (const tab of [ana!, ben!]) await tab.cluster.click()
       let codes: readonly string[] = []
-      await scene.until('both panels have the same two codes', async () => {
+      await scenario.until('both panels have the same two codes', async () => {
         codes = (await codesOf(ana!)).toSorted()
         return codes.length === 2 && (await codesOf(ben!)).toSorted().join() === codes.join()
       })
       // A leader of two would go on alone; whoever follows waits.
       await ana!.reload()
-      await scene.until('Ben leads', async () => (await ben!.status())?.role === 'leader' && (await ana!.status())?.majority === true)
+      await scenario.until('Ben leads', async () => (await ben!.status())?.role === 'leader' && (await ana!.status())?.majority === true)
       await ben!.crash()
       await ana!.page.getByText('Ben may have newer changes').first().waitFor()
       await ana!.reload()
@@ -55,14 +55,14 @@ describe('people', () => {
       await ana!.add('Kite')
       await ana!.page.getByRole('checkbox', { name: 'Kite' }).waitFor({ state: 'attached' })
       await ana!.close()
-      const front = await scene.open('A', 'A3')
+      const front = await scenario.open('A', 'A3')
       await front.page.getByRole('link', { name: /Garden work 2 items, 1 not yet agreed with Ben/ }).waitFor()
       expect(await forgetting(front, 'Garden work')).toContain('It goes from this browser. Ben keeps theirs.')
     }))
 
   test('that nobody else has a list is said where it is known', () =>
-    stage.play(async (scene) => {
-      const tab = await scene.found('A', 'A1', 'Own things')
+    environment.play(async (scenario) => {
+      const tab = await scenario.found('A', 'A1', 'Own things')
       await tab.add('Socks')
       await tab.page.getByRole('link', { name: 'All lists' }).click()
       await tab.page.getByRole('link', { name: /Own things 1 item, .*only this browser/ }).waitFor()
@@ -70,21 +70,21 @@ describe('people', () => {
     }))
 
   test('who was away for an hour reads what others did since', () =>
-    stage.play(async (scene) => {
-      const [ana, ben] = await scene.cluster(['C', 'D'], 'Picnic')
+    environment.play(async (scenario) => {
+      const [ana, ben] = await scenario.cluster(['C', 'D'], 'Picnic')
       const { link } = ben!
       await ana!.add('Blanket')
-      await scene.agree()
+      await scenario.agree()
       await ben!.close()
-      const front = await scene.open('D', 'D3')
+      const front = await scenario.open('D', 'D3')
       await front.page.evaluate(() => {
         for (const key of Object.keys(localStorage).filter((key) => key.startsWith('flotilla-seen:')))
           localStorage.setItem(key, String(Date.now() - 60 * 60_000))
       })
       for (const text of ['Cups', 'Bread']) await ana!.add(text)
       await ana!.check('Blanket')
-      await scene.agree([ana!])
-      const again = await scene.open('D', 'D4', link)
+      await scenario.agree([ana!])
+      const again = await scenario.open('D', 'D4', link)
       await again.page.getByRole('button', { name: /^Since .*: \S+ added 2 and finished 1$/ }).waitFor()
       await again
         .row('Cups')

@@ -1,73 +1,79 @@
 /** Two people write on the same line. The words of both stay. Where both changed the same ones, whoever lost theirs has them one press away. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage, type Scene } from '../support/environment.ts'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 const texts = async (tab: Tab) => (await tab.items()).map(({ text }) => text)
 const useMine = (tab: Tab) => tab.page.getByRole('button', { name: 'Use mine' })
 
 /** Ana writes `mine` instead of `was`, but finishes only after Ben's edit is agreed. */
-async function bothEdit(scene: Scene, [ana, ben]: readonly [Tab, Tab], was: string, mine: string, his: string): Promise<readonly string[]> {
+async function bothEdit(
+  scenario: Scenario,
+  [ana, ben]: readonly [Tab, Tab],
+  was: string,
+  mine: string,
+  his: string,
+): Promise<readonly string[]> {
   await ana.row(was).getByText(was, { exact: true }).click()
   await ana.page.getByRole('textbox', { name: `Edit ${was}` }).fill(mine)
   await ben.edit(was, his)
-  await scene.until('what Ben wrote is agreed', async () => (await texts(ana))[0] === his)
+  await scenario.until('what Ben wrote is agreed', async () => (await texts(ana))[0] === his)
   await ana.page.keyboard.press('Escape')
-  return scene.agree()
+  return scenario.agree()
 }
 
 test('the words of both stay, and an undo removes only the own ones', () =>
-  stage.play(async (scene) => {
-    const both = (await scene.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
+  environment.play(async (scenario) => {
+    const both = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     const [ana, ben] = both
     await ana.add('Wine')
-    await scene.agree()
-    expect(await bothEdit(scene, both, 'Wine', 'Wine, two red', 'Wine, one white')).toEqual(['Wine, one white, two red'])
+    await scenario.agree()
+    expect(await bothEdit(scenario, both, 'Wine', 'Wine, two red', 'Wine, one white')).toEqual(['Wine, one white, two red'])
     expect([await useMine(ana).count(), await useMine(ben).count()]).toEqual([0, 0])
     await ben.page.keyboard.press('Control+z')
-    await scene.until('only what Ben wrote is gone', async () => (await texts(ana))[0] === 'Wine, two red')
+    await scenario.until('only what Ben wrote is gone', async () => (await texts(ana))[0] === 'Wine, two red')
   }))
 
 test('of the same words the later ones stand, and who lost theirs gets them back, over a reload and without end of it', () =>
-  stage.play(async (scene) => {
-    const both = (await scene.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
+  environment.play(async (scenario) => {
+    const both = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     const [ana, ben] = both
     await ana.add('Wine for four')
-    await scene.agree()
-    expect(await bothEdit(scene, both, 'Wine for four', 'Wine for six', 'Wine for two')).toEqual(['Wine for six'])
+    await scenario.agree()
+    expect(await bothEdit(scenario, both, 'Wine for four', 'Wine for six', 'Wine for two')).toEqual(['Wine for six'])
 
     await ben.page.getByText('changed the same words. Yours: “Wine for two”').waitFor()
     await ben.reload()
     await useMine(ben).click()
-    await scene.until('both have what Ben wrote', async () => (await texts(ana))[0] === 'Wine for two')
-    await scene.agree()
+    await scenario.until('both have what Ben wrote', async () => (await texts(ana))[0] === 'Wine for two')
+    await scenario.agree()
     expect([await useMine(ana).count(), await useMine(ben).count()]).toEqual([0, 0])
     await ben.page.keyboard.press('Control+z')
-    await scene.until('it is undone', async () => (await texts(ana))[0] === 'Wine for six')
+    await scenario.until('it is undone', async () => (await texts(ana))[0] === 'Wine for six')
   }))
 
 test('words that one deletes while the other writes are kept for the writer, and so is the name that one gave the list', () =>
-  stage.play(async (scene) => {
-    const [ana, ben] = (await scene.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
+  environment.play(async (scenario) => {
+    const [ana, ben] = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     await ana.add('Cheese')
-    await scene.agree()
+    await scenario.agree()
     await ben.row('Cheese').getByText('Cheese', { exact: true }).click()
     await ben.page.getByRole('textbox', { name: 'Edit Cheese' }).fill('Cheese from the market')
     await ana.press('Cheese', 'Delete')
-    await scene.until('it is gone in both', async () => (await texts(ben)).length === 0)
+    await scenario.until('it is gone in both', async () => (await texts(ben)).length === 0)
     await ben.page.keyboard.press('Escape')
     const name = await ben.page.locator('.refused bdi').innerText()
     await ben.page.getByText(`${name} deleted this`).waitFor()
     await ben.page.getByRole('button', { name: 'Add again' }).click()
-    await scene.until('both have what Ben wrote', async () => (await texts(ana))[0] === 'Cheese from the market')
+    await scenario.until('both have what Ben wrote', async () => (await texts(ana))[0] === 'Cheese from the market')
 
     await ana.page.getByRole('heading', { level: 1 }).getByRole('button').click()
     await ana.page.getByRole('textbox', { name: 'Name of the list' }).fill('Supper in Rome')
     await ben.rename('Dinner in Paris')
-    await scene.until('Ana has the name', async () => (await ana.page.title()).includes('Dinner in Paris'))
+    await scenario.until('Ana has the name', async () => (await ana.page.title()).includes('Dinner in Paris'))
     await ana.page.keyboard.press('Enter')
     await ben.page.locator('.toast').getByText(`${name} renamed the list. Yours was “Dinner in Paris”`).waitFor()
     await useMine(ben).click()

@@ -2,46 +2,46 @@
 import { afterAll, expect, test } from 'vitest'
 import { goOn, untilAgreed } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 test('G2 to G9: one press and both edit; the lost browser comes back, what only it had comes in once, and what met is listed', () =>
-  stage.play(async (scene) => {
-    const [ana, ben] = await scene.cluster(['A', 'B'], 'Two people')
+  environment.play(async (scenario) => {
+    const [ana, ben] = await scenario.cluster(['A', 'B'], 'Two people')
     const { link } = ben!
     await ana!.add('Tent')
-    await scene.agree()
+    await scenario.agree()
     // With the second edit, the other browser stores that the first is agreed. Of the last edit it may not know that after a crash.
     await ana!.add('Pegs')
-    await scene.agree()
-    await scene.until('the device in hand leads', async () => (await ana!.status())!.role === 'leader')
-    await killMachine(await stage.machine('B'))
+    await scenario.agree()
+    await scenario.until('the device in hand leads', async () => (await ana!.status())!.role === 'leader')
+    await killMachine(await environment.machine('B'))
     await ana!.add('Stove')
     await ana!.edit('Tent', 'Large tent')
-    await untilAgreed(scene, ana!, 'Stove', 'Large tent')
-    await killMachine(await stage.machine('A'))
+    await untilAgreed(scenario, ana!, 'Stove', 'Large tent')
+    await killMachine(await environment.machine('A'))
 
-    await stage.restart('B')
-    const again = await scene.open('B', 'B3', link)
+    await environment.restart('B')
+    const again = await scenario.open('B', 'B3', link)
     await again.add('Rope')
     await again.edit('Tent', 'Small tent')
     await goOn(again)
-    await untilAgreed(scene, again, 'Rope', 'Small tent')
-    const chi = await scene.open('C', 'C4', link)
-    await scene.until('the newcomer sees the list', async () => (await chi.shown()).length === 3)
+    await untilAgreed(scenario, again, 'Rope', 'Small tent')
+    const chi = await scenario.open('C', 'C4', link)
+    await scenario.until('the newcomer sees the list', async () => (await chi.shown()).length === 3)
     await chi.add('Lamp')
-    expect([...(await scene.agree([again, chi]))].toSorted()).toEqual(['Lamp', 'Pegs', 'Rope', 'Small tent'])
+    expect([...(await scenario.agree([again, chi]))].toSorted()).toEqual(['Lamp', 'Pegs', 'Rope', 'Small tent'])
 
-    await stage.restart('A')
-    const back = await scene.open('A', 'A5', link)
+    await environment.restart('A')
+    const back = await scenario.open('A', 'A5', link)
     const all = ['Lamp', 'Pegs', 'Rope', 'Small tent', 'Stove']
-    for (const tab of [again, chi, back]) await untilAgreed(scene, tab, ...all)
-    expect([...(await scene.agree([again, chi, back]))].toSorted()).toEqual(all)
+    for (const tab of [again, chi, back]) await untilAgreed(scenario, tab, ...all)
+    expect([...(await scenario.agree([again, chi, back]))].toSorted()).toEqual(all)
     // These words are kept until somebody decides.
     await back.row('Small tent').getByText('“Large tent”').waitFor()
     await back.reload()
     await back.row('Small tent').getByRole('button', { name: 'Use that' }).click()
-    await untilAgreed(scene, again, 'Large tent')
+    await untilAgreed(scenario, again, 'Large tent')
   }))

@@ -2,11 +2,11 @@
 import { readFile } from 'node:fs/promises'
 import type { Locator } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 /** Opens the menu of a list and chooses an entry, by keyboard alone. Returns the menu's button. */
 async function choose({ page }: Tab, list: string, entry: string): Promise<Locator> {
@@ -27,12 +27,12 @@ async function saved({ page }: Tab, button: Locator): Promise<readonly [name: st
 }
 
 test('K9: a copy of a list is saved from the front page, closed or open in another tab, which goes on', () =>
-  stage.play(async (scene) => {
-    const list = await scene.found('A', 'A1', 'Picnic')
+  environment.play(async (scenario) => {
+    const list = await scenario.found('A', 'A1', 'Picnic')
     await list.add('Bread')
     await list.check('Bread')
-    await scene.agree()
-    const front = await scene.open('A', 'A2')
+    await scenario.agree()
+    const front = await scenario.open('A', 'A2')
     const opener = await choose(front, 'Picnic', 'Save a copy…')
     const sheet = front.page.getByRole('dialog', { name: 'Save a copy' })
     expect(await saved(front, sheet.getByRole('button', { name: /^Text/ }))).toEqual(['Picnic.txt', 'Picnic\n\n[x] Bread\n'])
@@ -53,8 +53,8 @@ test('K9: a copy of a list is saved from the front page, closed or open in anoth
   }))
 
 test('a list is renamed from the front page on its own page, where the name is agreed', () =>
-  stage.play(async (scene) => {
-    const tab = await scene.found('B', 'B1', 'Picnic')
+  environment.play(async (scenario) => {
+    const tab = await scenario.found('B', 'B1', 'Picnic')
     await tab.page.getByRole('link', { name: 'All lists' }).click()
     await choose(tab, 'Picnic', 'Rename…')
     const field = tab.page.getByRole('textbox', { name: 'Name of the list' })
@@ -63,7 +63,7 @@ test('a list is renamed from the front page on its own page, where the name is a
     await tab.page.keyboard.type('Big picnic')
     await tab.page.keyboard.press('Enter')
     await tab.page.getByRole('heading', { name: 'Big picnic' }).waitFor()
-    await scene.agree()
+    await scenario.agree()
     await tab.page.goBack()
     await tab.page.getByRole('link', { name: /Big picnic/ }).click()
     await tab.page.getByRole('button', { name: 'Big picnic' }).waitFor()
@@ -71,12 +71,12 @@ test('a list is renamed from the front page on its own page, where the name is a
   }))
 
 test('all lists are saved in one file, and come back from it as new ones', () =>
-  stage.play(async (scene) => {
-    const tab = await scene.found('C', 'C1', 'Picnic')
+  environment.play(async (scenario) => {
+    const tab = await scenario.found('C', 'C1', 'Picnic')
     await tab.add('Bread')
     await tab.check('Bread')
     await tab.add('Butter')
-    await scene.agree()
+    await scenario.agree()
     await tab.page.getByRole('link', { name: 'All lists' }).click()
     await tab.found('Picnic')
     await tab.page.getByRole('heading', { name: 'Picnic' }).waitFor()
@@ -86,7 +86,7 @@ test('all lists are saved in one file, and come back from it as new ones', () =>
     expect(name).toMatch(/^Flotilla \d{4}-\d{2}-\d{2}\.txt$/)
     expect(text).toBe('Picnic\n\n[ ] \n\nPicnic\n\n[x] Bread\n[ ] Butter\n')
 
-    const other = await scene.open('D', 'D1')
+    const other = await scenario.open('D', 'D1')
     expect(await other.page.getByRole('button', { name: 'Save a copy of everything' }).count()).toBe(0)
     await other.page.getByRole('button', { name: 'Settings' }).click()
     await other.page.getByRole('menuitem', { name: 'Import…' }).click()

@@ -1,10 +1,10 @@
 /** Two people change an item, and both read who did what and when. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 const history = ({ page }: Tab) => page.getByRole('dialog', { name: 'History' })
 
@@ -20,8 +20,8 @@ async function told(tab: Tab): Promise<readonly string[]> {
 }
 
 test('C20: both see the same history, over a reload, and an earlier text comes back in both tabs', () =>
-  stage.play(async (scene) => {
-    const [ana, ben] = await scene.cluster(['A', 'B'], 'Island weekend')
+  environment.play(async (scenario) => {
+    const [ana, ben] = await scenario.cluster(['A', 'B'], 'Island weekend')
     await ana!.add('Tent')
     await ben!.row('Tent').waitFor()
     await ben!.edit('Tent', 'Big tent')

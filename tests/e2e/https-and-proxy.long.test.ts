@@ -8,8 +8,8 @@ import { startServer } from '../../server/server.ts'
 import { startChromium } from '../support/browser.ts'
 import { goOn } from '../support/force-new-cluster.ts'
 import { builtPage, type Site } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
-import type { Scene } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
+import type { Scenario } from '../support/environment.ts'
 
 async function serve(): Promise<Site> {
   const folder = await mkdtemp(join(tmpdir(), 'flotilla-'))
@@ -25,50 +25,50 @@ async function serve(): Promise<Site> {
 /** Under this name the server is a stranger on plain http, which browsers do not trust. */
 const ELSEWHERE = 'flotilla.test'
 const args = ['--ignore-certificate-errors', `--host-resolver-rules=MAP ${ELSEWHERE} 127.0.0.1`]
-const stage = new Stage(serve, () => startChromium({ args }))
-afterAll(() => stage.close())
+const environment = new TestEnvironment(serve, () => startChromium({ args }))
+afterAll(() => environment.close())
 
-async function alsoByHttps(scene: Scene): Promise<void> {
-  const port = /<meta name="secure" content="(\d+)"/.exec(await (await fetch(scene.url)).text())![1]
-  scene.alsoAt(`https://${ELSEWHERE}:${port}`)
+async function alsoByHttps(scenario: Scenario): Promise<void> {
+  const port = /<meta name="secure" content="(\d+)"/.exec(await (await fetch(scenario.url)).text())![1]
+  scenario.alsoAt(`https://${ELSEWHERE}:${port}`)
 }
 
 test('a page in a folder asks for nothing outside it, and a guest who goes on by https votes and keeps the list', () =>
-  stage.play(async (scene) => {
-    const first = await scene.found('A', 'A1', 'Ways in')
-    const guest = await scene.open('B', 'B2', first.link.replace('localhost', ELSEWHERE))
-    await scene.until('the guest has joined', async () => {
+  environment.play(async (scenario) => {
+    const first = await scenario.found('A', 'A1', 'Ways in')
+    const guest = await scenario.open('B', 'B2', first.link.replace('localhost', ELSEWHERE))
+    await scenario.until('the guest has joined', async () => {
       const { id, members } = (await first.status())!
       return members.some(({ node }) => node !== id)
     })
-    await alsoByHttps(scene)
+    await alsoByHttps(scenario)
     const slip = guest.slip('This page forgets the list when you close it')
     await slip.getByRole('button', { name: 'Open by https' }).click()
     await slip.waitFor({ state: 'detached' })
-    await scene.seated([first, guest])
+    await scenario.seated([first, guest])
     await guest.add('By https')
-    expect(await scene.agree()).toEqual(['By https'])
+    expect(await scenario.agree()).toEqual(['By https'])
     const paths = first.requests.filter((url) => !/^(?:data|blob):/.test(url)).map((url) => new URL(url).pathname)
     expect(paths.filter((path) => !path.startsWith('/lists/'))).toEqual([])
   }))
 
 test('G4: a guest who alone still has the list opens it by https beside its tab, and goes on there', () =>
-  stage.play(async (scene) => {
-    const first = await scene.found('A', 'A1', 'Last copy')
-    const guest = await scene.open('B', 'B2', first.link.replace('localhost', ELSEWHERE))
+  environment.play(async (scenario) => {
+    const first = await scenario.found('A', 'A1', 'Last copy')
+    const guest = await scenario.open('B', 'B2', first.link.replace('localhost', ELSEWHERE))
     await first.add('Tent')
-    await scene.agree()
+    await scenario.agree()
     await first.close()
-    await alsoByHttps(scene)
+    await alsoByHttps(scenario)
     const opened = guest.context.waitForEvent('page')
     await guest.slip('Waiting for').getByRole('button', { name: 'Open by https' }).click()
-    const beside = scene.adopt(await opened, 'by https')
+    const beside = scenario.adopt(await opened, 'by https')
     await goOn(beside)
-    await scene.until('both may edit', async () => (await scene.statuses([guest, beside])).every(({ leader }) => leader !== null))
+    await scenario.until('both may edit', async () => (await scenario.statuses([guest, beside])).every(({ leader }) => leader !== null))
     await guest.add('Stove')
     await beside.add('Rope')
-    expect((await scene.agree()).toSorted()).toEqual(['Rope', 'Stove', 'Tent'])
+    expect((await scenario.agree()).toSorted()).toEqual(['Rope', 'Stove', 'Tent'])
     await guest.close()
     await beside.reload()
-    await scene.until('the list is stored there', async () => (await beside.items()).length === 3)
+    await scenario.until('the list is stored there', async () => (await beside.items()).length === 3)
   }))

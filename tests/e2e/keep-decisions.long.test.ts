@@ -8,21 +8,21 @@ import { untilAgreed } from '../support/force-new-cluster.ts'
 import { keepIt, untilServerLeads } from '../support/keep-it.ts'
 import { AWAY } from '../support/offline-environment.ts'
 import { serveSiteApart, type SiteApart } from '../support/site.ts'
-import { Stage, type Scene } from '../support/environment.ts'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'keeper-'))
 const [folder, backup] = [join(parent, 'lists'), join(parent, 'backup')]
 let site: SiteApart
-const stage = new Stage(async () => (site = await serveSiteApart({ KEEP: folder })))
+const environment = new TestEnvironment(async () => (site = await serveSiteApart({ KEEP: folder })))
 afterAll(async () => {
-  await stage.close()
+  await environment.close()
   rmSync(parent, { recursive: true })
 })
 
-async function keptList(scene: Scene, name: string): Promise<Tab> {
-  scene.expectTrouble(AWAY)
-  const tab = await scene.found('ann', 'Ann', name)
+async function keptList(scenario: Scenario, name: string): Promise<Tab> {
+  scenario.expectTrouble(AWAY)
+  const tab = await scenario.found('ann', 'Ann', name)
   await tab.add('Tent')
   await keepIt(tab)
   return tab
@@ -42,20 +42,20 @@ async function restartAfter(change: () => void): Promise<void> {
 const keepsNothing = async (): Promise<boolean> => /^flotilla_kept_lists 0$/m.test(await (await fetch(`${site.url}metrics`)).text())
 
 test('K12: whoever presses Stop and closes the page at once can write at the next visit', () =>
-  stage.play(async (scene) => {
-    const tab = await keptList(scene, 'Closed at once')
+  environment.play(async (scenario) => {
+    const tab = await keptList(scenario, 'Closed at once')
     const { link } = tab
     await (await share(tab)).getByRole('button', { name: 'Stop keeping it there' }).click()
     await tab.close()
-    const again = await scene.open('ann', 'Ann again', link)
+    const again = await scenario.open('ann', 'Ann again', link)
     await again.add('Lamp')
-    await untilAgreed(scene, again, 'Tent', 'Lamp')
-    await scene.until('the server keeps nothing', keepsNothing)
+    await untilAgreed(scenario, again, 'Tent', 'Lamp')
+    await scenario.until('the server keeps nothing', keepsNothing)
   }))
 
 test('K12: the browser that pressed Stop repeats it to a server that was restored to an earlier time', () =>
-  stage.play(async (scene) => {
-    const tab = await keptList(scene, 'Restored')
+  environment.play(async (scenario) => {
+    const tab = await keptList(scenario, 'Restored')
     await restartAfter(() => cpSync(folder, backup, { recursive: true }))
     const sheet = await share(tab)
     await sheet.getByText('This server keeps the list, too').waitFor()
@@ -67,27 +67,27 @@ test('K12: the browser that pressed Stop repeats it to a server that was restore
       rmSync(folder, { recursive: true })
       cpSync(backup, folder, { recursive: true })
     })
-    const again = await scene.open('ann', 'Ann again', link)
-    await scene.until('the server keeps nothing', keepsNothing)
+    const again = await scenario.open('ann', 'Ann again', link)
+    await scenario.until('the server keeps nothing', keepsNothing)
     await again.add('Lamp')
-    await untilAgreed(scene, again, 'Tent', 'Lamp')
+    await untilAgreed(scenario, again, 'Tent', 'Lamp')
   }))
 
 test('K12: a server that has lost its folder gets a list back with one press', () =>
-  stage.play(async (scene) => {
-    const tab = await keptList(scene, 'Emptied')
+  environment.play(async (scenario) => {
+    const tab = await keptList(scenario, 'Emptied')
     const { link } = tab
     await tab.close()
     await restartAfter(() => rmSync(folder, { recursive: true }))
-    const again = await scene.open('ann', 'Ann again', link)
+    const again = await scenario.open('ann', 'Ann again', link)
     await again.add('Lamp')
     const sheet = await share(again)
     await sheet.getByText('This server does not have the list').waitFor()
     await sheet.getByRole('button', { name: 'Keep it on this server, too' }).click()
     await sheet.getByText('This server keeps the list, too').waitFor()
     await again.page.keyboard.press('Escape')
-    await untilAgreed(scene, again, 'Tent', 'Lamp')
-    await untilServerLeads(scene, again)
+    await untilAgreed(scenario, again, 'Tent', 'Lamp')
+    await untilServerLeads(scenario, again)
     await again.close()
-    await (await scene.open('ben', 'Ben', link)).row('Lamp').waitFor()
+    await (await scenario.open('ben', 'Ben', link)).row('Lamp').waitFor()
   }))

@@ -4,43 +4,43 @@ import { goOn, untilAgreed } from '../support/force-new-cluster.ts'
 import { keepIt, untilServerLeads } from '../support/keep-it.ts'
 import { killMachine } from '../support/kill.ts'
 import { serveKeeper } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage(serveKeeper)
-afterAll(() => stage.close())
+const environment = new TestEnvironment(serveKeeper)
+afterAll(() => environment.close())
 
 test('G13: a conflict that the keeper found is shown to others until its author comes, who can then use the losing text', () =>
-  stage.play(async (scene) => {
-    const [ben] = await scene.cluster(['B', 'A'], 'Trip')
+  environment.play(async (scenario) => {
+    const [ben] = await scenario.cluster(['B', 'A'], 'Trip')
     const { link } = ben!
     for (const text of ['Meet at 8', 'Car']) {
       await ben!.add(text)
-      await scene.agree()
+      await scenario.agree()
     }
-    await scene.until('Ben leads', async () => (await ben!.status())!.role === 'leader')
-    await killMachine(await stage.machine('A'))
+    await scenario.until('Ben leads', async () => (await ben!.status())!.role === 'leader')
+    await killMachine(await environment.machine('A'))
     await ben!.edit('Meet at 8', 'Meet at 7')
-    await untilAgreed(scene, ben!, 'Meet at 7')
+    await untilAgreed(scenario, ben!, 'Meet at 7')
     await ben!.close()
 
-    await stage.restart('A')
-    const ann = await scene.open('A', 'A2', link)
+    await environment.restart('A')
+    const ann = await scenario.open('A', 'A2', link)
     await ann.edit('Meet at 8', 'Meet at 9')
     await goOn(ann)
-    await untilAgreed(scene, ann, 'Meet at 9')
+    await untilAgreed(scenario, ann, 'Meet at 9')
     await ann.close()
 
-    const keeping = await scene.open('B', 'B2', link)
+    const keeping = await scenario.open('B', 'B2', link)
     await keepIt(keeping)
-    await untilServerLeads(scene, keeping)
+    await untilServerLeads(scenario, keeping)
     await keeping.close()
 
-    const annAgain = await scene.open('A', 'A3', link)
+    const annAgain = await scenario.open('A', 'A3', link)
     const ofOthers = annAgain.row('Meet at 9').getByText('Another copy had “Meet at 7”')
     await ofOthers.waitFor()
-    const benAgain = await scene.open('B', 'B3', link)
+    const benAgain = await scenario.open('B', 'B3', link)
     await ofOthers.waitFor({ state: 'detached' })
     await benAgain.row('Meet at 9').getByText('“Meet at 7”').waitFor()
     await benAgain.row('Meet at 9').getByRole('button', { name: 'Use that' }).click()
-    await untilAgreed(scene, annAgain, 'Meet at 7')
+    await untilAgreed(scenario, annAgain, 'Meet at 7')
   }))

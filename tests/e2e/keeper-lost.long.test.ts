@@ -6,39 +6,39 @@ import { keepIt, untilServerLeads } from '../support/keep-it.ts'
 import { killMachine } from '../support/kill.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { serveKeeper, type SiteApart } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
 let site: SiteApart
-const stage = new Stage(async () => (site = await serveKeeper()))
-afterAll(() => stage.close())
+const environment = new TestEnvironment(async () => (site = await serveKeeper()))
+afterAll(() => environment.close())
 
-for (const { title, play } of [pockets, serverKilled]) test(title, () => stage.play((scene) => play(scene, site)))
+for (const { title, play } of [pockets, serverKilled]) test(title, () => environment.play((scenario) => play(scenario, site)))
 
 test('A17: two of three browsers are killed one after the other, and the third writes at once', () =>
-  stage.play(async (scene) => {
-    const tabs = await scene.cluster(['A', 'B', 'C'], 'Sleepers')
+  environment.play(async (scenario) => {
+    const tabs = await scenario.cluster(['A', 'B', 'C'], 'Sleepers')
     await keepIt(tabs[0]!)
-    await untilServerLeads(scene, tabs[2]!)
+    await untilServerLeads(scenario, tabs[2]!)
     for (const name of ['A', 'B']) {
-      await killMachine(await stage.machine(name))
+      await killMachine(await environment.machine(name))
       await tabs[2]!.add(`after ${name}`)
-      await untilAgreed(scene, tabs[2]!, `after ${name}`)
+      await untilAgreed(scenario, tabs[2]!, `after ${name}`)
     }
     expect((await tabs[2]!.shown()).map(({ text }) => text)).toEqual(['after A', 'after B'])
   }))
 
 test('a page of the released build shares a list that the server keeps', () =>
-  stage.play(async (scene) => {
-    scene.expectTrouble(/LOCAL_NETWORK_ACCESS_CHECKS/)
-    const { context } = await stage.machine('older')
+  environment.play(async (scenario) => {
+    scenario.expectTrouble(/LOCAL_NETWORK_ACCESS_CHECKS/)
+    const { context } = await environment.machine('older')
     await releasedPage(context, 'c2ae9ae')
-    const newer = await scene.found('newer', 'Newer', 'Both ages')
+    const newer = await scenario.found('newer', 'Newer', 'Both ages')
     await newer.add('Tent')
     await keepIt(newer)
-    await untilServerLeads(scene, newer)
+    await untilServerLeads(scenario, newer)
     await newer.close()
-    const older = await scene.open('older', 'Older', newer.link)
+    const older = await scenario.open('older', 'Older', newer.link)
     await older.row('Tent').waitFor()
     await older.add('Stove')
-    await untilAgreed(scene, older, 'Tent', 'Stove')
+    await untilAgreed(scenario, older, 'Tent', 'Stove')
   }))

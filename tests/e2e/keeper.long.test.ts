@@ -2,10 +2,10 @@
 import { afterAll, test } from 'vitest'
 import { nobodyThere } from '../support/available.ts'
 import { serveKeeper, type SiteApart } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
 let site: SiteApart
-const stage = new Stage(async () => (site = await serveKeeper()))
-afterAll(() => stage.close())
+const environment = new TestEnvironment(async () => (site = await serveKeeper()))
+afterAll(() => environment.close())
 
-test(nobodyThere.title, () => stage.play((scene) => nobodyThere.play(scene, site)))
+test(nobodyThere.title, () => environment.play((scenario) => nobodyThere.play(scenario, site)))

@@ -1,7 +1,7 @@
 /** A class opens one link: more tabs than have a link to every other (N15). */
 import { afterAll, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 declare global {
@@ -13,8 +13,8 @@ declare global {
 const MACHINES = ['A', 'B', 'C', 'D']
 const TABS = 12
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 function noteConnections(): void {
   window.connections = new Set()
@@ -30,26 +30,26 @@ const linksOf = ({ page }: Tab): Promise<number> =>
   page.evaluate(() => [...window.connections].filter(({ connectionState }) => connectionState === 'connected').length)
 
 test('N15: twelve tabs share a list with few links, also after one has left and another has come', { timeout: 300_000 }, () =>
-  stage.play(async (scene) => {
-    for (const name of MACHINES) await (await stage.machine(name)).context.addInitScript(noteConnections)
-    const tabs = [await scene.found('A', 'A0', 'Class')]
+  environment.play(async (scenario) => {
+    for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(noteConnections)
+    const tabs = [await scenario.found('A', 'A0', 'Class')]
     await tabs[0]!.add('Welcome')
     for (let k = 1; k < TABS; k++)
-      tabs.push(await scene.open(MACHINES[k % MACHINES.length]!, `${MACHINES[k % MACHINES.length]}${k}`, tabs[0]!.link))
-    await scene.seated(tabs)
-    await scene.until('everybody is in touch with everybody', async () =>
-      (await scene.statuses(tabs)).every(({ peers }) => peers.length === TABS - 1),
+      tabs.push(await scenario.open(MACHINES[k % MACHINES.length]!, `${MACHINES[k % MACHINES.length]}${k}`, tabs[0]!.link))
+    await scenario.seated(tabs)
+    await scenario.until('everybody is in touch with everybody', async () =>
+      (await scenario.statuses(tabs)).every(({ peers }) => peers.length === TABS - 1),
     )
     const last = tabs.at(-1)!
     expect((await last.status())!.voters).not.toContain((await last.status())!.id)
     expect(await linksOf(last)).toBeLessThan(LIMITS.linkedTabs)
     await last.add('by the last')
-    expect(await scene.agree()).toEqual(['Welcome', 'by the last'])
+    expect(await scenario.agree()).toEqual(['Welcome', 'by the last'])
 
     await last.close()
-    const next = await scene.open('D', 'next', tabs[0]!.link)
-    await scene.seated([...tabs.slice(0, -1), next])
+    const next = await scenario.open('D', 'next', tabs[0]!.link)
+    await scenario.seated([...tabs.slice(0, -1), next])
     await next.add('by the next')
-    expect(await scene.agree()).toHaveLength(3)
+    expect(await scenario.agree()).toHaveLength(3)
   }),
 )

@@ -1,7 +1,7 @@
 /** Locks between real tabs that are closed, crashed and reloaded. The scenes are those that tests/contract plays in memory. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { locksScenes, type LocksDocument, type LocksWorld } from '../contract/locks.ts'
+import { locksScenes, type LocksDocument, type LocksEnvironment } from '../contract/locks.ts'
 import { unused } from '../contract/environments.ts'
 import type { BarePage } from '../support/bare-page.ts'
 import { findFirefox, startChromium, startFirefox, type Machine } from '../support/browser.ts'
@@ -38,7 +38,7 @@ describe('Chromium: Locks between tabs', () => {
   })
   afterAll(() => machine.discard())
 
-  function tabs(): { readonly world: LocksWorld; readonly closeAll: () => Promise<void> } {
+  function tabs(): { readonly environment: LocksEnvironment; readonly closeAll: () => Promise<void> } {
     const pages = new Map<LocksDocument, Page>()
     const pageOf = (document: LocksDocument): Page => pages.get(document)!
     const open = async (): Promise<LocksDocument> => {
@@ -55,20 +55,20 @@ describe('Chromium: Locks between tabs', () => {
         .catch(() => {})
       await crashed
     }
-    const world = {
+    const environment = {
       open,
       name: unused,
       close: (document: LocksDocument) => pageOf(document).close(),
       crash,
       reload: (document: LocksDocument) => reloadContractPage(pageOf(document)),
     }
-    return { world, closeAll: async () => void (await Promise.all([...pages.values()].map((page) => page.close()))) }
+    return { environment, closeAll: async () => void (await Promise.all([...pages.values()].map((page) => page.close()))) }
   }
 
   test.each(locksScenes)('$title', async ({ play }) => {
-    const { world, closeAll } = tabs()
+    const { environment, closeAll } = tabs()
     try {
-      await play(world)
+      await play(environment)
     } finally {
       await closeAll()
     }

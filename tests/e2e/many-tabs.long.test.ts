@@ -3,10 +3,10 @@ import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { writeRecording } from '../../client/visualizer/playback/recording-file.ts'
 import { drawn, pictureOf } from '../visualizer/fixture.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 const NAMES = ['Ana', 'Vermilion', 'Donaudampfschifffahrtskapitän', 'Chi']
 const WINDOWS = [
@@ -43,8 +43,8 @@ const lookAt = (page: Page) =>
   })
 
 test('13, 40 and 64 boats, whole or cut in two, on a desk and a phone', () =>
-  stage.play(async (scene) => {
-    const { page } = await scene.open('S', 'S1', `${scene.url}#practice`)
+  environment.play(async (scenario) => {
+    const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice`)
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await page.getByRole('button', { name: 'Next' }).waitFor()
     for (const [count, cutOff] of [

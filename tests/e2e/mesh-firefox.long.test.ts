@@ -1,22 +1,22 @@
 /** Links between browsers of two makers. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { findFirefox, startFirefox } from '../support/browser.ts'
-import { bytesOf, hears, isUp, openMeshSite, PageWorld, tabOn, until, type DrivenPage, type MeshSite } from '../support/mesh-pages.ts'
+import { bytesOf, hears, isUp, openMeshSite, PageEnvironment, tabOn, until, type DrivenPage, type MeshSite } from '../support/mesh-pages.ts'
 
 let site: MeshSite
 beforeAll(async () => void (site = await openMeshSite()))
 afterAll(() => site?.close())
 
 test.skipIf(findFirefox() === null)('a tab of Firefox is linked with two of Chromium', async () => {
-  const world = new PageWorld(site)
-  const [a, b] = [await world.greeting(), await world.greeting()]
+  const environment = new PageEnvironment(site)
+  const [a, b] = [await environment.greeting(), await environment.greeting()]
   const firefox = await startFirefox()
   try {
     const page = await firefox.newPage()
     await page.goto(`http://localhost:${site.server.port}/`)
     const driven: DrivenPage = { evaluate: (work, argument) => page.evaluate(work as (argument: unknown) => never, argument) }
     // Its id is first the highest and then the lowest. So it answers, and then it initiates.
-    const f = await tabOn(driven, world.nextId(), world.secret)
+    const f = await tabOn(driven, environment.nextId(), environment.secret)
     await f.call('setHello', bytesOf('from the other side'))
     await Promise.all([until(f, isUp(a)), until(f, isUp(b)), until(a, isUp(f)), until(b, isUp(f))])
     await Promise.all([f.call('send', a.id, bytesOf('to a')), a.call('send', f.id, 'pattern:300000')])
@@ -24,12 +24,12 @@ test.skipIf(findFirefox() === null)('a tab of Firefox is linked with two of Chro
     const second = await firefox.newPage()
     await second.goto(`http://localhost:${site.server.port}/`)
     const first: DrivenPage = { evaluate: (work, argument) => second.evaluate(work as (argument: unknown) => never, argument) }
-    const g = await tabOn(first, world.id(0), world.secret)
+    const g = await tabOn(first, environment.id(0), environment.secret)
     await g.call('setHello', bytesOf('from the other side'))
     await Promise.all([until(g, isUp(a)), until(g, isUp(f)), until(a, isUp(g))])
-    expect(world.problems).toEqual([])
+    expect(environment.problems).toEqual([])
   } finally {
-    await world.close()
+    await environment.close()
     await firefox.close()
   }
 })

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { startServer } from '../../server/server.ts'
 import { transportScenes } from '../contract/transport.ts'
 import { joined } from '../server/fixture.ts'
-import { bytesOf, hears, isSignaling, isUp, openMeshSite, PageWorld, until, type MeshSite } from '../support/mesh-pages.ts'
+import { bytesOf, hears, isSignaling, isUp, openMeshSite, PageEnvironment, until, type MeshSite } from '../support/mesh-pages.ts'
 import type { Probe } from '../support/mesh-page/page.ts'
 
 declare const probe: Probe
@@ -12,24 +12,24 @@ let site: MeshSite
 beforeAll(async () => void (site = await openMeshSite()))
 afterAll(() => site?.close())
 
-let world: PageWorld
-afterEach(() => world.close())
+let environment: PageEnvironment
+afterEach(() => environment.close())
 
 describe('Transport over simple-peer between pages of Chromium', () => {
   for (const { title, play } of transportScenes) {
     test(title, async () => {
-      world = new PageWorld(site)
-      await play(world)
-      expect(world.problems).toEqual([])
+      environment = new PageEnvironment(site)
+      await play(environment)
+      expect(environment.problems).toEqual([])
     })
   }
 })
 
 describe('Links and the signaling server', () => {
   test('links outlive the signaling server, and a new one on its port introduces a third tab', async () => {
-    world = new PageWorld(site)
+    environment = new PageEnvironment(site)
     const mortal = await startServer({ port: 0, dist: site.dist })
-    const [a, b] = [await world.greeting(mortal.port), await world.greeting(mortal.port)]
+    const [a, b] = [await environment.greeting(mortal.port), await environment.greeting(mortal.port)]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
     await mortal.close()
     await Promise.all([until(a, isSignaling('down')), until(b, isSignaling('down'))])
@@ -38,39 +38,39 @@ describe('Links and the signaling server', () => {
 
     const risen = await startServer({ port: mortal.port, dist: site.dist })
     try {
-      const c = await world.greeting(risen.port)
+      const c = await environment.greeting(risen.port)
       await Promise.all([until(c, isUp(a)), until(c, isUp(b)), until(a, isUp(c)), until(b, isUp(c))])
       // There is one connection for each pair, and none was made twice.
       const counts = await Promise.all([a.counts(), b.counts(), c.counts()])
       expect(counts.map((count) => count['attempt:made'])).toEqual([2, 2, 2])
     } finally {
-      await world.close()
+      await environment.close()
       await risen.close()
     }
   })
 
   test('if page and signaling have different origins, the page is introduced at the other one', async () => {
-    world = new PageWorld(site)
+    environment = new PageEnvironment(site)
     const signaling = await startServer({ port: 0 })
     const page = await startServer({ port: 0, dist: site.dist, connectTo: [`http://localhost:${signaling.port}`] })
     try {
-      const [a, b] = [await world.greeting(page.port), await world.greeting(page.port)]
+      const [a, b] = [await environment.greeting(page.port), await environment.greeting(page.port)]
       await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
       expect([signaling.counts()['joined'], page.counts()['joined']]).toEqual([2, undefined])
       // If a policy forbade it, the browser would have reported that here.
-      expect(world.problems).toEqual([])
+      expect(environment.problems).toEqual([])
     } finally {
-      await world.close()
+      await environment.close()
       await Promise.all([signaling.close(), page.close()])
     }
   })
 
   test('junk from a hostile signaling server ends in counts, and the link that is up does not notice', async () => {
-    world = new PageWorld(site)
-    const [a, b] = [await world.greeting(), await world.greeting()]
+    environment = new PageEnvironment(site)
+    const [a, b] = [await environment.greeting(), await environment.greeting()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
     // A third socket in the room can send anything to both.
-    const hostile = await joined(site.server.port, '0hostile', world.keys.room)
+    const hostile = await joined(site.server.port, '0hostile', environment.keys.room)
     const before = await Promise.all([a.counts(), b.counts()])
     const signals = [
       '{}',
@@ -88,12 +88,12 @@ describe('Links and the signaling server', () => {
     hostile.socket.disconnect()
     await a.call('send', b.id, bytesOf('still here'))
     await until(b, hears('still here'))
-    expect(world.problems).toEqual([])
+    expect(environment.problems).toEqual([])
   })
 
   test('a message that may be lost has a channel of its own, where nothing waits for it', async () => {
-    world = new PageWorld(site)
-    const [a, b] = [await world.greeting(), await world.greeting()]
+    environment = new PageEnvironment(site)
+    const [a, b] = [await environment.greeting(), await environment.greeting()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
     const sent = await a.page.evaluate(
       async ([tab, words]) => {
@@ -117,14 +117,14 @@ describe('Links and the signaling server', () => {
   })
 
   test('a page that is closed says goodbye in pagehide', async () => {
-    world = new PageWorld(site)
-    const [a, b] = [await world.greeting(), await world.greeting()]
+    environment = new PageEnvironment(site)
+    const [a, b] = [await environment.greeting(), await environment.greeting()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
     await a.page.evaluate(([tab, words]) => addEventListener('pagehide', () => probe.call('farewell', [[[tab, words]]])), [
       b.id,
       bytesOf('I go'),
     ] as const)
-    await world.pages.get(a.id)!.close()
+    await environment.pages.get(a.id)!.close()
     await until(b, hears('I go'))
     await until(b, (event) => event.type === 'down' && event.tab === a.id)
   })

@@ -4,63 +4,63 @@ import { goOn } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { BUILDS } from '../support/released.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
+const environment = new TestEnvironment()
 /** If the page came from no network, Chromium asks for its identity, and the tab begins with polling. */
 const UNKNOWN_PAGE = /LOCAL_NETWORK_ACCESS_CHECKS/
-afterAll(() => stage.close())
+afterAll(() => environment.close())
 
 test('N12: an older page is asked to reload by whoever cannot trust it, and has its list when it did', () =>
-  stage.play(async (scene) => {
-    scene.expectTrouble(UNKNOWN_PAGE)
-    const { context } = await stage.machine('older')
+  environment.play(async (scenario) => {
+    scenario.expectTrouble(UNKNOWN_PAGE)
+    const { context } = await environment.machine('older')
     await releasedPage(context)
-    const older = await scene.found('older', 'Older', 'From before')
+    const older = await scenario.found('older', 'Older', 'From before')
     await older.add('Tent')
-    const newcomer = await scene.open('A', 'Newcomer', older.link)
+    const newcomer = await scenario.open('A', 'Newcomer', older.link)
     await newcomer.page.getByRole('heading', { name: 'Somebody is here with an older page' }).waitFor()
     await older.slip('This tab is too old for the others').waitFor()
     await context.unrouteAll()
     await older.slip('Reload to join them').getByRole('button', { name: 'Reload' }).click()
-    await scene.seated([older, newcomer])
+    await scenario.seated([older, newcomer])
     await newcomer.add('Stove')
-    expect(await scene.agree()).toEqual(['Tent', 'Stove'])
+    expect(await scenario.agree()).toEqual(['Tent', 'Stove'])
   }))
 
 test('N12: members of both builds go on together, whichever reloads first', () =>
-  stage.play(async (scene) => {
-    scene.expectTrouble(UNKNOWN_PAGE)
-    const [first, second] = [(await stage.machine('first')).context, (await stage.machine('second')).context]
+  environment.play(async (scenario) => {
+    scenario.expectTrouble(UNKNOWN_PAGE)
+    const [first, second] = [(await environment.machine('first')).context, (await environment.machine('second')).context]
     for (const context of [first, second]) await releasedPage(context)
-    const a = await scene.found('first', 'A', 'Both ages')
-    const b = await scene.open('second', 'B', a.link)
-    await scene.seated([a, b])
+    const a = await scenario.found('first', 'A', 'Both ages')
+    const b = await scenario.open('second', 'B', a.link)
+    await scenario.seated([a, b])
     await first.unrouteAll()
     await a.reload()
-    await scene.seated([a, b])
+    await scenario.seated([a, b])
     await a.add('by the newer')
-    await scene.agree()
+    await scenario.agree()
     await b.add('by the older')
-    expect(await scene.agree()).toEqual(['by the newer', 'by the older'])
+    expect(await scenario.agree()).toEqual(['by the newer', 'by the older'])
     await second.unrouteAll()
     await b.reload()
-    await scene.seated([a, b])
-    expect(await scene.agree()).toHaveLength(2)
+    await scenario.seated([a, b])
+    expect(await scenario.agree()).toHaveLength(2)
   }))
 
 test('C12, N12: a list that an older page has, too, has no takes until that page is reloaded', () =>
-  stage.play(async (scene) => {
-    scene.expectTrouble(UNKNOWN_PAGE)
-    const { context } = await stage.machine('before-takes')
+  environment.play(async (scenario) => {
+    scenario.expectTrouble(UNKNOWN_PAGE)
+    const { context } = await environment.machine('before-takes')
     await releasedPage(context, 'd7a43f6')
-    const older = await scene.found('before-takes', 'Older', 'Who brings what')
+    const older = await scenario.found('before-takes', 'Older', 'Who brings what')
     await older.add('Tent')
-    const newer = await scene.open('newer', 'Newer', older.link)
-    await scene.seated([older, newer])
+    const newer = await scenario.open('newer', 'Newer', older.link)
+    await scenario.seated([older, newer])
     await newer.edit('Tent', 'Big tent')
     await older.add('Stove')
-    expect(await scene.agree()).toEqual(['Big tent', 'Stove'])
+    expect(await scenario.agree()).toEqual(['Big tent', 'Stove'])
     const hand = newer.page.getByRole('button', { name: 'I’m on it: Big tent' })
     expect(await hand.count()).toBe(0)
     await context.unrouteAll()
@@ -71,63 +71,63 @@ test('C12, N12: a list that an older page has, too, has no takes until that page
       .row('Big tent')
       .getByText(/ is on it$/)
       .waitFor()
-    expect(await scene.agree()).toHaveLength(2)
+    expect(await scenario.agree()).toHaveLength(2)
   }))
 
 test('C31: beside a page of 17beb1e, Delete done from an offline tab spares what that page changed', () =>
-  stage.play(async (scene) => {
-    scene.expectTrouble(UNKNOWN_PAGE)
-    await releasedPage((await stage.machine('before-conditions')).context, '17beb1e')
-    const older = await scene.found('before-conditions', 'Older', 'Shopping')
+  environment.play(async (scenario) => {
+    scenario.expectTrouble(UNKNOWN_PAGE)
+    await releasedPage((await environment.machine('before-conditions')).context, '17beb1e')
+    const older = await scenario.found('before-conditions', 'Older', 'Shopping')
     for (const text of ['Milk', 'Eggs', 'Coffee']) {
       await older.add(text)
       await older.check(text)
     }
-    const newer = await scene.open('newer', 'Newer', older.link)
-    await scene.seated([older, newer])
-    await scene.agree()
+    const newer = await scenario.open('newer', 'Newer', older.link)
+    await scenario.seated([older, newer])
+    await scenario.agree()
     await newer.cut([older])
     await newer.page.getByRole('button', { name: /^Delete 3 done/ }).click()
     await older.check('Milk')
     await older.edit('Eggs', 'Six eggs')
-    await scene.agree([older])
+    await scenario.agree([older])
     await newer.heal()
     await newer.page.locator('.toast', { hasText: /Left 2 items alone.*Milk.*Six eggs/ }).waitFor()
-    expect(await scene.agree()).toEqual(['Milk', 'Six eggs'])
+    expect(await scenario.agree()).toEqual(['Milk', 'Six eggs'])
   }))
 
 test.each(BUILDS)('G5, G7: a lost browser with the page of %s comes back, and what only it had comes in', (build) =>
-  stage.play(async (scene) => {
-    scene.expectTrouble(UNKNOWN_PAGE)
-    const [first, second] = [(await stage.machine('lost')).context, (await stage.machine('left')).context]
+  environment.play(async (scenario) => {
+    scenario.expectTrouble(UNKNOWN_PAGE)
+    const [first, second] = [(await environment.machine('lost')).context, (await environment.machine('left')).context]
     for (const context of [first, second]) await releasedPage(context, build)
-    const lost = await scene.found('lost', 'Lost', 'Left behind')
-    const left = await scene.open('left', 'Left', lost.link)
-    await scene.seated([lost, left])
+    const lost = await scenario.found('lost', 'Lost', 'Left behind')
+    const left = await scenario.open('left', 'Left', lost.link)
+    await scenario.seated([lost, left])
     await lost.add('Tent')
-    await scene.agree()
+    await scenario.agree()
     await left.close()
     await lost.add('Stove')
-    await scene.agree([lost])
-    await killMachine(await stage.machine('lost'))
+    await scenario.agree([lost])
+    await killMachine(await environment.machine('lost'))
 
     await second.unrouteAll()
-    const again = await scene.open('left', 'Again', left.link)
+    const again = await scenario.open('left', 'Again', left.link)
     await again.add('Rope')
     await goOn(again)
-    await scene.agree([again])
+    await scenario.agree([again])
 
-    const { context } = await stage.restart('lost')
+    const { context } = await environment.restart('lost')
     await releasedPage(context, build)
-    const back = await scene.open('lost', 'Back', left.link)
+    const back = await scenario.open('lost', 'Back', left.link)
     // Builds before protocol 6 cannot follow a list to another cluster, so they ask their user to reload.
     if (build !== 'c2ae9ae' && build !== '17beb1e') {
       const reload = back.slip('Reload to join them').getByRole('button', { name: 'Reload' })
-      await scene.until('it is asked to reload', () => reload.isVisible())
+      await scenario.until('it is asked to reload', () => reload.isVisible())
       await context.unrouteAll()
       await reload.click()
     }
-    await scene.until('everything came in', async () => (await again.items()).length === 3)
-    expect([...(await scene.agree([again, back]))].toSorted()).toEqual(['Rope', 'Stove', 'Tent'])
+    await scenario.until('everything came in', async () => (await again.items()).length === 3)
+    expect([...(await scenario.agree([again, back]))].toSorted()).toEqual(['Rope', 'Stove', 'Tent'])
   }),
 )

@@ -2,25 +2,25 @@
 import { afterAll, expect, test } from 'vitest'
 import { keepWords, wordsOf } from '../support/said-words.ts'
 import { relaysOnly, withoutLinks } from '../support/broken-webrtc.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 test.each([
   ['whose browser has no address to tell', 'relays', relaysOnly, /no address of its own/],
   ['whose browser has no WebRTC', 'none', withoutLinks, /no WebRTC/],
 ] as const)('N10: of two, one %s: they go on by way of the server, and the page says so', (_, name, spoil, why) =>
-  stage.play(async (scene) => {
-    const { context } = await stage.machine(name)
+  environment.play(async (scenario) => {
+    const { context } = await environment.machine(name)
     await spoil(context)
     await keepWords(context)
-    const a = await scene.found('A', 'A', 'Apart')
+    const a = await scenario.found('A', 'A', 'Apart')
     await a.add('Tent')
-    const b = await scene.open(name, 'B', a.link)
-    await scene.seated([a, b])
+    const b = await scenario.open(name, 'B', a.link)
+    await scenario.seated([a, b])
     await b.add('Stove')
-    expect(await scene.agree([a, b])).toEqual(['Tent', 'Stove'])
+    expect(await scenario.agree([a, b])).toEqual(['Tent', 'Stove'])
     expect(await wordsOf(b.page)).not.toContain('Nobody')
     await a.cluster.click()
     await a.page.getByRole('row').filter({ hasText: ', over the server, slower' }).waitFor()
@@ -30,11 +30,11 @@ test.each([
 )
 
 test('a browser without WebRTC keeps a list by itself, and names the tabs it cannot reach', () =>
-  stage.play(async (scene) => {
-    const { context } = await stage.machine('alone')
+  environment.play(async (scenario) => {
+    const { context } = await environment.machine('alone')
     await withoutLinks(context)
-    const a = await scene.found('alone', 'A', 'By itself')
+    const a = await scenario.found('alone', 'A', 'By itself')
     await a.add('Tent')
-    expect(await scene.agree([a])).toEqual(['Tent'])
+    expect(await scenario.agree([a])).toEqual(['Tent'])
     await a.slip('This browser cannot reach others').waitFor()
   }))

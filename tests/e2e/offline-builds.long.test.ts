@@ -6,23 +6,23 @@ import { afterAll, expect, test } from 'vitest'
 import { AWAY, offlineStage, stored } from '../support/offline-environment.ts'
 import { builtPage } from '../support/site.ts'
 
-const { stage, serve } = offlineStage()
-afterAll(() => stage.close())
+const { environment, serve } = offlineStage()
+afterAll(() => environment.close())
 
 test('a build that could not be stored is not announced, and the page opens without its server from a whole one', () =>
-  stage.play(async (scene) => {
-    scene.expectTrouble(AWAY)
-    const tab = await scene.found('D', 'D1', 'Trip')
+  environment.play(async (scenario) => {
+    scenario.expectTrouble(AWAY)
+    const tab = await scenario.found('D', 'D1', 'Trip')
     // The browser was closed while the worker stored the files.
     await tab.page.evaluate(() => caches.open(`flotilla build ${new URL('./', document.baseURI).href} ${Date.now() + 60_000} half`))
     await stored(tab)
-    const again = await scene.open('D', 'D2', tab.link)
+    const again = await scenario.open('D', 'D2', tab.link)
     await tab.add('Tent')
-    await scene.agree()
+    await scenario.agree()
     expect(await tab.slip('A newer Flotilla is ready').count()).toBe(0)
     await again.close()
     await serve(null)
-    const later = await scene.open('D', 'D3', tab.link)
+    const later = await scenario.open('D', 'D3', tab.link)
     await later.page.getByRole('checkbox', { name: 'Tent' }).waitFor()
     await serve(await builtPage())
   }))
@@ -50,11 +50,11 @@ async function newerBuild(): Promise<string> {
 }
 
 test('a newer build says so, the old page still loads its own parts, and a reload opens the new one', () =>
-  stage.play(async (scene) => {
-    scene.expectTrouble(AWAY)
-    const tab = await scene.found('C', 'C1', 'Trip')
+  environment.play(async (scenario) => {
+    scenario.expectTrouble(AWAY)
+    const tab = await scenario.found('C', 'C1', 'Trip')
     await tab.add('Tent')
-    await scene.agree()
+    await scenario.agree()
     await stored(tab)
     const scripts = () => tab.page.evaluate(() => [...document.scripts].map(({ src }) => src).filter((src) => src !== ''))
     const before = await scripts()
@@ -67,7 +67,7 @@ test('a newer build says so, the old page still loads its own parts, and a reloa
     await tab.page.getByRole('button', { name: /^Cluster:/ }).click()
     await tab.page.getByRole('region', { name: 'Mesh' }).waitFor()
     await slip.getByRole('button', { name: 'Reload' }).click()
-    await scene.until('the new build runs', async () => (await scripts()).every((src) => !before.includes(src)))
+    await scenario.until('the new build runs', async () => (await scripts()).every((src) => !before.includes(src)))
     await tab.page.getByRole('checkbox', { name: 'Tent' }).waitFor()
     await slip.waitFor({ state: 'detached' })
     await rm(dist, { recursive: true })

@@ -1,18 +1,18 @@
 /** People who type in the same item see each other there. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 const texts = async (tab: Tab) => (await tab.items()).map(({ text }) => text)
 
 test('two people in one item see the flag and the caret of each other, and the words of both stay', () =>
-  stage.play(async (scene) => {
-    const [ana, ben] = (await scene.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
+  environment.play(async (scenario) => {
+    const [ana, ben] = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     for (const text of ['Wine and cheese', 'Bread']) await ana.add(text)
-    await scene.agree()
+    await scenario.agree()
     const write = async (tab: Tab, text: string, key: 'Home' | 'End', words: string) => {
       await tab.row(text).getByText(text, { exact: true }).click()
       await tab.page.keyboard.press(key)
@@ -28,27 +28,27 @@ test('two people in one item see the flag and the caret of each other, and the w
     expect(await carets(ben, 'Bread').count()).toBe(0)
     // Ana has typed before words that Ben sees at their old place.
     const [caret, words] = [carets(ben, 'Wine and cheese'), ben.row('Wine and cheese').getByText('Wine and cheese', { exact: true })]
-    await scene.until('the caret is before the words', async () => {
+    await scenario.until('the caret is before the words', async () => {
       const [at, text] = [await caret.boundingBox(), await words.boundingBox()]
       return at !== null && text !== null && Math.abs(at.x - text.x) < 3
     })
     await write(ben, 'Wine and cheese', 'End', ' for six')
     const isToo = (tab: Tab) => tab.row('Wine and cheese').getByText(/ is editing, too$/)
-    await scene.until('each sees that the other is there, too', async () => {
+    await scenario.until('each sees that the other is there, too', async () => {
       // Whoever presses no key for ten seconds is not shown any more.
       for (const key of ['ArrowLeft', 'ArrowRight']) for (const { page } of [ana, ben]) await page.keyboard.press(key)
       return (await isToo(ana).isVisible()) && (await isToo(ben).isVisible())
     })
 
     await ana.page.keyboard.press('Escape')
-    await scene.until('the caret of Ana is gone', async () => (await caret.count()) === 0)
+    await scenario.until('the caret of Ana is gone', async () => (await caret.count()) === 0)
     await ben.page.keyboard.press('Escape')
-    await scene.until('the words of both are there', async () => (await texts(ana))[0] === 'Red Wine and cheese for six')
-    await scene.agree()
+    await scenario.until('the words of both are there', async () => (await texts(ana))[0] === 'Red Wine and cheese for six')
+    await scenario.agree()
     expect(await texts(ben)).toEqual(['Red Wine and cheese for six', 'Bread'])
 
     await write(ben, 'Bread', 'End', ', two')
     await carets(ana, 'Bread').waitFor()
     await ben.close()
-    await scene.until('the caret of Ben went with his tab', async () => (await ana.page.locator('[data-caret]').count()) === 0)
+    await scenario.until('the caret of Ben went with his tab', async () => (await ana.page.locator('[data-caret]').count()) === 0)
   }))

@@ -1,14 +1,14 @@
 /** From the end of practice to an election in one's own tabs, by pressing what is offered. */
 import { afterAll, test } from 'vitest'
-import { Stage, type Scene } from '../support/environment.ts'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 /** Presses only Next until there is something else to press. */
-async function finishPractice(scene: Scene): Promise<Tab> {
-  const tab = await scene.open('S', 'S1', `${scene.url}#practice/kept-list`)
+async function finishPractice(scenario: Scenario): Promise<Tab> {
+  const tab = await scenario.open('S', 'S1', `${scenario.url}#practice/kept-list`)
   const begin = tab.page.getByRole('button', { name: 'Begin a practice list' })
   await tab.page.getByRole('button', { name: 'Next' }).waitFor()
   for (let presses = 0; presses < 60 && !(await begin.isVisible()); presses++) {
@@ -21,23 +21,23 @@ async function finishPractice(scene: Scene): Promise<Tab> {
 }
 
 test('practice ends with a list whose page leads to an election in one’s own tabs, and notices it', () =>
-  stage.play(async (scene) => {
-    const tabs = [await finishPractice(scene)]
+  environment.play(async (scenario) => {
+    const tabs = [await finishPractice(scenario)]
     for (const more of ['four more tabs', 'three more tabs', 'two more tabs', 'one more tab']) {
       const notice = tabs.at(-1)!.slip(`Open this list in ${more}`)
       const [page] = await Promise.all([
         tabs[0]!.context.waitForEvent('page'),
         notice.getByRole('button', { name: 'Open another tab' }).click(),
       ])
-      tabs.push(scene.adopt(page, `S${tabs.length + 1}`))
+      tabs.push(scenario.adopt(page, `S${tabs.length + 1}`))
     }
-    await scene.seated(tabs)
+    await scenario.seated(tabs)
     for (const tab of tabs) {
       await tab.slip('Now press the boats above').waitFor()
       await tab.cluster.click()
       await tab.slip('Close the tab that leads').waitFor()
     }
-    const leader = await scene.leader(tabs)
+    const leader = await scenario.leader(tabs)
     await leader.slip('It is this one').waitFor()
     await leader.close()
     for (const tab of tabs.filter((one) => one !== leader)) await tab.slip('Another tab leads now').waitFor()

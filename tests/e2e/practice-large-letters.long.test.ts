@@ -1,17 +1,17 @@
 /** Practice on a phone with letters of twice the size (WCAG 1.4.4): each text is on one screen with Next. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 const PHONE = { width: 360, height: 740 }
 /** By Next alone. */
 const PRESSES = 30
 
 test('whoever presses Next reads each text without scrolling', () =>
-  stage.play(async (scene) => {
-    const { page } = await scene.open('S', 'S1', `${scene.url}#practice/cut-in-two`)
+  environment.play(async (scenario) => {
+    const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice/cut-in-two`)
     await page.setViewportSize(PHONE)
     const next = page.getByRole('button', { name: 'Next' })
     await next.waitFor()

@@ -1,16 +1,16 @@
 /** What screen readers depend on in practice. Orca with Firefox showed what goes wrong otherwise. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 const next = (page: Page): Promise<void> => page.getByRole('button', { name: 'Next' }).click()
 
 test('while messages move, only sentences and roles change for screen readers', () =>
-  stage.play(async (scene) => {
-    const { page } = await scene.open('S', 'S1', `${scene.url}#practice`)
+  environment.play(async (scenario) => {
+    const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice`)
     await page.getByText('In the beginning all are followers').waitFor()
     // The focus is on the element that has this text itself. Of a paragraph around it, only "blank" would be read.
     expect(await page.evaluate(() => document.activeElement?.firstChild?.nodeValue)).toMatch(/^Each boat is a tab/)
@@ -33,8 +33,8 @@ test('while messages move, only sentences and roles change for screen readers', 
   }))
 
 test('a sentence with a typed text is a new element, so that it is read as a whole', () =>
-  stage.play(async (scene) => {
-    const { page } = await scene.open('S', 'S1', `${scene.url}#practice/one-edit`)
+  environment.play(async (scenario) => {
+    const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice/one-edit`)
     const now = page.getByRole('status', { name: 'Now' })
     await page.getByRole('button', { name: 'Add “Rope”' }).click()
     await now.getByText('“Rope”').waitFor()

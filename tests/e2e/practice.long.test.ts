@@ -2,18 +2,18 @@
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, describe, expect, test } from 'vitest'
-import { Stage, type Scene } from '../support/environment.ts'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 const PHONE = { width: 390, height: 844 }
 const AFTER_ELECTION = ['one-edit', 'leader-gone', 'split-vote', 'cut-in-two', 'kept-list']
 /** On a busy machine, too. */
 const SOON = { timeout: 60_000 }
 
-async function openPractice(scene: Scene, scenario = ''): Promise<Page> {
-  const { page } = await scene.open('S', 'S1', `${scene.url}#practice${scenario}`)
+async function openPractice(fixture: Scenario, scenario = ''): Promise<Page> {
+  const { page } = await fixture.open('S', 'S1', `${fixture.url}#practice${scenario}`)
   await page.getByRole('button', { name: 'Next' }).waitFor()
   return page
 }
@@ -74,8 +74,8 @@ async function toTheEnd(page: Page, hand = MOUSE, look = async (): Promise<void>
 
 describe('practice', () => {
   test('the front page leads to it, and an election is found out by pressing Next', () =>
-    stage.play(async (scene) => {
-      const { page, requests } = await scene.open('S', 'S1')
+    environment.play(async (fixture) => {
+      const { page, requests } = await fixture.open('S', 'S1')
       const link = page.getByRole('link', { name: 'See how tabs agree' })
       await link.click()
       await page.getByText('In the beginning all are followers.').waitFor()
@@ -94,10 +94,10 @@ describe('practice', () => {
     }))
 
   test('neither the front page nor a list loads any of it', () =>
-    stage.play(async (scene) => {
-      const tab = await scene.found('S', 'S1', 'Quick')
+    environment.play(async (fixture) => {
+      const tab = await fixture.found('S', 'S1', 'Quick')
       await tab.add('Rope')
-      await scene.agree()
+      await fixture.agree()
       /** The loaded scripts that can describe a recording in sentences. */
       const tellers = async (urls: readonly string[]): Promise<readonly string[]> => {
         const scripts = [...new Set(urls)].filter((url) => url.endsWith('.js'))
@@ -111,8 +111,8 @@ describe('practice', () => {
     }))
 
   test.each(AFTER_ELECTION)('%s comes to its end by mouse, and by keys alone', (scenario) =>
-    stage.play(async (scene) => {
-      const page = await openPractice(scene, `/${scenario}`)
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture, `/${scenario}`)
       await toTheEnd(page)
       await page.reload()
       await toTheEnd(page, KEYS)
@@ -120,8 +120,8 @@ describe('practice', () => {
   )
 
   test('by keys alone: on, back to the beginning, and on again to the same moment', () =>
-    stage.play(async (scene) => {
-      const page = await openPractice(scene)
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture)
       const told = async (): Promise<readonly string[]> => [
         await page.getByRole('status', { name: 'Now' }).innerText(),
         await mesh(page).getByRole('timer').innerText(),
@@ -141,8 +141,8 @@ describe('practice', () => {
     }))
 
   test('in words it is the same story: every sentence, and each leads to its moment', () =>
-    stage.play(async (scene) => {
-      const page = await openPractice(scene, '/one-edit')
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture, '/one-edit')
       const now = page.getByRole('status', { name: 'Now' })
       const told: string[] = []
       await toTheEnd(page, MOUSE, async () => void told.push(await now.innerText()))
@@ -157,8 +157,8 @@ describe('practice', () => {
     }))
 
   test('a deed after going back changes what comes: a candidate that crashes leads nobody', () =>
-    stage.play(async (scene) => {
-      const page = await openPractice(scene)
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture)
       await toTheEnd(page)
       const candidate = mesh(page).getByRole('button', { name: /Candidate, term 1$/ })
       while ((await candidate.count()) === 0) await page.getByRole('button', { name: 'Back' }).click()
@@ -174,8 +174,8 @@ describe('practice', () => {
     }))
 
   test('a recording that was saved opens again, by button and by drop; anything else is refused in words', () =>
-    stage.play(async (scene) => {
-      const page = await openPractice(scene)
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture)
       await toTheEnd(page)
       const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save recording' }).click()])
       const saved = await readFile(await download.path(), 'utf8')
@@ -205,8 +205,8 @@ describe('practice', () => {
   test.each(['election', ...AFTER_ELECTION])(
     'on a phone %s comes to its end; each text fits one screen, and leaves the picture where it is',
     (scenario) =>
-      stage.play(async (scene) => {
-        const page = await openPractice(scene, `/${scenario}`)
+      environment.play(async (fixture) => {
+        const page = await openPractice(fixture, `/${scenario}`)
         await page.setViewportSize(PHONE)
         const look = async (): Promise<readonly (number | undefined)[]> => {
           const [width, height] = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight])
@@ -218,8 +218,8 @@ describe('practice', () => {
   )
 
   test('an action after going back to a moment replaces what was done there', () =>
-    stage.play(async (scene) => {
-      const page = await openPractice(scene, '/leader-gone')
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture, '/leader-gone')
       const crash = page.getByRole('button', { name: /^Crash \w/ })
       const leader = (await crash.innerText()).slice('Crash '.length)
       await crash.click()
@@ -240,16 +240,16 @@ describe('practice', () => {
     }))
 
   test('a scenario that is pressed again begins again', () =>
-    stage.play(async (scene) => {
-      const page = await openPractice(scene)
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture)
       await toTheEnd(page)
       await scenarioOf(page).getByRole('link', { name: 'Election', exact: true }).click()
       await expect.poll(() => chapter(page), SOON).toBe('1 of 6')
     }))
 
   test('with the keyboard, the focus stays: in the lesson after its button, among the tools with the arrows', () =>
-    stage.play(async (scene) => {
-      const page = await openPractice(scene, '/leader-gone')
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture, '/leader-gone')
       const focused = page.locator(':focus')
       await expect.poll(() => focused.innerText(), SOON).toContain('Stop it.')
       await page.keyboard.press('Tab')
@@ -268,8 +268,8 @@ describe('practice', () => {
     }))
 
   test('without motion every message is drawn where it stands, with a line from its sender', () =>
-    stage.play(async (scene) => {
-      const page = await openPractice(scene)
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture)
       await page.emulateMedia({ reducedMotion: 'reduce' })
       while ((await chapter(page)) !== '3 of 6') await page.getByRole('button', { name: 'Next' }).click()
       const asked = mesh(page).locator('path.ballot')
@@ -279,8 +279,8 @@ describe('practice', () => {
     }))
 
   test('on a phone no boat’s words leave the picture when the network is cut', () =>
-    stage.play(async (scene) => {
-      const page = await openPractice(scene, '/leader-gone')
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture, '/leader-gone')
       await page.setViewportSize(PHONE)
       await mesh(page)
         .getByRole('button', { name: /Leader/ })

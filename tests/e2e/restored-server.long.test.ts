@@ -7,7 +7,7 @@ import { startServer, type RunningServer } from '../../server/server.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { keepIt, untilServerLeads } from '../support/keep-it.ts'
 import { builtPage } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'restored-'))
@@ -24,31 +24,31 @@ async function restart(whileStopped: () => void): Promise<void> {
   await start(server.port)
 }
 
-const stage = new Stage(async () => {
+const environment = new TestEnvironment(async () => {
   await start(0)
   return { url: `http://localhost:${server.port}/`, close: () => server.close() }
 })
 afterAll(async () => {
-  await stage.close()
+  await environment.close()
   rmSync(folder, { recursive: true })
 })
 
 const items = async (tab: Tab): Promise<readonly string[]> => (await tab.shown()).map(({ text }) => text)
 
 test('G10 G11: edits from before and after a restore of the server end in one list in both browsers', () =>
-  stage.play(async (scene) => {
+  environment.play(async (scenario) => {
     const visit = async (person: string, name: string, ...texts: readonly string[]): Promise<Tab> => {
-      const tab = await scene.open(person, name, first.link)
+      const tab = await scenario.open(person, name, first.link)
       for (const text of texts) {
         await tab.add(text)
-        await untilAgreed(scene, tab, text)
+        await untilAgreed(scenario, tab, text)
       }
       return tab
     }
-    const first = await scene.found('ann', 'Ann', 'Camping')
+    const first = await scenario.found('ann', 'Ann', 'Camping')
     await first.add('Tent')
     await keepIt(first)
-    await untilServerLeads(scene, first)
+    await untilServerLeads(scenario, first)
     await first.close()
     await restart(() => cpSync(keep, backup, { recursive: true }))
 

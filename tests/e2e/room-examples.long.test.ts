@@ -1,16 +1,16 @@
 /** The examples that `npm start` serves, used as a person would. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 /** Opens an example in one browser, and its link in another one. */
 async function two(file: string): Promise<readonly [Page, Page]> {
-  const { url } = await stage.site()
+  const { url } = await environment.site()
   const open = async (machine: string, link: string): Promise<Page> => {
-    const page = await (await stage.machine(machine)).context.newPage()
+    const page = await (await environment.machine(machine)).context.newPage()
     page.on('pageerror', (error) => problems.push(String(error)))
     page.on('console', (message) => message.type() === 'error' && problems.push(message.text()))
     await page.goto(link)
@@ -65,7 +65,7 @@ test('four in a row: whoever leads closes the tab in the middle of a move, and t
   // The tab closes before anybody could have answered.
   await Promise.all([cell(ben, 2, 1).click(), ada.close()])
   await ben.getByText('● is next.').waitFor()
-  const back = await (await stage.machine('A')).context.newPage()
+  const back = await (await environment.machine('A')).context.newPage()
   await back.goto(ben.url())
   await back.getByText('● is next.').waitFor()
   await cell(back, 1, 2).click()
@@ -75,8 +75,8 @@ test('four in a row: whoever leads closes the tab in the middle of a move, and t
 })
 
 test.each(['seats', 'buzzer', 'four'])('%s: a link that nobody has open says what to do', async (name) => {
-  const { url } = await stage.site()
-  const page = await (await stage.machine('B')).context.newPage()
+  const { url } = await environment.site()
+  const page = await (await environment.machine('B')).context.newPage()
   await page.goto(`${url}examples/${name}.html#AAECAwQFBgcICQoLDA0ODw`)
   expect(await page.getByRole('status').textContent()).toContain('ask whoever sent the link to open it')
   await page.close()

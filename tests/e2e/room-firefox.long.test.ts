@@ -7,15 +7,15 @@ declare const room: SomeRoom
 /** Resolves once the page has its room. */
 declare const opened: Promise<unknown>
 
-const stage = new RoomStage()
+const environment = new RoomStage()
 const firefox = startFirefox()
 afterAll(async () => {
   await (await firefox).close()
-  await stage.close()
+  await environment.close()
 })
 
 test('both take the same seats at the same moment, and one gets each', async () => {
-  const chromium = await stage.open('A', 'Ada')
+  const chromium = await environment.open('A', 'Ada')
   const page = await (await firefox).newPage()
   await page.goto((await chromium.look()).link.replace('Ada', 'Fox'))
   await page.evaluate(() => opened.then(() => null))

@@ -3,14 +3,14 @@ import { afterAll, expect, test } from 'vitest'
 import { RoomStage, until, type RoomTab } from '../support/room-tab.ts'
 
 const RACES = 200
-const stage = new RoomStage()
-afterAll(() => stage.close())
+const environment = new RoomStage()
+afterAll(() => environment.close())
 
 test(`${RACES} races for a seat while leaders are closed and killed`, { timeout: 600_000 }, async () => {
-  const first = await stage.open('A', 'A0')
+  const first = await environment.open('A', 'A0')
   const { link } = await first.look()
   const tabs = new Map<string, RoomTab>([['A', first]])
-  for (const name of ['B', 'C']) tabs.set(name, await stage.open(name, `${name}0`, link))
+  for (const name of ['B', 'C']) tabs.set(name, await environment.open(name, `${name}0`, link))
   const areAllHere = (): Promise<boolean> =>
     Promise.all([...tabs.values()].map((tab) => tab.look())).then((all) =>
       all.every(({ people, waiting }) => people.length === 3 && waiting === null),
@@ -23,10 +23,10 @@ test(`${RACES} races for a seat while leaders are closed and killed`, { timeout:
     if (seat % 20 === 0) {
       const gone = String(await tabs.get('A')!.do('where'))[0]!
       if (seat % 40 === 0) {
-        await stage.kill(gone)
-        await stage.restart(gone)
+        await environment.kill(gone)
+        await environment.restart(gone)
       } else await tabs.get(gone)!.page.close()
-      tabs.set(gone, await stage.open(gone, `${gone}${seat}`, link))
+      tabs.set(gone, await environment.open(gone, `${gone}${seat}`, link))
       await until(`${gone} is back`, areAllHere)
     }
     const answers = await Promise.all(asked)

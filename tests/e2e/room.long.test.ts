@@ -4,14 +4,14 @@ import { RoomStage, SEATS, until, type SomeRoom } from '../support/room-tab.ts'
 
 declare const room: SomeRoom
 
-const stage = new RoomStage()
-afterAll(() => stage.close())
+const environment = new RoomStage()
+afterAll(() => environment.close())
 
 test('two browsers take the same seats at the same moment: one gets each, and both know who', async () => {
-  const ada = await stage.open('A', 'Ada')
+  const ada = await environment.open('A', 'Ada')
   const { link } = await ada.look()
   expect(link).toMatch(/#[\w-]{22}$/)
-  const ben = await stage.open('B', 'Ben', link)
+  const ben = await environment.open('B', 'Ben', link)
   await until('both see each other', async () => (await ben.look()).people.length === 2 && (await ada.look()).people.length === 2)
   const { people } = await ada.look()
   expect(people.map(({ name, isMe }) => [name, isMe])).toEqual([
@@ -29,7 +29,7 @@ test('two browsers take the same seats at the same moment: one gets each, and bo
 })
 
 test('an error reaches whoever gave the command, and says what to do', async () => {
-  const tab = await stage.open('A', 'Ada')
+  const tab = await environment.open('A', 'Ada')
   expect(await tab.do('refuse')).toBe('Not now')
   expect(await tab.do('keep', 'function')).toContain('state.kept is a function. Use null,')
   expect(await tab.do('keep', 'x'.repeat(20_000))).toContain('keep was given 20 KB')
@@ -46,13 +46,13 @@ test('an error reaches whoever gave the command, and says what to do', async () 
 })
 
 test('whoever opens a link while nobody has the room sees its first state, and what would help', async () => {
-  const tab = await stage.open('A', 'Ada', `#${'A'.repeat(22)}`)
+  const tab = await environment.open('A', 'Ada', `#${'A'.repeat(22)}`)
   await until('it says so', async () => (await tab.look()).waiting?.for === 'anybody')
   expect((await tab.look()).state).toEqual({ seats: {}, count: 0 })
 })
 
 test('a page that cannot open a room is told why', async () => {
-  const openWith = (options: string, link = ''): Promise<unknown> => stage.open('A', 'Ada', link, options)
+  const openWith = (options: string, link = ''): Promise<unknown> => environment.open('A', 'Ada', link, options)
   await expect(openWith(`(delete Navigator.prototype.locks, ${SEATS})`)).rejects.toThrow('stores nothing for this page')
   await expect(openWith(SEATS, '#chapter-2')).rejects.toThrow('The address ends in "#chapter-2", which is no room.')
   await expect(openWith(SEATS.replace('start:', "server: 'file:///flotilla/', start:"))).rejects.toThrow('Open the page by http')

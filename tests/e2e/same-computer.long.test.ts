@@ -5,11 +5,11 @@ import { ownCertificate } from '../../server/http/certificate.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
 import { startChromium } from '../support/browser.ts'
 import { builtPage } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
 const name = localName() ?? 'none.local'
 let server: RunningServer
-const stage = new Stage(
+const environment = new TestEnvironment(
   async () => {
     const https = { port: 0, ...(await ownCertificate(null, [name])) }
     server = await startServer({ port: 0, https, stun: 0, dist: await builtPage() })
@@ -17,22 +17,22 @@ const stage = new Stage(
   },
   () => startChromium({ args: ['--ignore-certificate-errors', `--host-resolver-rules=MAP ${name} 127.0.0.1`] }),
 )
-afterAll(() => stage.close())
+afterAll(() => environment.close())
 
 test.skipIf(localName() === null)('the shared link of a list made at localhost leads to the list, in one press, and back', () =>
-  stage.play(async (scene) => {
-    const first = await scene.found('A', 'A1', 'Trip')
+  environment.play(async (scenario) => {
+    const first = await scenario.found('A', 'A1', 'Trip')
     await first.add('Tent')
-    await scene.agree()
+    await scenario.agree()
     await first.close()
     const [shared] = server.addresses()
-    scene.alsoAt(new URL(shared!).origin)
+    scenario.alsoAt(new URL(shared!).origin)
     const { hash } = new URL(first.link)
-    const second = await scene.open('A', 'A2', shared! + hash)
-    await second.page.getByRole('link', { name: new URL(scene.url).host }).click()
+    const second = await scenario.open('A', 'A2', shared! + hash)
+    await second.page.getByRole('link', { name: new URL(scenario.url).host }).click()
     await second.page.getByRole('checkbox', { name: 'Tent' }).waitFor()
     expect(second.page.url()).toBe(first.link)
-    const elsewhere = await scene.open('A', 'A3', `${scene.url}#AAECAwQFBgcICQoLDA0ODw`)
+    const elsewhere = await scenario.open('A', 'A3', `${scenario.url}#AAECAwQFBgcICQoLDA0ODw`)
     await elsewhere.page.getByRole('link', { name: new URL(shared!).host }).waitFor()
   }),
 )

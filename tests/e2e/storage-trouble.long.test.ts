@@ -2,14 +2,14 @@
 import type { Browser, Page } from 'puppeteer-core'
 import { afterAll, expect, test } from 'vitest'
 import { findFirefox, startFirefox } from '../support/browser.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
+const environment = new TestEnvironment()
 let firefox: Browser | null = null
 afterAll(async () => {
   await firefox?.close()
-  await stage.close()
+  await environment.close()
 })
 
 const LONG = 'Sunscreen, '.repeat(150)
@@ -22,10 +22,10 @@ async function isInSight(tab: Tab, words: string): Promise<boolean> {
 }
 
 test('without room the page says so where one writes, the others have every edit, and with room again so has this browser', () =>
-  stage.play(async (scene) => {
-    const [ana, ben] = (await scene.cluster(['A', 'B'], 'Camping')) as [Tab, Tab]
+  environment.play(async (scenario) => {
+    const [ana, ben] = (await scenario.cluster(['A', 'B'], 'Camping')) as [Tab, Tab]
     await ana.add('Tent')
-    await scene.agree()
+    await scenario.agree()
     const session = await ana.context.newCDPSession(ana.page)
     const { origin } = new URL(ana.link)
     const { usage } = await session.send('Storage.getUsageAndQuota', { origin })
@@ -37,25 +37,28 @@ test('without room the page says so where one writes, the others have every edit
       await ana.add(`${LONG}${count++}`)
       return false
     }
-    await scene.until('the page says that there is no room', isSaid, 60_000)
+    await scenario.until('the page says that there is no room', isSaid, 60_000)
     await ana.add('Milk')
-    await scene.until('the other has it', async () => (await ben.items()).at(-1)?.text === 'Milk')
+    await scenario.until('the other has it', async () => (await ben.items()).at(-1)?.text === 'Milk')
 
     await ana.reload()
     await ana.page.getByText('This copy came from the others').waitFor()
-    await scene.until('it is whole', async () => (await ana.shown()).length === count + 1)
+    await scenario.until('it is whole', async () => (await ana.shown()).length === count + 1)
     await ana.add('Eggs')
-    await scene.until('the other has that, too', async () => (await ben.items()).at(-1)?.text === 'Eggs')
+    await scenario.until('the other has that, too', async () => (await ben.items()).at(-1)?.text === 'Eggs')
 
     await session.send('Storage.overrideQuotaForOrigin', { origin })
     await ana.reload()
-    await scene.until('all of it is stored here', async () => (await ana.items()).length === count + 2 && (await ana.pendingCount()) === 0)
+    await scenario.until(
+      'all of it is stored here',
+      async () => (await ana.items()).length === count + 2 && (await ana.pendingCount()) === 0,
+    )
     expect(await ana.page.getByRole('alert').filter({ hasText: 'no room' }).count()).toBe(0)
   }))
 
 test('a database that cannot be reached for a while is told of, and takes what waited once it is back', () =>
-  stage.play(async (scene) => {
-    const tab = await scene.found('C', 'C', 'Camping')
+  environment.play(async (scenario) => {
+    const tab = await scenario.found('C', 'C', 'Camping')
     await tab.page.evaluate(() => {
       // As Safari does in the background.
       const lose = (prototype: object, method: string): (() => void) => {
@@ -70,17 +73,17 @@ test('a database that cannot be reached for a while is told of, and takes what w
       addEventListener('back', () => back.forEach((restore) => restore()))
     })
     await tab.add('Tent')
-    await scene.until('the page says so', () => isInSight(tab, 'This browser stores nothing right now'))
+    await scenario.until('the page says so', () => isInSight(tab, 'This browser stores nothing right now'))
     expect((await tab.shown()).map(({ standing }) => standing)).toEqual(['pending'])
     await tab.page.evaluate(() => dispatchEvent(new Event('back')))
-    await scene.agree()
-    await scene.until('and no more', async () => !(await isInSight(tab, 'This browser stores nothing right now')))
+    await scenario.agree()
+    await scenario.until('and no more', async () => !(await isInSight(tab, 'This browser stores nothing right now')))
     await tab.reload()
-    await scene.until('it was stored', async () => (await tab.items())[0]?.text === 'Tent')
+    await scenario.until('it was stored', async () => (await tab.items())[0]?.text === 'Tent')
   }))
 
 test.skipIf(findFirefox() === null)('a private window of Firefox says that it forgets the list', async () => {
-  const { url } = await stage.site()
+  const { url } = await environment.site()
   firefox = await startFirefox({ 'browser.privatebrowsing.autostart': true })
   const page: Page = await firefox.newPage()
   await page.goto(url)

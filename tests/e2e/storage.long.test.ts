@@ -4,11 +4,11 @@ import { afterAll, expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'
 import { released, type Released } from '../support/released.ts'
 import { serveSite } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 
 // Only a complete browser has the developer pages.
-const stage = new Stage(serveSite, () => startChromium({ whole: true }))
-afterAll(() => stage.close())
+const environment = new TestEnvironment(serveSite, () => startChromium({ whole: true }))
+afterAll(() => environment.close())
 
 /** Closes every connection to IndexedDB in this browser, by means of its developer page. */
 async function closeConnections(context: BrowserContext): Promise<void> {
@@ -21,32 +21,32 @@ async function closeConnections(context: BrowserContext): Promise<void> {
 }
 
 test('a browser that closes its databases under the page loses nothing, and the same node goes on', async () => {
-  await stage.play(async (scene) => {
-    const tab = await scene.found('A', 'A', 'Camping')
+  await environment.play(async (scenario) => {
+    const tab = await scenario.found('A', 'A', 'Camping')
     const { id } = (await tab.status())!
     await tab.add('Tent')
-    await scene.agree()
+    await scenario.agree()
     for (const text of ['Stove', 'Rope']) {
       await closeConnections(tab.context)
       await tab.add(text)
-      await scene.agree()
+      await scenario.agree()
     }
     await tab.reload()
-    await scene.until('the list is there', async () => (await tab.items()).length === 3)
+    await scenario.until('the list is there', async () => (await tab.items()).length === 3)
     expect((await tab.items()).map(({ text }) => text)).toEqual(['Tent', 'Stove', 'Rope'])
     expect((await tab.status())?.id).toBe(id)
   })
 })
 
 test('a registry that is gone comes back from the buckets, and the front page shows the list', async () => {
-  await stage.play(async (scene) => {
-    const tab = await scene.found('B', 'B', 'Picnic')
+  await environment.play(async (scenario) => {
+    const tab = await scenario.found('B', 'B', 'Picnic')
     const { id } = (await tab.status())!
     const { link } = tab
     await tab.add('Blanket')
-    await scene.agree()
-    scene.expectTrouble(/404/) // That page has no icon.
-    await tab.page.goto(`${scene.url}healthz`)
+    await scenario.agree()
+    scenario.expectTrouble(/404/) // That page has no icon.
+    await tab.page.goto(`${scenario.url}healthz`)
     await tab.page.evaluate(
       () =>
         new Promise<void>((resolve, reject) => {
@@ -55,19 +55,19 @@ test('a registry that is gone comes back from the buckets, and the front page sh
           request.addEventListener('error', () => reject(request.error ?? new Error('not deleted')))
         }),
     )
-    await tab.page.goto(scene.url)
+    await tab.page.goto(scenario.url)
     await tab.page.getByText('Picnic', { exact: true }).first().waitFor()
     await tab.page.goto(link)
-    await scene.until('the list is there', async () => (await tab.items()).length === 1)
+    await scenario.until('the list is there', async () => (await tab.items()).length === 1)
     expect((await tab.status())?.id).toBe(id)
   })
 })
 
 test('a list that the released build stored opens with all its items, and its node goes on', async () => {
   const stored = released()
-  await stage.play(async (scene) => {
-    const tab = await scene.open('A', 'A')
-    await scene.until('the page made its database', () => tab.page.evaluate(async () => (await indexedDB.databases()).length > 0))
+  await environment.play(async (scenario) => {
+    const tab = await scenario.open('A', 'A')
+    await scenario.until('the page made its database', () => tab.page.evaluate(async () => (await indexedDB.databases()).length > 0))
     // Passed as text, because its type is too deep for the driver's types.
     await tab.page.evaluate(async (text) => {
       const { origin, journals } = JSON.parse(text) as Pick<Released, 'origin' | 'journals'>
@@ -100,9 +100,9 @@ test('a list that the released build stored opens with all its items, and its no
         await fill(factory, 'journal', { records })
       }
     }, JSON.stringify(stored))
-    await tab.page.goto(`${scene.url}#${stored.agreed.link}`)
+    await tab.page.goto(`${scenario.url}#${stored.agreed.link}`)
     await tab.reload()
-    await scene.until('the list is there', async () => (await tab.items()).length === stored.agreed.items.length)
+    await scenario.until('the list is there', async () => (await tab.items()).length === stored.agreed.items.length)
     expect(await tab.items()).toEqual(stored.agreed.items)
     expect((await tab.status())?.id).toBe(stored.agreed.node)
     expect(await tab.pendingCount()).toBe(stored.agreed.pending.length)
@@ -110,8 +110,8 @@ test('a list that the released build stored opens with all its items, and its no
 })
 
 test('the browser is asked to keep a list when it is shared, and not before', async () => {
-  await stage.play(async (scene) => {
-    const tab = await scene.open('A', 'A')
+  await environment.play(async (scenario) => {
+    const tab = await scenario.open('A', 'A')
     await tab.page.addInitScript(() => {
       const asked = { count: 0 }
       Object.assign(window, { asked })
@@ -123,6 +123,6 @@ test('the browser is asked to keep a list when it is shared, and not before', as
     await tab.page.getByRole('button', { name: 'Share' }).waitFor()
     expect(await count()).toBe(0)
     await tab.page.getByRole('button', { name: 'Share' }).click()
-    await scene.until('the browser is asked', async () => (await count()) === 1)
+    await scenario.until('the browser is asked', async () => (await count()) === 1)
   })
 })

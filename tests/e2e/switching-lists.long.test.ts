@@ -1,21 +1,21 @@
 /** Text that is being typed when the tab leaves its list goes to that list, once, and never to the next one. */
 import { afterAll, expect, test } from 'vitest'
-import { Stage, type Scene } from '../support/environment.ts'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 /** Ann's tab was in the list Work and is now in Home, which Ben has open, too. */
-async function twoLists(scene: Scene): Promise<{ ann: Tab; ben: Tab; work: string; home: string }> {
-  const ann = await scene.found('ann', 'Ann', 'Work')
+async function twoLists(scenario: Scenario): Promise<{ ann: Tab; ben: Tab; work: string; home: string }> {
+  const ann = await scenario.found('ann', 'Ann', 'Work')
   const work = ann.link
   await ann.add('Report')
-  await scene.agree()
-  const ben = await scene.found('ben', 'Ben', 'Home')
+  await scenario.agree()
+  const ben = await scenario.found('ben', 'Ben', 'Home')
   await ben.add('Milk')
   await visit(ann, ben.link, 'Home')
-  await scene.agree()
+  await scenario.agree()
   return { ann, ben, work, home: ben.link }
 }
 
@@ -31,31 +31,31 @@ async function typeInto(tab: Tab, item: string, keys: readonly string[], text: s
 }
 
 test('V7: a new row, an edit and a new name go to their own list when the tab opens another one', () =>
-  stage.play(async (scene) => {
-    const { ann, ben, work, home } = await twoLists(scene)
+  environment.play(async (scenario) => {
+    const { ann, ben, work, home } = await twoLists(scenario)
     await typeInto(ann, 'Milk', ['Home', 'Enter'], 'Present for Eve')
     await ann.page.goBack()
     await ann.row('Report').waitFor()
-    expect(await scene.agree([ann])).toEqual(['Report'])
+    expect(await scenario.agree([ann])).toEqual(['Report'])
 
     await typeInto(ann, 'Report', ['End'], ' by Friday')
     await visit(ann, home, 'Home')
-    expect(await scene.agree([ann, ben])).toEqual(['Present for Eve', 'Milk'])
+    expect(await scenario.agree([ann, ben])).toEqual(['Present for Eve', 'Milk'])
 
     await ann.page.getByRole('heading', { level: 1 }).getByRole('button').click()
     await ann.page.keyboard.type('Family')
     await visit(ann, work, 'Work')
-    expect(await scene.agree([ann])).toEqual(['Report by Friday'])
+    expect(await scenario.agree([ann])).toEqual(['Report by Friday'])
 
     await typeInto(ann, 'Report by Friday', ['ControlOrMeta+a', 'Delete'], '')
     await visit(ann, home, 'Family')
     await visit(ann, work, 'Work')
-    expect(await scene.agree([ann])).toEqual(['Report by Friday'])
+    expect(await scenario.agree([ann])).toEqual(['Report by Friday'])
   }))
 
 test('V7: an edit reaches the others when the tab goes to the front page, and the field for new items keeps its text', () =>
-  stage.play(async (scene) => {
-    const { ann, ben, work, home } = await twoLists(scene)
+  environment.play(async (scenario) => {
+    const { ann, ben, work, home } = await twoLists(scenario)
     const box = ann.page.getByRole('textbox', { name: 'Add an item' })
     await box.fill('Eggs')
     await typeInto(ann, 'Milk', ['End'], ' and tea')
@@ -66,6 +66,6 @@ test('V7: an edit reaches the others when the tab goes to the front page, and th
     await visit(ann, work, 'Work')
     expect(await box.inputValue()).toBe('')
     await visit(ann, home, 'Home')
-    expect(await scene.agree([ann, ben])).toEqual(['Milk and tea'])
+    expect(await scenario.agree([ann, ben])).toEqual(['Milk and tea'])
     expect(await box.inputValue()).toBe('Eggs')
   }))

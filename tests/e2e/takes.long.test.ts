@@ -1,17 +1,17 @@
 /** People who take the same item at the same moment, in real browsers. */
 import { afterAll, expect, test } from 'vitest'
 import { RecordedTakes } from '../support/recorded-takes.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 test('C19: of three tabs that take 25 items at once, one has each, and all that they saw is linearizable', () =>
-  stage.play(async (scene) => {
-    const tabs = await scene.cluster(['A', 'A', 'B'], 'Who brings what')
+  environment.play(async (scenario) => {
+    const tabs = await scenario.cluster(['A', 'A', 'B'], 'Who brings what')
     await tabs[0]!.addAll(Array.from({ length: 25 }, (_, n) => `Thing ${n + 1}`))
-    await scene.agree()
+    await scenario.agree()
     const items = await tabs[0]!.items()
     const recorded = new RecordedTakes()
     await recorded.watch(tabs)
@@ -24,7 +24,7 @@ test('C19: of three tabs that take 25 items at once, one has each, and all that 
         ),
       ),
     )
-    await scene.agree()
+    await scenario.agree()
     expect(recorded.history(items).check()).toBeNull()
     const first = recorded.takes.filter(({ command }) => command.type === 'take' && command.taken && command.from === null)
     expect(first).toHaveLength(3 * items.length)
@@ -33,16 +33,16 @@ test('C19: of three tabs that take 25 items at once, one has each, and all that 
   }))
 
 test('three people press at once: one has it, and the others read who was first', () =>
-  stage.play(async (scene) => {
-    const tabs = (await scene.cluster(['A', 'B', 'C'], 'Camping')) as [Tab, Tab, Tab]
+  environment.play(async (scenario) => {
+    const tabs = (await scenario.cluster(['A', 'B', 'C'], 'Camping')) as [Tab, Tab, Tab]
     await tabs[0].add('Tent')
-    await scene.agree()
+    await scenario.agree()
     const buttons = tabs.map(({ page }) => page.getByRole('button', { name: 'I’m on it: Tent' }))
     await Promise.all(buttons.map((button) => button.waitFor({ state: 'attached' })))
     await Promise.all(buttons.map((button) => button.evaluate((element: HTMLElement) => element.click())))
-    await scene.agree()
+    await scenario.agree()
     let holders: readonly Tab[] = []
-    await scene.until('each page says who has it', async () => {
+    await scenario.until('each page says who has it', async () => {
       const isMine = await Promise.all(tabs.map((tab) => tab.row('Tent').getByRole('button', { name: 'Not me: Tent' }).count()))
       const isTold = await Promise.all(
         tabs.map((tab) =>

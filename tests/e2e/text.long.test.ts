@@ -1,11 +1,11 @@
 /** Lists and links as people send them: from the clipboard to agreed items, and back. */
 import { readFile } from 'node:fs/promises'
 import { afterAll, describe, expect, test } from 'vitest'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const stage = new Stage()
-afterAll(() => stage.close())
+const environment = new TestEnvironment()
+afterAll(() => environment.close())
 
 const paste = (tab: Tab, text: string) =>
   tab.page.getByRole('textbox', { name: 'Add an item' }).evaluate((field, text) => {
@@ -17,10 +17,10 @@ const agreed = async (tab: Tab) => (await tab.items()).map(({ text, done }) => `
 
 describe('a list as people send it', () => {
   test('arrives clean and ticked, goes with one Undo, and its saved copy is the same list', () =>
-    stage.play(async (scene) => {
-      const tab = await scene.found('A', 'A1', 'Picnic')
+    environment.play(async (scenario) => {
+      const tab = await scenario.found('A', 'A1', 'Picnic')
       await tab.add('[x] typed by hand')
-      await scene.agree()
+      await scenario.agree()
       await paste(tab, '- Bananas\n1. Rice\n2) Beans\n[x] Salt\n- [x] Pepper\n☐ Soap\n☑ Towels\n\u200b\n-5 °C sleeping bag\r\n')
       const list = ['[x] typed by hand', 'Bananas', 'Rice', 'Beans', '✓Salt', '✓Pepper', 'Soap', '✓Towels', '-5 °C sleeping bag']
       await expect.poll(() => agreed(tab)).toEqual(list)
@@ -35,7 +35,7 @@ describe('a list as people send it', () => {
       await tab.page.getByRole('menuitem', { name: 'Save a copy' }).click()
       const [saved] = await Promise.all([tab.page.waitForEvent('download'), tab.page.getByRole('button', { name: /^Text/ }).click()])
       expect(saved.suggestedFilename()).toBe('Picnic.txt')
-      const other = await scene.found('A', 'A2', 'Another picnic')
+      const other = await scenario.found('A', 'A2', 'Another picnic')
       await paste(other, await readFile(await saved.path(), 'utf8'))
       await expect.poll(() => agreed(other)).toEqual(list)
     }))
@@ -43,14 +43,14 @@ describe('a list as people send it', () => {
 
 describe('a link as people send it', () => {
   test('opens from an address and from the sheet, and leaves the clean one', () =>
-    stage.play(async (scene) => {
-      const tab = await scene.found('A', 'A1', 'Picnic')
+    environment.play(async (scenario) => {
+      const tab = await scenario.found('A', 'A1', 'Picnic')
       const { link } = tab
-      const typed = await scene.open('A', 'A2', `${link})%20see%20you?utm_source=chat`)
+      const typed = await scenario.open('A', 'A2', `${link})%20see%20you?utm_source=chat`)
       await typed.page.getByRole('heading', { name: 'Picnic' }).waitFor()
       expect(typed.link).toBe(link)
 
-      const pasted = await scene.open('A', 'A3')
+      const pasted = await scenario.open('A', 'A3')
       await pasted.page.getByRole('button', { name: 'I have a link' }).click()
       const sheet = pasted.page.getByRole('dialog', { name: 'Paste the link' })
       const field = sheet.getByRole('textbox', { name: 'Paste the link' })

@@ -5,4 +5,4 @@ import { REST } from './configurations/idle.ts'
 import { TAKEOVER } from './configurations/takeover.ts'
 import { VOTES } from './configurations/votes.ts'
 
-holdInEveryState([...VOTES, ...FIGURE_8, ...TAKEOVER, ...REST].filter((world) => !isSmall(world)))
+holdInEveryState([...VOTES, ...FIGURE_8, ...TAKEOVER, ...REST].filter((model) => !isSmall(model)))

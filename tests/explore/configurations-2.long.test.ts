@@ -3,4 +3,4 @@ import { holdInEveryState, isSmall } from './model-checker.ts'
 import { AUTOPILOT } from './configurations/autopilot.ts'
 import { LEAVING } from './configurations/leaving.ts'
 
-holdInEveryState([...LEAVING, ...AUTOPILOT].filter((world) => !isSmall(world)))
+holdInEveryState([...LEAVING, ...AUTOPILOT].filter((model) => !isSmall(model)))

@@ -1,5 +1,5 @@
 /** The smallest worlds, visited state by state. `npm run explore` shows them with their numbers. */
 import { holdInEveryState, isSmall } from './model-checker.ts'
-import { WORLDS } from './configurations.ts'
+import { MODELS } from './configurations.ts'
 
-holdInEveryState(WORLDS.filter(isSmall))
+holdInEveryState(MODELS.filter(isSmall))

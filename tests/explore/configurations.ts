@@ -6,6 +6,6 @@ import { LEAVING } from './configurations/leaving.ts'
 import { REST } from './configurations/idle.ts'
 import { TAKEOVER } from './configurations/takeover.ts'
 import { VOTES } from './configurations/votes.ts'
-import type { World } from './state.ts'
+import type { Model } from './state.ts'
 
-export const WORLDS: readonly World[] = [...VOTES, ...FIGURE_8, ...LEAVING, ...AUTOPILOT, ...GOING_ON, ...TAKEOVER, ...REST]
+export const MODELS: readonly Model[] = [...VOTES, ...FIGURE_8, ...LEAVING, ...AUTOPILOT, ...GOING_ON, ...TAKEOVER, ...REST]

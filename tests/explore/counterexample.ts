@@ -2,7 +2,7 @@
 import { configurationOf } from '../../shared/raft/node.ts'
 import type { Moves } from './moves.ts'
 import { NOTHING } from './state.ts'
-import type { Bounds, Move, State, World } from './state.ts'
+import type { Bounds, Move, State, Model } from './state.ts'
 
 const PLENTY = 1_000
 
@@ -10,8 +10,8 @@ const PLENTY = 1_000
  * `settle` delivers and saves everything. Others: `timeout n1`, `saved n1`, `crash n1`, `restart n1`, `heartbeat n1`, `tick n1`, `rest n1`,
  * `deliver n1 n2`, `drop`. `add n3 n1`: n1 makes the learner n3 a voter.
  */
-export function begin(world: World, moves: Moves): State {
-  const bounds: Bounds = { ...NOTHING, ...world.bounds }
+export function begin(model: Model, moves: Moves): State {
+  const bounds: Bounds = { ...NOTHING, ...model.bounds }
   const plenty: Bounds = {
     timeouts: PLENTY,
     heartbeats: PLENTY,
@@ -26,7 +26,7 @@ export function begin(world: World, moves: Moves): State {
     rests: PLENTY,
   }
   let state: State = { ...moves.first(), left: plenty }
-  for (const line of world.before ?? []) state = told(line, state, moves)
+  for (const line of model.before ?? []) state = told(line, state, moves)
   return { ...state, left: bounds }
 }
 

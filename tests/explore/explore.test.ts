@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest'
 import { Keys, hash } from './keys.ts'
 import { Moves } from './moves.ts'
-import type { State, World } from './state.ts'
+import type { State, Model } from './state.ts'
 import { begin } from './counterexample.ts'
 
 const NO_EVENTS = { events: {}, statesMax: Infinity, statesMin: 0 }
-const TWO: World = { name: 'two', ids: ['n1', 'n2'], voters: ['n1', 'n2'], bounds: { timeouts: 2, crashes: 1 }, termMax: 2, ...NO_EVENTS }
-const THREE: World = {
+const TWO: Model = { name: 'two', ids: ['n1', 'n2'], voters: ['n1', 'n2'], bounds: { timeouts: 2, crashes: 1 }, termMax: 2, ...NO_EVENTS }
+const THREE: Model = {
   name: 'three',
   ids: ['n1', 'n2', 'n3'],
   voters: ['n1', 'n2', 'n3'],
@@ -29,7 +29,7 @@ test('messages that are forgotten could have changed nothing: the nodes come to 
 })
 
 test('states that differ only in the names of equal nodes are visited once, and none is lost', () => {
-  const alike: World = { ...THREE, alike: THREE.ids }
+  const alike: Model = { ...THREE, alike: THREE.ids }
   const keys = new Keys(alike)
   const renamed = ({ places, flight, ...rest }: State): string => {
     return keys.of({
@@ -50,8 +50,8 @@ test('two texts that differ in one letter have different hashes', () => {
 })
 
 /** All states, each once. */
-function visit(world: World, moves: Moves): readonly State[] {
-  const first = begin(world, moves)
+function visit(model: Model, moves: Moves): readonly State[] {
+  const first = begin(model, moves)
   const all = [first]
   const known = new Set([moves.keys.of(first)])
   for (const state of all) {

@@ -21,7 +21,7 @@ import type { Message } from '../../shared/raft/messages.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
 import type { Body, Configuration, Entry, Member, NodeId } from '../../shared/raft/types.ts'
 import type { Journal } from './journal.ts'
-import type { Agreed, Bounds, Flying, Place, State, World } from './state.ts'
+import type { Agreed, Bounds, Flying, Place, State, Model } from './state.ts'
 
 type Naming = ReadonlyMap<NodeId, string>
 
@@ -33,7 +33,7 @@ export class Keys {
   readonly #configurations = new WeakMap<Configuration, Map<Naming, string>>()
   readonly #sorted: boolean
 
-  constructor({ ids, alike = [] }: Pick<World, 'ids' | 'alike'>) {
+  constructor({ ids, alike = [] }: Pick<Model, 'ids' | 'alike'>) {
     const fixed = ids.map((id, at) => [id, String(at + 1)] as const)
     this.#namings = permutations(alike).map(
       (other) => new Map([...fixed, ...alike.map((id, k) => [id, String(ids.indexOf(other[k]!) + 1)] as const)]),

@@ -21,7 +21,7 @@ import { Broken, agreeing, matching, observed, promised, rewritten, stored } fro
 import { arrived, unadorned } from './in-flight.ts'
 import { due, isWaited, rested, unheard } from './timer-moves.ts'
 import { NOTHING, spend } from './state.ts'
-import type { Bounds, Flying, Move, Past, Place, State, World } from './state.ts'
+import type { Bounds, Flying, Move, Past, Place, State, Model } from './state.ts'
 
 const SETTINGS: Settings = { ...ROOMY, preVote: false, appendsInFlight: 2, uncommittedMax: 100 }
 
@@ -29,7 +29,7 @@ const SETTINGS: Settings = { ...ROOMY, preVote: false, appendsInFlight: 2, uncom
  * `harm`: only Figure 3, to see the consequences of a broken rule. `all`: also promises that are not durable, and the core's own
  * invariants. `none`: checks nothing, for looking ahead.
  */
-export type Laws = 'none' | 'harm' | 'all'
+export type Invariants = 'none' | 'harm' | 'all'
 
 /** A state being changed. */
 interface Draft {
@@ -41,23 +41,23 @@ interface Draft {
 
 export class Moves {
   readonly keys: Keys
-  readonly #world: World
-  readonly #laws: Laws
+  readonly #model: Model
+  readonly #invariants: Invariants
   readonly #settings: Settings
   readonly #forgets: boolean
   readonly #once = new Once()
 
-  constructor(world: World, laws: Laws, { forgetsSpent = true } = {}) {
+  constructor(model: Model, invariants: Invariants, { forgetsSpent = true } = {}) {
     this.#forgets = forgetsSpent
-    this.#world = world
-    this.#laws = laws
-    this.#settings = { ...SETTINGS, ...world.settings }
-    this.keys = new Keys(world)
+    this.#model = model
+    this.#invariants = invariants
+    this.#settings = { ...SETTINGS, ...model.settings }
+    this.keys = new Keys(model)
   }
 
   /** The first state: all nodes have started, with one configuration that is stored and known to be committed. */
   first(): State {
-    const { ids, voters, learners = [], bounds, lateWrites = false } = this.#world
+    const { ids, voters, learners = [], bounds, lateWrites = false } = this.#model
     const entry: Entry = { index: 1, term: 0, time: 0, body: { type: 'configuration', configuration: configuration(voters, learners) } }
     const places = ids.map((id): Place => this.#started(id, birth(id, [entry], lateWrites), 0))
     return { places, flight: [], past: { led: 0, agreed: [{ entry, since: 0 }] }, left: { ...NOTHING, ...bounds } }
@@ -72,7 +72,7 @@ export class Moves {
       if (state.left.copies > 0) moves.push({ type: 'copy', flying })
     }
     for (let at = 0; at < state.places.length; at++) this.#ownMoves(state, at, moves)
-    const { may } = this.#world
+    const { may } = this.#model
     return may === undefined ? moves : moves.filter((move) => may(move, state))
   }
 
@@ -82,7 +82,7 @@ export class Moves {
     try {
       if (!this.#make(draft, move)) return null
     } catch (error) {
-      if (this.#laws === 'all' || error instanceof Broken) throw error
+      if (this.#invariants === 'all' || error instanceof Broken) throw error
       return null
     }
     if (this.#forgets) this.#sweep(draft)
@@ -100,14 +100,14 @@ export class Moves {
     if (save !== null) moves.push({ type: 'saved', at })
     if (left.hints > 0 && isHintDue(place)) moves.push({ type: 'hint', at })
     if (left.crashes > 0) moves.push({ type: 'crash', at })
-    if (left.crashes > 0 && save !== null && this.#world.lateWrites === true) moves.push({ type: 'late', at })
+    if (left.crashes > 0 && save !== null && this.#model.lateWrites === true) moves.push({ type: 'late', at })
     if (left.leaves > 0) moves.push({ type: 'leave', at })
     if (left.ticks > 0) moves.push({ type: 'tick', at })
     if (core.rests) moves.push({ type: 'rouse', at })
     if (left.rests > 0 && !core.rests && (core.role.name === 'leader' || core.role.name === 'pre-candidate'))
       moves.push({ type: 'rest', at })
     if (core.role.name !== 'leader') {
-      if (left.timeouts > 0 && core.currentTerm < this.#world.termMax && mayCampaign(core)) moves.push({ type: 'timeout', at })
+      if (left.timeouts > 0 && core.currentTerm < this.#model.termMax && mayCampaign(core)) moves.push({ type: 'timeout', at })
       return
     }
     if (left.heartbeats > 0) moves.push({ type: 'heartbeat', at })
@@ -115,7 +115,7 @@ export class Moves {
     if (left.proposals > 0) moves.push({ type: 'propose', at })
     for (const { id } of left.transfers > 0 ? places : []) if (id !== place.id) moves.push({ type: 'transfer', at, to: id })
     if (left.changes === 0) return
-    for (const next of this.#world.changes?.(core, place) ?? []) moves.push({ type: 'change', at, configuration: next })
+    for (const next of this.#model.changes?.(core, place) ?? []) moves.push({ type: 'change', at, configuration: next })
   }
 
   #make(draft: Draft, move: Move): boolean {
@@ -134,7 +134,7 @@ export class Moves {
       case 'silence':
         return this.#step(draft, at, 'silence', { type: 'wake' }, (core) => due({ ...core, role: unheard(core.role) }))
       case 'propose': {
-        const seq = 1 + (this.#world.bounds.proposals ?? 0) - draft.left.proposals
+        const seq = 1 + (this.#model.bounds.proposals ?? 0) - draft.left.proposals
         return this.#step(draft, at, `propose ${seq}`, { type: 'proposal', commands: [command(seq)] })
       }
       case 'change': {
@@ -161,7 +161,7 @@ export class Moves {
       case 'leave':
         return this.#farewell(draft, at)
       case 'tick':
-        draft.places[at] = { ...place, clock: place.clock + (this.#world.tickMs ?? 0), keys: [] }
+        draft.places[at] = { ...place, clock: place.clock + (this.#model.tickMs ?? 0), keys: [] }
         return true
     }
   }
@@ -173,9 +173,9 @@ export class Moves {
     const { core, after, waiting, leaving } = this.#once.of(place, change, () => this.#turn(place, input, adjust))
     if (input.type === 'change' && core.log === before.log) return false
     draft.places[at] = after
-    if (core.log !== before.log && this.#laws === 'all') matching(core, draft.places)
-    if (this.#laws === 'all') stored(before, core, draft.places)
-    if (this.#laws !== 'none') draft.past = observed(before, core, draft.past)
+    if (core.log !== before.log && this.#invariants === 'all') matching(core, draft.places)
+    if (this.#invariants === 'all') stored(before, core, draft.places)
+    if (this.#invariants !== 'none') draft.past = observed(before, core, draft.past)
     draft.places[at] = waiting
     this.#leave(draft, leaving)
     // As in the host, the next turn is told what was applied.
@@ -197,7 +197,7 @@ export class Moves {
   }
 
   #flying(message: Message, place: Place): Flying {
-    if (this.#laws === 'all') promised(message, place)
+    if (this.#invariants === 'all') promised(message, place)
     return this.keys.flying(message)
   }
 
@@ -220,7 +220,7 @@ export class Moves {
   #landed(place: Place, save: Save): { readonly after: Place | null; readonly leaving: readonly Flying[] } {
     const disk = add(place.disk, place.record + 1, save)
     if (disk === null) return { after: null, leaving: [] }
-    if (this.#laws === 'all') rewritten(place.id, place.disk, disk)
+    if (this.#invariants === 'all') rewritten(place.id, place.disk, disk)
     const isDue = ({ after }: Outgoing): boolean => after! <= save.number
     const held = place.held.filter((outgoing) => !isDue(outgoing))
     const after: Place = { ...place, disk, record: place.record + 1, save: null, held, keys: [] }
@@ -244,11 +244,11 @@ export class Moves {
       const { id, disk, clock } = before
       const opened = open(disk)
       if (opened === null) throw new Broken(`the journal of ${id} contradicts itself`)
-      if (this.#laws === 'all') rewritten(id, disk, opened)
+      if (this.#invariants === 'all') rewritten(id, disk, opened)
       return this.#started(id, opened, clock)
     })
     draft.places[at] = place
-    if (this.#laws !== 'none') draft.past = { ...draft.past, agreed: agreeing(place.core!, 1, draft.past.agreed) }
+    if (this.#invariants !== 'none') draft.past = { ...draft.past, agreed: agreeing(place.core!, 1, draft.past.agreed) }
     return true
   }
 
@@ -263,7 +263,7 @@ export class Moves {
     const place = draft.places[at]!
     const [{ number, save }, ...late] = place.disk.late as [Journal['late'][number], ...Journal['late']]
     const landed = add(place.disk, number, save) ?? { ...place.disk, hasCollided: true }
-    if (this.#laws === 'all') rewritten(place.id, place.disk, landed)
+    if (this.#invariants === 'all') rewritten(place.id, place.disk, landed)
     draft.places[at] = { ...place, disk: { ...landed, late }, keys: [] }
     return true
   }
@@ -282,7 +282,7 @@ export class Moves {
 
   #sweep(draft: Draft): void {
     const place = (id: NodeId): Place => draft.places[this.#at(id)]!
-    const isIdle = ({ message }: Flying): boolean => isSpent(message, place(message.to), place(message.from), this.#world.termMax)
+    const isIdle = ({ message }: Flying): boolean => isSpent(message, place(message.to), place(message.from), this.#model.termMax)
     if (draft.flight.some(isIdle)) draft.flight = draft.flight.filter((flying) => !isIdle(flying))
   }
 

@@ -1,16 +1,16 @@
 /** Each rule that can be switched off, with the small world that shows why it exists. The patches are like those in tests/mutants. */
 import { inFile, type Patch } from '../mutants/mutant.ts'
 import { REST_RULES } from './idle-mutants.ts'
-import type { Laws } from './moves.ts'
+import type { Invariants } from './moves.ts'
 
 export interface BrokenRule {
   readonly rule: string
-  readonly world: string
+  readonly model: string
   readonly patches: readonly Patch[]
   /** `harm` if the search can reach the harm that the rule prevents. Otherwise it ends at the first broken promise. */
-  readonly laws: Laws
+  readonly invariants: Invariants
   /** The law that is broken. */
-  readonly law: RegExp
+  readonly invariant: RegExp
   /** The length of a shortest way to the violation. */
   readonly moves: number
 }
@@ -34,49 +34,49 @@ const NO_SECOND_LOOK = raft('invariants', "assert(durable.term === node.currentT
 export const BROKEN_RULES: readonly BrokenRule[] = [
   {
     rule: 'a vote waits for the newest save issued or owed',
-    world: 'a vote request repeated while its save is in flight',
+    model: 'a vote request repeated while its save is in flight',
     patches: [ACK_OF_OWN_STEP],
-    laws: 'harm',
-    law: /second to lead term 1/,
+    invariants: 'harm',
+    invariant: /second to lead term 1/,
     moves: 12,
   },
   {
     rule: 'RequestVote waits for term and own vote',
-    world: 'a vote request repeated while its save is in flight',
+    model: 'a vote request repeated while its save is in flight',
     patches: [raft('election', 'sendWhenDurable(turn, { ...request(', 'send(turn, { ...request('), NO_SECOND_LOOK],
-    laws: 'harm',
-    law: /second to lead term 1/,
+    invariants: 'harm',
+    invariant: /second to lead term 1/,
     moves: 12,
   },
   {
     rule: 'an ack waits for the newest save issued or owed',
-    world: 'a repeated AppendEntries while its save is in flight',
+    model: 'a repeated AppendEntries while its save is in flight',
     patches: [ACK_OF_OWN_STEP],
-    laws: 'harm',
-    law: /Leader Completeness/,
+    invariants: 'harm',
+    invariant: /Leader Completeness/,
     moves: 12,
   },
   {
     rule: 'an ack waits for the newest save issued or owed: the first promise broken',
-    world: 'a repeated AppendEntries while its save is in flight',
+    model: 'a repeated AppendEntries while its save is in flight',
     patches: [ACK_OF_OWN_STEP],
-    laws: 'all',
-    law: /before it is durable/,
+    invariants: 'all',
+    invariant: /before it is durable/,
     moves: 3,
   },
   {
     rule: 'an answer to a pre-vote is no vote',
-    world: 'an election with pre-vote',
+    model: 'an election with pre-vote',
     patches: [
       raft('election', "role.name === 'candidate' && !answer.preVote && answer.asked", "role.name === 'candidate' && answer.asked"),
     ],
-    laws: 'harm',
-    law: /second to lead term 1/,
+    invariants: 'harm',
+    invariant: /second to lead term 1/,
     moves: 9,
   },
   {
     rule: 'the target of a transfer needs votes like any candidate',
-    world: 'a leader hands over',
+    model: 'a leader hands over',
     patches: [
       raft(
         'step',
@@ -84,45 +84,45 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
         "campaignNow(turn, 'transfer')\n  const { role } = turn.node\n  if (role.name === 'candidate') turn.node.role = { ...role, granted: new Set(['n1']) }",
       ),
     ],
-    laws: 'harm',
-    law: /second to lead term 2/,
+    invariants: 'harm',
+    invariant: /second to lead term 2/,
     moves: 8,
   },
   {
     rule: 'a hint is never written beside a save',
-    world: 'hints between saves',
+    model: 'hints between saves',
     patches: [{ file: 'tests/explore/journal.ts', find: 'core !== null && save === null && core', replace: 'core !== null && core' }],
-    laws: 'harm',
-    law: /contradicts itself/,
+    invariants: 'harm',
+    invariant: /contradicts itself/,
     moves: 8,
   },
   {
     rule: 'the own vote counts only when it is durable',
-    world: 'a sole voter with a learner that crashes in its first term',
+    model: 'a sole voter with a learner that crashes in its first term',
     patches: [OWN_VOTE_AT_ONCE, NO_SECOND_LOOK],
-    laws: 'harm',
-    law: /second to lead term 1/,
+    invariants: 'harm',
+    invariant: /second to lead term 1/,
     moves: 4,
   },
   {
     rule: 'a leader counts itself only for what is durable',
-    world: 'a sole voter with a learner that crashes in its first term',
+    model: 'a sole voter with a learner that crashes in its first term',
     patches: [COUNTS_UNSAVED],
-    laws: 'harm',
-    law: /State Machine Safety/,
+    invariants: 'harm',
+    invariant: /State Machine Safety/,
     moves: 6,
   },
   {
     rule: 'only an entry of its own term is committed by counting',
-    world: 'Figure 8 with saves in flight',
+    model: 'Figure 8 with saves in flight',
     patches: [raft('replication', 'log.termAt(reached) === currentTerm) node', 'currentTerm > 0) node')],
-    laws: 'harm',
-    law: /Leader Completeness/,
+    invariants: 'harm',
+    invariant: /Leader Completeness/,
     moves: 14,
   },
   {
     rule: 'a node that its own uncommitted log removes still campaigns',
-    world: 'two voters, one of which is removed, with crashes',
+    model: 'two voters, one of which is removed, with crashes',
     patches: [
       raft(
         'node',
@@ -130,13 +130,13 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
         'return isChangeInFlight(node) && previous === undefined &&',
       ),
     ],
-    laws: 'harm',
-    law: /wedged for good/,
+    invariants: 'harm',
+    invariant: /wedged for good/,
     moves: 3,
   },
   {
     rule: '... not counting itself',
-    world: 'two voters, one of which is removed, with crashes',
+    model: 'two voters, one of which is removed, with crashes',
     patches: [
       raft(
         'election',
@@ -144,29 +144,29 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
         'return role.granted.size + (ownVote ? 1 : 0) > configurationOf(node).voters.length / 2',
       ),
     ],
-    laws: 'harm',
-    law: /Leader Completeness/,
+    invariants: 'harm',
+    invariant: /Leader Completeness/,
     moves: 8,
   },
   {
     rule: 'the own vote counts only when it is durable',
-    world: 'two voters with leaving and return',
+    model: 'two voters with leaving and return',
     patches: [OWN_VOTE_AT_ONCE, NO_SECOND_LOOK],
-    laws: 'harm',
-    law: /second to lead term 2/,
+    invariants: 'harm',
+    invariant: /second to lead term 2/,
     moves: 10,
   },
   {
     rule: 'a leader counts itself only for what is durable',
-    world: 'two voters with leaving and return',
+    model: 'two voters with leaving and return',
     patches: [COUNTS_UNSAVED],
-    laws: 'harm',
-    law: /State Machine Safety/,
+    invariants: 'harm',
+    invariant: /State Machine Safety/,
     moves: 7,
   },
   {
     rule: 'a sole voter never leaves',
-    world: 'a sole voter with a learner leaves',
+    model: 'a sole voter with a learner leaves',
     patches: [
       raft(
         'farewell',
@@ -174,13 +174,13 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
         'const rest = without(inForce, node.id)\n  const next = rest.voters.length > 0 ? rest : { voters: rest.learners, learners: [] }',
       ),
     ],
-    laws: 'harm',
-    law: /second to lead term 2/,
+    invariants: 'harm',
+    invariant: /second to lead term 2/,
     moves: 8,
   },
   {
     rule: 'one change is in flight at a time',
-    world: '3 -> 2 -> 1',
+    model: '3 -> 2 -> 1',
     patches: [
       raft(
         'membership',
@@ -188,45 +188,45 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
         'isInEveryMajority',
       ),
     ],
-    laws: 'harm',
-    law: /Leader Completeness/,
+    invariants: 'harm',
+    invariant: /Leader Completeness/,
     moves: 8,
   },
   {
     rule: 'only who is in every majority removes a voter while a change is in flight',
-    world: '3 -> 2 -> 1',
+    model: '3 -> 2 -> 1',
     patches: [raft('membership', 'isVoter(next, node.id) && isInEveryMajority(node)', 'isVoter(next, node.id)')],
-    laws: 'harm',
-    law: /Leader Completeness/,
+    invariants: 'harm',
+    invariant: /Leader Completeness/,
     moves: 8,
   },
   {
     rule: 'a leader counts itself only for what is durable',
-    world: '1 -> 2 -> 1, whether or not the second ever stored its addition',
+    model: '1 -> 2 -> 1, whether or not the second ever stored its addition',
     patches: [COUNTS_UNSAVED],
-    laws: 'harm',
-    law: /State Machine Safety/,
+    invariants: 'harm',
+    invariant: /State Machine Safety/,
     moves: 5,
   },
   {
     rule: 'no change is made before the leader committed an entry of its own term, not by one of two either',
-    world: 'one of two goes on, and a third was added whom it does not know',
+    model: 'one of two goes on, and a third was added whom it does not know',
     patches: [raft('membership', '    node.log.termAt(node.commitIndex) === node.currentTerm &&\n', '')],
-    laws: 'harm',
-    law: /Leader Completeness/,
+    invariants: 'harm',
+    invariant: /Leader Completeness/,
     moves: 14,
   },
   {
     rule: 'no removal goes with a farewell while a change is in flight',
-    world: 'three voters, the leader leaves while its change is in flight',
+    model: 'three voters, the leader leaves while its change is in flight',
     patches: [raft('farewell', '    !isChangeInFlight(node) &&\n    next.voters', '    next.voters')],
-    laws: 'harm',
-    law: /second to lead term 2/,
+    invariants: 'harm',
+    invariant: /second to lead term 2/,
     moves: 10,
   },
   {
     rule: 'a removal goes with a farewell only where it decides something',
-    world: 'two of three voters leave',
+    model: 'two of three voters leave',
     patches: [
       raft(
         'farewell',
@@ -234,45 +234,45 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
         'return isQuorum(next, hears) || !isQuorum(inForce, hears) ? removing : said',
       ),
     ],
-    laws: 'harm',
-    law: /cannot go on/,
+    invariants: 'harm',
+    invariant: /cannot go on/,
     moves: 4,
   },
   {
     rule: 'a leader counts itself only for what is durable',
-    world: '1 -> 2 promotion with a crash',
+    model: '1 -> 2 promotion with a crash',
     patches: [COUNTS_UNSAVED],
-    laws: 'harm',
-    law: /State Machine Safety/,
+    invariants: 'harm',
+    invariant: /State Machine Safety/,
     moves: 5,
   },
   {
     rule: 'a majority of the new voters answered since',
-    world: 'an absent learner is not made the second voter',
+    model: 'an absent learner is not made the second voter',
     patches: [raft('members', 'if (answered.length < needed) return null', 'void needed')],
-    laws: 'harm',
-    law: /cannot go on/,
+    invariants: 'harm',
+    invariant: /cannot go on/,
     moves: 3,
   },
   {
     rule: 'a majority of the new voters answered since',
-    world: 'a surplus node removed from five of which two are away',
+    model: 'a surplus node removed from five of which two are away',
     patches: [raft('members', 'if (answered.length < needed) return null', 'void needed')],
-    laws: 'harm',
-    law: /cannot go on/,
+    invariants: 'harm',
+    invariant: /cannot go on/,
     moves: 4,
   },
   {
     rule: '... after the reason was known',
-    world: 'a surplus node removed from five of which two are away',
+    model: 'a surplus node removed from five of which two are away',
     patches: [raft('members', '(reasonKnownAt, freshFrom(scene, known))', '(reasonKnownAt, freshFrom(scene, known)) - 5_000')],
-    laws: 'harm',
-    law: /cannot go on/,
+    invariants: 'harm',
+    invariant: /cannot go on/,
     moves: 4,
   },
   {
     rule: 'a start takes a number, and a write never replaces a record',
-    world: 'a journal takeover with a late write',
+    model: 'a journal takeover with a late write',
     patches: [
       {
         file: 'shared/wire/journal-replay.ts',
@@ -286,8 +286,8 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
           "const { number: _, ...content } = save\n  if (number <= journal.records.length) {\n    const records = journal.records.with(number - 1, { kind: 'save', ...content })\n    const durable = records.reduce((so, r) => (r.kind === 'save' ? taken(so, r) : so), { ...records[0], currentTerm: 0 })\n    return { ...journal, records, durable }\n  }",
       },
     ],
-    laws: 'harm',
-    law: /contradicts itself/,
+    invariants: 'harm',
+    invariant: /contradicts itself/,
     moves: 15,
   },
   ...REST_RULES,

@@ -5,15 +5,15 @@ import { BrokenInvariant } from '../../shared/assert.ts'
 import { hash } from './keys.ts'
 import { Broken } from './invariants.ts'
 import { Moves } from './moves.ts'
-import type { Laws } from './moves.ts'
+import type { Invariants } from './moves.ts'
 import { canCommit, canCommitTogether } from './recovery.ts'
 import { committedConfiguration } from './state.ts'
-import type { State, World } from './state.ts'
+import type { State, Model } from './state.ts'
 import { begin } from './counterexample.ts'
 import { tell } from './describe.ts'
 
 export interface Violation {
-  readonly law: string
+  readonly invariant: string
   /** A shortest way from the beginning of the world, as lines of a scene. */
   readonly schedule: readonly string[]
 }
@@ -35,16 +35,16 @@ export interface Report {
 }
 
 export interface Options {
-  readonly laws?: Laws
+  readonly invariants?: Invariants
   readonly statesMax?: number
 }
 
-export function explore(world: World, options: Options = {}): Report {
-  return new Search(world, options).run()
+export function explore(model: Model, options: Options = {}): Report {
+  return new Search(model, options).run()
 }
 
 class Search {
-  readonly #world: World
+  readonly #model: Model
   readonly #moves: Moves
   readonly #ahead: Moves
   readonly #statesMax: number
@@ -60,13 +60,13 @@ class Search {
   #waiting = 0
   #waitingSchedule: readonly string[] | null = null
 
-  constructor(world: World, { laws = 'all', statesMax = world.statesMax }: Options) {
-    this.#world = world
-    this.#moves = new Moves(world, laws)
-    this.#ahead = new Moves(world, 'none')
+  constructor(model: Model, { invariants = 'all', statesMax = model.statesMax }: Options) {
+    this.#model = model
+    this.#moves = new Moves(model, invariants)
+    this.#ahead = new Moves(model, 'none')
     this.#statesMax = statesMax
-    this.#first = begin(world, this.#moves)
-    for (const event of Object.keys(world.events)) this.#events[event] = 0
+    this.#first = begin(model, this.#moves)
+    for (const event of Object.keys(model.events)) this.#events[event] = 0
   }
 
   run(): Report {
@@ -98,7 +98,7 @@ class Search {
         if (fresh !== null) next.push({ number: fresh, state: after! })
       } catch (error) {
         if (!(error instanceof Broken || error instanceof BrokenInvariant)) throw error
-        return { law: error.message, schedule: [...this.#schedule(number), tell(move)] }
+        return { invariant: error.message, schedule: [...this.#schedule(number), tell(move)] }
       }
     }
     return null
@@ -112,8 +112,8 @@ class Search {
     this.#parents.push(parent)
     this.#ways.push(way)
     const number = this.#parents.length - 1
-    for (const [event, holds] of Object.entries(this.#world.events)) if (holds(state)) this.#events[event]!++
-    if (this.#world.asksProgress === true) this.#askProgress(state, number)
+    for (const [event, holds] of Object.entries(this.#model.events)) if (holds(state)) this.#events[event]!++
+    if (this.#model.asksProgress === true) this.#askProgress(state, number)
     return number
   }
 
@@ -127,7 +127,7 @@ class Search {
     this.#waiting++
     this.#waitingSchedule ??= this.#schedule(number)
     const isExcused = state.places.some(({ core }) => core !== null && isChangeInFlight(core) && !isQuorum(configurationOf(core), isLiving))
-    if (!isExcused || this.#world.forbidsWaiting === true) throw new Broken('a living majority cannot go on')
+    if (!isExcused || this.#model.forbidsWaiting === true) throw new Broken('a living majority cannot go on')
   }
 
   /** Asks the question once for all states with this key. */
@@ -153,7 +153,7 @@ class Search {
 
   #report(depth: number, isComplete: boolean, violation: Violation | null): Report {
     return {
-      name: this.#world.name,
+      name: this.#model.name,
       states: this.#parents.length,
       transitions: this.#transitions,
       depth,

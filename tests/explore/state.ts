@@ -82,7 +82,7 @@ export interface State {
   readonly left: Bounds
 }
 
-export interface World {
+export interface Model {
   readonly name: string
   readonly ids: readonly NodeId[]
   /** The configuration at index 1, which all nodes have stored and know to be committed. */

@@ -1,7 +1,7 @@
 /** A format for fuzzing: valid samples, how they are damaged, and the allowed results. */
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
 import type { Result } from '../../shared/wire/result.ts'
-import { distort, mutate, type Dice } from './prng.ts'
+import { distort, mutate, type Prng } from './prng.ts'
 import { same } from './rounds.ts'
 
 export interface Fuzzed<T> {
@@ -21,16 +21,16 @@ export interface Fuzzed<T> {
 }
 
 /** Damaged bytes, different each time. */
-export function damaged<T>({ good, head, dress = (bytes) => bytes }: Fuzzed<T>): (dice: Dice) => Uint8Array {
+export function damaged<T>({ good, head, dress = (bytes) => bytes }: Fuzzed<T>): (prng: Prng) => Uint8Array {
   const values = head === null ? [] : good.map((sample) => valueOf(sample.subarray(head)))
-  return (dice) => {
-    const at = dice.below(good.length)
+  return (prng) => {
+    const at = prng.below(good.length)
     const sample = good[at]!
-    const kind = dice.below(8)
-    if (kind === 0) return dress(dice.bytes(dice.below(64)))
-    if (kind === 1) return dress(sample.slice(0, dice.below(sample.length)))
-    if (kind < 5 || head === null) return dress(mutate(sample, dice.pick(good), dice))
-    const packed = pack(distort(values[at], dice))
+    const kind = prng.below(8)
+    if (kind === 0) return dress(prng.bytes(prng.below(64)))
+    if (kind === 1) return dress(sample.slice(0, prng.below(sample.length)))
+    if (kind < 5 || head === null) return dress(mutate(sample, prng.pick(good), prng))
+    const packed = pack(distort(values[at], prng))
     const bytes = new Uint8Array(head + packed.length)
     bytes.set(sample.subarray(0, head))
     bytes.set(packed, head)

@@ -4,7 +4,7 @@ import { recordSum } from '../../shared/wire/hash.ts'
 import { decodeRecord, encodeRecord, type RecordContent } from '../../shared/wire/journal-record.ts'
 import { beginStart, replay, type Replayed } from '../../shared/wire/journal-replay.ts'
 import { RECORDS } from '../wire/samples.ts'
-import { mutate, type Dice } from './prng.ts'
+import { mutate, type Prng } from './prng.ts'
 import { damaged, outcomeOf, type Fuzzed } from './formats.ts'
 import { anyHistory, histories, type History, type Written } from './history.ts'
 import { INPUTS, PATIENCE, rounds, same } from './rounds.ts'
@@ -59,18 +59,18 @@ const CERTAIN: Readonly<Partial<Record<Damage, string>>> = {
   flipped: 'unreadable',
 }
 
-function anyCase(dice: Dice): Case {
-  const history = anyHistory(dice)
-  const damage = dice.pick(DAMAGES)
+function anyCase(prng: Prng): Case {
+  const history = anyHistory(prng)
+  const damage = prng.pick(DAMAGES)
   const { records } = history
   // There are too few records for this kind of damage.
   if (records.length < 3) return { damage: 'none', history, records }
-  return { damage, history, records: damagedBy(damage, records, dice) }
+  return { damage, history, records: damagedBy(damage, records, prng) }
 }
 
-function damagedBy(damage: Damage, records: readonly Written[], dice: Dice): readonly Written[] {
-  const at = dice.below(records.length)
-  const inside = 1 + dice.below(records.length - 2)
+function damagedBy(damage: Damage, records: readonly Written[], prng: Prng): readonly Written[] {
+  const at = prng.below(records.length)
+  const inside = 1 + prng.below(records.length - 2)
   const { number, bytes } = records[at]!
   switch (damage) {
     case 'none':
@@ -84,13 +84,13 @@ function damagedBy(damage: Damage, records: readonly Written[], dice: Dice): rea
     case 'twice':
       return records.toSpliced(inside, 0, records[inside]!)
     case 'flipped': {
-      const bit = dice.below(bytes.length * 8)
+      const bit = prng.below(bytes.length * 8)
       return records.with(at, { number, bytes: bytes.with(bit >> 3, bytes[bit >> 3]! ^ (1 << (bit & 7))) })
     }
     case 'mended':
-      return records.with(at, { number, bytes: sealed(mutate(bytes, dice.pick(records).bytes, dice)) })
+      return records.with(at, { number, bytes: sealed(mutate(bytes, prng.pick(records).bytes, prng)) })
     case 'lent':
-      return records.with(at, { number, bytes: encodeRecord(number, dice.pick(dice.pick(LENDERS).contents)) })
+      return records.with(at, { number, bytes: encodeRecord(number, prng.pick(prng.pick(LENDERS).contents)) })
     case 'retired':
       return [...records.slice(0, at), { number, bytes: encodeRecord(number, { kind: 'retired', why: 'removed' }) }]
     default:
@@ -146,8 +146,8 @@ describe('J4 W1: records of a journal', () => {
     'whole journals: what is missing, swapped, there twice or flipped is always noticed, and what is left whole is read as written',
     () => {
       let records = 0
-      const make = (dice: Dice): Case => {
-        const one = anyCase(dice)
+      const make = (prng: Prng): Case => {
+        const one = anyCase(prng)
         records += one.records.length
         return one
       }

@@ -1,6 +1,6 @@
 /** Values that a page, a stranger or a faulty server may send: valid ones with small random changes. */
 import { LIMITS } from '../../shared/limits.ts'
-import type { Dice } from './prng.ts'
+import type { Prng } from './prng.ts'
 
 const ID = 'AbCdEfGhIjKlMnOpQrSt_-'
 const TURN = { urls: ['turn:turn.example.net:3478', 'stun:stun.example.net'], username: 'u', credential: 'c' }
@@ -64,40 +64,40 @@ const ODD: readonly unknown[] = [
   new ArrayBuffer(2),
 ]
 
-export function anyOdd(dice: Dice): unknown {
-  return dice.pick(ODD)
+export function anyOdd(prng: Prng): unknown {
+  return prng.pick(ODD)
 }
 
 /** Applies up to two changes, at any depth. */
-export function bent(good: unknown, dice: Dice): unknown {
+export function bent(good: unknown, prng: Prng): unknown {
   let value = good
-  for (let left = dice.below(3); left > 0; left--) value = accident(value, dice)
+  for (let left = prng.below(3); left > 0; left--) value = accident(value, prng)
   return value
 }
 
-function accident(value: unknown, dice: Dice): unknown {
-  if (typeof value !== 'object' || value === null || value instanceof Uint8Array || value instanceof ArrayBuffer || dice.below(8) === 0)
-    return typeof value === 'string' && dice.below(2) === 0 ? misspelled(value, dice) : anyOdd(dice)
+function accident(value: unknown, prng: Prng): unknown {
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array || value instanceof ArrayBuffer || prng.below(8) === 0)
+    return typeof value === 'string' && prng.below(2) === 0 ? misspelled(value, prng) : anyOdd(prng)
   if (Array.isArray(value)) {
-    const at = dice.below(value.length)
-    if (value.length === 0 || dice.below(3) === 0) return value.toSpliced(at, dice.below(2), anyOdd(dice))
-    return value.with(at, accident(value[at], dice))
+    const at = prng.below(value.length)
+    if (value.length === 0 || prng.below(3) === 0) return value.toSpliced(at, prng.below(2), anyOdd(prng))
+    return value.with(at, accident(value[at], prng))
   }
   const entries = Object.entries(value)
-  if (entries.length === 0) return anyOdd(dice)
-  const at = dice.below(entries.length)
+  if (entries.length === 0) return anyOdd(prng)
+  const at = prng.below(entries.length)
   const [key, inner] = entries[at]!
-  switch (dice.below(5)) {
+  switch (prng.below(5)) {
     case 0:
       return Object.fromEntries(entries.toSpliced(at, 1))
     case 1:
-      return Object.fromEntries([...entries, [dice.pick(['more', 'toString', 'ok', 'length']), anyOdd(dice)]])
+      return Object.fromEntries([...entries, [prng.pick(['more', 'toString', 'ok', 'length']), anyOdd(prng)]])
     default:
-      return Object.fromEntries(entries.with(at, [key, accident(inner, dice)]))
+      return Object.fromEntries(entries.with(at, [key, accident(inner, prng)]))
   }
 }
 
-function misspelled(text: string, dice: Dice): string {
-  const at = dice.below(text.length + 1)
-  return text.slice(0, at) + dice.pick(['', ' ', 'a', 'Z', '-', '\u0000', '\n', '🐚']) + text.slice(at + dice.below(2))
+function misspelled(text: string, prng: Prng): string {
+  const at = prng.below(text.length + 1)
+  return text.slice(0, at) + prng.pick(['', ' ', 'a', 'Z', '-', '\u0000', '\n', '🐚']) + text.slice(at + prng.below(2))
 }

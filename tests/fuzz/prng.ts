@@ -1,5 +1,5 @@
 /** Random changes of bytes, from a seed. A failure prints the seed and the round, which reproduce it. */
-export interface Dice {
+export interface Prng {
   /** In [0, 1). */
   next(): number
   /** In [0, below). */
@@ -8,7 +8,7 @@ export interface Dice {
   bytes(length: number): Uint8Array
 }
 
-export function dice(seed: number): Dice {
+export function prng(seed: number): Prng {
   let state = seed >>> 0
   const next = (): number => {
     // mulberry32
@@ -33,31 +33,31 @@ const TELLING = [
 ]
 
 /** One to four small changes to valid bytes, some with pieces of `other`. */
-export function mutate(good: Uint8Array, other: Uint8Array, dice: Dice): Uint8Array {
+export function mutate(good: Uint8Array, other: Uint8Array, prng: Prng): Uint8Array {
   let bytes = good
-  for (let k = 0, times = 1 + dice.below(4); k < times; k++) bytes = accident(bytes, other, dice)
+  for (let k = 0, times = 1 + prng.below(4); k < times; k++) bytes = accident(bytes, other, prng)
   return bytes
 }
 
-function accident(bytes: Uint8Array, other: Uint8Array, dice: Dice): Uint8Array {
-  const at = dice.below(bytes.length)
+function accident(bytes: Uint8Array, other: Uint8Array, prng: Prng): Uint8Array {
+  const at = prng.below(bytes.length)
   const [before, byte, after] = [bytes.subarray(0, at), bytes[at] ?? 0, bytes.subarray(at + 1)]
-  switch (dice.below(7)) {
+  switch (prng.below(7)) {
     case 0:
-      return join(before, Uint8Array.of(byte ^ (1 << dice.below(8))), after)
+      return join(before, Uint8Array.of(byte ^ (1 << prng.below(8))), after)
     case 1:
-      return join(before, dice.bytes(1), after)
+      return join(before, prng.bytes(1), after)
     case 2:
-      return join(before, Uint8Array.of(dice.pick(TELLING)), after)
+      return join(before, Uint8Array.of(prng.pick(TELLING)), after)
     case 3:
       return before.slice()
     case 4:
-      return join(bytes.subarray(0, at), dice.bytes(1 + dice.below(4)), bytes.subarray(at))
+      return join(bytes.subarray(0, at), prng.bytes(1 + prng.below(4)), bytes.subarray(at))
     case 5:
-      return join(before, bytes.subarray(at + 1 + dice.below(8)))
+      return join(before, bytes.subarray(at + 1 + prng.below(8)))
     default: {
-      const from = dice.below(other.length)
-      return join(before, other.subarray(from, from + 1 + dice.below(32)), bytes.subarray(at))
+      const from = prng.below(other.length)
+      return join(before, other.subarray(from, from + 1 + prng.below(32)), bytes.subarray(at))
     }
   }
 }
@@ -97,16 +97,16 @@ const ODD = [
 ]
 
 /** A valid value in which one part, at any depth, is replaced by something odd, removed or repeated. */
-export function distort(value: unknown, dice: Dice): unknown {
-  if (!Array.isArray(value) || value.length === 0 || dice.below(4) === 0)
-    return dice.below(8) === 0 ? dice.bytes(dice.below(20)) : dice.pick(ODD)
-  const at = dice.below(value.length)
-  switch (dice.below(6)) {
+export function distort(value: unknown, prng: Prng): unknown {
+  if (!Array.isArray(value) || value.length === 0 || prng.below(4) === 0)
+    return prng.below(8) === 0 ? prng.bytes(prng.below(20)) : prng.pick(ODD)
+  const at = prng.below(value.length)
+  switch (prng.below(6)) {
     case 0:
       return value.toSpliced(at, 1)
     case 1:
       return value.toSpliced(at, 0, value[at])
     default:
-      return value.with(at, distort(value[at], dice))
+      return value.with(at, distort(value[at], prng))
   }
 }

@@ -1,5 +1,5 @@
 /** Runs many rounds of one check. A failure prints the seed, the round and the input, with bytes in hexadecimal. */
-import { dice, type Dice } from './prng.ts'
+import { prng, type Prng } from './prng.ts'
 
 /** The number of inputs of each kind. `FUZZ=n` changes it, and `FUZZ_SEED=n` changes the inputs. */
 export const INPUTS = Number(process.env['FUZZ'] ?? 1_000_000)
@@ -25,13 +25,13 @@ export class Outcomes {
 
 /** Makes one input and processes it. Throws if the result is neither a value nor a refusal. */
 export interface Round<T> {
-  readonly make: (dice: Dice) => T
+  readonly make: (prng: Prng) => T
   readonly outcome: (input: T) => string
 }
 
 export function rounds<T>(seed: number, times: number, { make, outcome }: Round<T>): Outcomes {
   const outcomes = new Outcomes()
-  const rolls = dice(seed + 1_000 * SEED)
+  const rolls = prng(seed + 1_000 * SEED)
   for (let round = 0; round < times; round++) {
     const input = make(rolls)
     try {

@@ -13,7 +13,7 @@ import {
   REFUSALS,
 } from '../../shared/signaling.ts'
 import { connect, joined, mint, start, using } from '../server/fixture.ts'
-import { dice as diceOf, type Dice } from './prng.ts'
+import { prng as prngOf, type Prng } from './prng.ts'
 import { anyOdd, bent, GOOD, type Kind } from './odd.ts'
 import { INPUTS, PATIENCE, rounds, same } from './rounds.ts'
 
@@ -46,7 +46,7 @@ describe('N5: the words between tabs and the signaling server', () => {
       if (readRefusal(first) !== null) return REFUSALS.includes(readRefusal(first)!) ? 'a refusal' : 'no refusal of ours'
       return 'accepted'
     }
-    const outcomes = rounds(41, (INPUTS * 0.6) / 6, { make: (dice) => bent(dice.pick(GOOD[name]), dice), outcome })
+    const outcomes = rounds(41, (INPUTS * 0.6) / 6, { make: (prng) => bent(prng.pick(GOOD[name]), prng), outcome })
     expect(outcomes.of('accepted')).toBeGreaterThan(INPUTS / 1_000)
     expect(outcomes.of('refused')).toBeGreaterThan(INPUTS / 1_000)
     expect(outcomes.of('no refusal of ours')).toBe(0)
@@ -66,12 +66,12 @@ const NAMES = ['a', 'b', 'c', 'd', 'e', 'f'] as const
 
 type Event = { readonly type: 'join'; readonly seat: Seat } | { readonly type: 'leave' | 'route'; readonly seat: Seat; readonly to: string }
 
-function anyEvent(dice: Dice): Event {
-  const [room, tab] = [dice.pick(NAMES), dice.pick(NAMES)]
-  const seat = { room, tab, token: `${tab}${dice.below(2)}`, socket: `s${dice.below(3)}` }
-  const kind = dice.below(5)
+function anyEvent(prng: Prng): Event {
+  const [room, tab] = [prng.pick(NAMES), prng.pick(NAMES)]
+  const seat = { room, tab, token: `${tab}${prng.below(2)}`, socket: `s${prng.below(3)}` }
+  const kind = prng.below(5)
   if (kind < 2) return { type: 'join', seat }
-  return { type: kind < 4 ? 'leave' : 'route', seat, to: dice.pick(NAMES) }
+  return { type: kind < 4 ? 'leave' : 'route', seat, to: prng.pick(NAMES) }
 }
 
 describe('N5: the rooms of the server', () => {
@@ -127,7 +127,7 @@ describe('N5: real sockets', () => {
     const generous = { perSecond: 1e9, burst: 1e9 }
     const { port, counts } = await start({ malformed: Infinity, signals: generous })
     const [a, b] = [using(await joined(port, 'a')), using(await joined(port, 'b'))]
-    const rolls = diceOf(43)
+    const rolls = prngOf(43)
     const answers: string[] = []
     for (let socket = 0; socket < 8; socket++) {
       const wild = using(await connect(port))

@@ -6,7 +6,7 @@ import { command, configuration, levels } from '../../shared/wire/entries.ts'
 import { Unreadable } from '../../shared/wire/fields.ts'
 import { HELLO, type Hello } from '../../shared/wire/hello.ts'
 import { MESSAGES, MESSAGE_TYPES } from '../../shared/wire/messages.ts'
-import type { Dice } from './prng.ts'
+import type { Prng } from './prng.ts'
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz0123456789_-'
 const TEXTS = ['', 'Zoë 🐚', '\u{feff}mark', 'x'.repeat(64), '\u0000', '漢字', '\u{10ffff}']
@@ -14,12 +14,12 @@ const UINT_MAX = 2 ** 52
 const LIST_MAX = 4
 const TRIES = 10_000
 
-export function any<T>(format: Format<T>, dice: Dice): T {
-  return valueOf(format, dice) as T
+export function any<T>(format: Format<T>, prng: Prng): T {
+  return valueOf(format, prng) as T
 }
 
 /** Formats that are written by hand, or of which few random values are valid. */
-const OWN = new Map<Format<unknown>, (dice: Dice) => unknown>([
+const OWN = new Map<Format<unknown>, (prng: Prng) => unknown>([
   [command, anyCommand],
   [levels, anyLevels],
   [configuration, anyConfiguration],
@@ -27,42 +27,42 @@ const OWN = new Map<Format<unknown>, (dice: Dice) => unknown>([
   [MESSAGES.AppendEntriesReply, anyReply],
 ])
 
-function valueOf(format: Format<unknown>, dice: Dice): unknown {
+function valueOf(format: Format<unknown>, prng: Prng): unknown {
   const own = OWN.get(format)
-  if (own !== undefined) return own(dice)
+  if (own !== undefined) return own(prng)
   const { like } = format
   switch (like.is) {
     case 'number':
-      return Math.min((like.from ?? 0) + number(dice, like.most), like.most)
+      return Math.min((like.from ?? 0) + number(prng, like.most), like.most)
     case 'time':
-      return millis(dice)
+      return millis(prng)
     case 'bool':
-      return bool(dice)
+      return bool(prng)
     case 'id':
-      return anyId(dice)
+      return anyId(prng)
     case 'cluster':
-      return Buffer.from(dice.bytes(16)).toString('hex')
+      return Buffer.from(prng.bytes(16)).toString('hex')
     case 'text':
-      return dice.pick(TEXTS.filter(({ length }) => length <= like.most))
+      return prng.pick(TEXTS.filter(({ length }) => length <= like.most))
     case 'bytes':
-      return dice.bytes(dice.below(Math.min(like.most, 40)))
+      return prng.bytes(prng.below(Math.min(like.most, 40)))
     case 'choice':
-      return dice.pick(like.of)
+      return prng.pick(like.of)
     case 'null or':
-      return bool(dice) ? null : valueOf(like.of, dice)
+      return bool(prng) ? null : valueOf(like.of, prng)
     case 'row':
-      return valueOf(like.of, dice)
+      return valueOf(like.of, prng)
     case 'list':
-      return times(dice.below(LIST_MAX + 1), () => valueOf(like.of, dice))
+      return times(prng.below(LIST_MAX + 1), () => valueOf(like.of, prng))
     case 'group':
-      return Object.fromEntries(Object.entries(like.of).map(([key, of]) => [key, valueOf(of, dice)]))
+      return Object.fromEntries(Object.entries(like.of).map(([key, of]) => [key, valueOf(of, prng)]))
     case 'entries': {
-      const record = valueOf(like.of, dice) as { readonly term: Term }
+      const record = valueOf(like.of, prng) as { readonly term: Term }
       const previous = (like.previous as (record: unknown) => Index)(record)
-      return { ...record, entries: entriesAfter(dice, previous, 0, record.term, dice.below(4)) }
+      return { ...record, entries: entriesAfter(prng, previous, 0, record.term, prng.below(4)) }
     }
     case 'checked':
-      return accepted(like.of, like.check as (value: unknown) => void, dice)
+      return accepted(like.of, like.check as (value: unknown) => void, prng)
     case 'own':
       throw new Error('a format without a declaration')
     default:
@@ -70,116 +70,116 @@ function valueOf(format: Format<unknown>, dice: Dice): unknown {
   }
 }
 
-function accepted(of: Format<unknown>, check: (value: unknown) => void, dice: Dice): unknown {
-  let value = valueOf(of, dice)
+function accepted(of: Format<unknown>, check: (value: unknown) => void, prng: Prng): unknown {
+  let value = valueOf(of, prng)
   for (let left = TRIES; left > 0; left--) {
     try {
       check(value)
       return value
     } catch (error) {
       if (!(error instanceof Unreadable) || error.reason.type !== 'bad-field') throw error
-      value = changed(of, value, error.reason.field.split('.'), dice)
+      value = changed(of, value, error.reason.field.split('.'), prng)
     }
   }
   throw new Error('a format without values')
 }
 
 /** With another value for the refused field of a group. A whole new value would take longer. */
-function changed(of: Format<unknown>, value: unknown, refused: readonly string[], dice: Dice): unknown {
+function changed(of: Format<unknown>, value: unknown, refused: readonly string[], prng: Prng): unknown {
   const { like } = of
-  if (like.is === 'row') return changed(like.of, value, refused, dice)
-  if (like.is !== 'group') return valueOf(of, dice)
+  if (like.is === 'row') return changed(like.of, value, refused, prng)
+  if (like.is !== 'group') return valueOf(of, prng)
   const fields = Object.entries(like.of)
-  const [key, field] = (bool(dice) && fields.find(([name]) => refused.includes(name))) || dice.pick(fields)
-  return { ...(value as object), [key]: valueOf(field, dice) }
+  const [key, field] = (bool(prng) && fields.find(([name]) => refused.includes(name))) || prng.pick(fields)
+  return { ...(value as object), [key]: valueOf(field, prng) }
 }
 
 export function times<T>(count: number, make: (k: number) => T): T[] {
   return Array.from({ length: count }, (_, k) => make(k))
 }
 
-export function anyId(dice: Dice): string {
+export function anyId(prng: Prng): string {
   let id = ''
-  for (let left = 1 + dice.below(dice.below(4) === 0 ? 40 : 6); left > 0; left--) id += LETTERS[dice.below(LETTERS.length)]!
+  for (let left = 1 + prng.below(prng.below(4) === 0 ? 40 : 6); left > 0; left--) id += LETTERS[prng.below(LETTERS.length)]!
   return id
 }
 
 /** Numbers of every width that the formats have. */
-function number(dice: Dice, most = UINT_MAX): number {
-  return Math.floor((most + 1) ** dice.next() - 1)
+function number(prng: Prng, most = UINT_MAX): number {
+  return Math.floor((most + 1) ** prng.next() - 1)
 }
 
-const millis = (dice: Dice): number => (bool(dice) ? number(dice) : dice.next() * 1e9)
-const bool = (dice: Dice): boolean => dice.below(2) === 0
+const millis = (prng: Prng): number => (bool(prng) ? number(prng) : prng.next() * 1e9)
+const bool = (prng: Prng): boolean => prng.below(2) === 0
 
-function anyCommand(dice: Dice): Command {
-  const seq = 1 + number(dice, UINT_MAX - 1)
-  return { header: { session: anyId(dice), seq, settled: Math.max(0, seq - 1 - dice.below(4)) }, bytes: dice.bytes(dice.below(20)) }
+function anyCommand(prng: Prng): Command {
+  const seq = 1 + number(prng, UINT_MAX - 1)
+  return { header: { session: anyId(prng), seq, settled: Math.max(0, seq - 1 - prng.below(4)) }, bytes: prng.bytes(prng.below(20)) }
 }
 
-function anyLevels(dice: Dice): Levels {
-  const [a, b] = [1 + number(dice, UINT_MAX - 1), 1 + number(dice, UINT_MAX - 1)]
+function anyLevels(prng: Prng): Levels {
+  const [a, b] = [1 + number(prng, UINT_MAX - 1), 1 + number(prng, UINT_MAX - 1)]
   return { min: Math.min(a, b), max: Math.max(a, b) }
 }
 
-function anyConfiguration(dice: Dice): Configuration {
-  const ids = [...new Set(times(1 + dice.below(6), () => anyId(dice)))]
-  const members = ids.map((node): Member => ({ node, machine: anyId(dice), levels: anyLevels(dice), votes: bool(dice) }))
-  const split = 1 + dice.below(members.length)
+function anyConfiguration(prng: Prng): Configuration {
+  const ids = [...new Set(times(1 + prng.below(6), () => anyId(prng)))]
+  const members = ids.map((node): Member => ({ node, machine: anyId(prng), levels: anyLevels(prng), votes: bool(prng) }))
+  const split = 1 + prng.below(members.length)
   return { voters: members.slice(0, split).map((member) => ({ ...member, votes: true })), learners: members.slice(split) }
 }
 
-function anyBody(dice: Dice): Body {
-  switch (dice.below(8)) {
+function anyBody(prng: Prng): Body {
+  switch (prng.below(8)) {
     case 0:
       return { type: 'noop' }
     case 1:
-      return { type: 'level', level: 1 + number(dice, UINT_MAX - 1) }
+      return { type: 'level', level: 1 + number(prng, UINT_MAX - 1) }
     case 2:
-      return { type: 'checksum', index: 1 + number(dice, UINT_MAX - 1), hash: dice.bytes(dice.below(33)) }
+      return { type: 'checksum', index: 1 + number(prng, UINT_MAX - 1), hash: prng.bytes(prng.below(33)) }
     case 3:
-      return { type: 'configuration', configuration: anyConfiguration(dice) }
+      return { type: 'configuration', configuration: anyConfiguration(prng) }
     default:
-      return { type: 'command', command: anyCommand(dice) }
+      return { type: 'command', command: anyCommand(prng) }
   }
 }
 
 /** After `previous`, with terms that rise from `low` to at most `high`. */
-export function entriesAfter(dice: Dice, previous: Index, low: Term, high: Term, count: number): readonly Entry[] {
+export function entriesAfter(prng: Prng, previous: Index, low: Term, high: Term, count: number): readonly Entry[] {
   let term = low
   return times(count, (k) => {
-    if (dice.below(3) === 0) term += Math.floor(dice.next() * (high - term + 1))
-    return { index: previous + 1 + k, term, time: number(dice), body: anyBody(dice) }
+    if (prng.below(3) === 0) term += Math.floor(prng.next() * (high - term + 1))
+    return { index: previous + 1 + k, term, time: number(prng), body: anyBody(prng) }
   })
 }
 
-function anyAppend(dice: Dice): AppendEntries {
-  const term = number(dice)
-  const prevLogIndex = dice.below(4) === 0 ? 0 : Math.min(number(dice), UINT_MAX - 100)
-  const prevLogTerm = prevLogIndex === 0 ? 0 : Math.floor(dice.next() * (term + 1))
-  const entries = entriesAfter(dice, prevLogIndex, prevLogTerm, term, dice.below(4))
-  const matches = [...new Set(times(dice.below(6), () => anyId(dice)))].map((node) => [node, number(dice)] as const)
-  const where = { from: anyId(dice), to: anyId(dice), term, prevLogIndex, prevLogTerm, entries, leaderCommit: number(dice) }
-  const said = { sentAt: millis(dice), matches, pace: number(dice), quiet: entries.length === 0 && bool(dice) }
-  return { type: 'AppendEntries', ...where, ...said, ...(bool(dice) ? { rests: true } : {}) }
+function anyAppend(prng: Prng): AppendEntries {
+  const term = number(prng)
+  const prevLogIndex = prng.below(4) === 0 ? 0 : Math.min(number(prng), UINT_MAX - 100)
+  const prevLogTerm = prevLogIndex === 0 ? 0 : Math.floor(prng.next() * (term + 1))
+  const entries = entriesAfter(prng, prevLogIndex, prevLogTerm, term, prng.below(4))
+  const matches = [...new Set(times(prng.below(6), () => anyId(prng)))].map((node) => [node, number(prng)] as const)
+  const where = { from: anyId(prng), to: anyId(prng), term, prevLogIndex, prevLogTerm, entries, leaderCommit: number(prng) }
+  const said = { sentAt: millis(prng), matches, pace: number(prng), quiet: entries.length === 0 && bool(prng) }
+  return { type: 'AppendEntries', ...where, ...said, ...(bool(prng) ? { rests: true } : {}) }
 }
 
-function anyReply(dice: Dice): AppendEntriesReply {
-  const prevLogIndex = number(dice)
-  const hint = { prevLogIndex, hintIndex: Math.floor(dice.next() * (prevLogIndex + 1)), hintTerm: number(dice) }
-  const result = bool(dice) ? ({ success: true, matchIndex: number(dice) } as const) : ({ success: false, ...hint } as const)
-  const said = { sentAt: millis(dice), commitIndex: number(dice), result, pace: number(dice), ...(bool(dice) ? { rests: true } : {}) }
-  return { type: 'AppendEntriesReply', from: anyId(dice), to: anyId(dice), term: number(dice), ...said }
+function anyReply(prng: Prng): AppendEntriesReply {
+  const prevLogIndex = number(prng)
+  const hint = { prevLogIndex, hintIndex: Math.floor(prng.next() * (prevLogIndex + 1)), hintTerm: number(prng) }
+  const result = bool(prng) ? ({ success: true, matchIndex: number(prng) } as const) : ({ success: false, ...hint } as const)
+  const said = { sentAt: millis(prng), commitIndex: number(prng), result, pace: number(prng), ...(bool(prng) ? { rests: true } : {}) }
+  return { type: 'AppendEntriesReply', from: anyId(prng), to: anyId(prng), term: number(prng), ...said }
 }
 
-export function anyMessage(dice: Dice): Message {
-  return any<Message>(MESSAGES[dice.pick(MESSAGE_TYPES)], dice)
+export function anyMessage(prng: Prng): Message {
+  return any<Message>(MESSAGES[prng.pick(MESSAGE_TYPES)], prng)
 }
 
-export function anyFrame(dice: Dice): { readonly cluster: string; readonly messages: readonly Message[] } {
-  return { cluster: Buffer.from(dice.bytes(16)).toString('hex'), messages: times(1 + dice.below(3), () => anyMessage(dice)) }
+export function anyFrame(prng: Prng): { readonly cluster: string; readonly messages: readonly Message[] } {
+  return { cluster: Buffer.from(prng.bytes(16)).toString('hex'), messages: times(1 + prng.below(3), () => anyMessage(prng)) }
 }
 
-export function anyHello(dice: Dice): Hello {
-  return { ...any(HELLO, dice), late: bool(dice) }
+export function anyHello(prng: Prng): Hello {
+  return { ...any(HELLO, prng), late: bool(prng) }
 }

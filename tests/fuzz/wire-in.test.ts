@@ -15,7 +15,7 @@ import { decodeMessage, encodeMessage } from '../../shared/wire/messages.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
 import { decodeReport, encodeReport } from '../../shared/wire/report.ts'
 import { CHECKSUM, CLUSTER, EDITING, FAULTS, HELLO, LEND, MESSAGES, REPORT, SEEN, WATCH } from '../wire/samples.ts'
-import { mutate, type Dice } from './prng.ts'
+import { mutate, type Prng } from './prng.ts'
 import { damaged, outcomeOf, type Fuzzed } from './formats.ts'
 import { INPUTS, PATIENCE, rounds } from './rounds.ts'
 
@@ -205,7 +205,7 @@ describe('W1: any bytes end in a value or a typed refusal', () => {
     'fragments',
     () => {
       const good = 'AAECAwQFBgcICQoLDA0ODw'
-      const make = (rolls: Dice): string => {
+      const make = (rolls: Prng): string => {
         const bytes = mutate(Buffer.from(`#${good}/cluster`), Buffer.from(good), rolls)
         return Buffer.from(bytes).toString(rolls.below(2) === 0 ? 'utf8' : 'latin1')
       }

@@ -8,7 +8,7 @@ import { decodeRecord, encodeRecord, RECORDS, type RecordContent } from '../../s
 import { decodeReport, encodeReport, REPORT, type Report } from '../../shared/wire/report.ts'
 import type { Result } from '../../shared/wire/result.ts'
 import { walk } from '../support/cluster-walk.ts'
-import type { Dice } from './prng.ts'
+import type { Prng } from './prng.ts'
 import { INPUTS, PATIENCE, rounds, same } from './rounds.ts'
 import { any, anyFrame, anyHello, anyMessage } from './values.ts'
 
@@ -66,7 +66,7 @@ describe('W1 W2: every message arrives as it was sent', () => {
         arrives(report, decodeReport(encodeReport(report)))
         return report.nodes.length === 0 ? 'empty' : 'of some'
       }
-      expect(rounds(24, INPUTS * 0.15, { make: (dice) => any(REPORT, dice), outcome }).missing(['empty', 'of some'])).toEqual([])
+      expect(rounds(24, INPUTS * 0.15, { make: (prng) => any(REPORT, prng), outcome }).missing(['empty', 'of some'])).toEqual([])
     },
     PATIENCE,
   )
@@ -74,7 +74,7 @@ describe('W1 W2: every message arrives as it was sent', () => {
   test(
     'records of a journal, under their own number only',
     () => {
-      const make = (dice: Dice): RecordContent => any<RecordContent>(dice.pick(Object.values(RECORDS)), dice)
+      const make = (prng: Prng): RecordContent => any<RecordContent>(prng.pick(Object.values(RECORDS)), prng)
       const outcome = (content: RecordContent): string => {
         const bytes = encodeRecord(7, content)
         arrives(content, decodeRecord(7, bytes))
@@ -92,8 +92,8 @@ describe('W1 W2: every message arrives as it was sent', () => {
     () => {
       const said = new Map<string, number>()
       for (let seed = 1; seed <= 20; seed++) {
-        const world = { voters: ['a', 'b', 'c', 'd', 'e'], learners: ['f'], steps: 1_000, changes: true, farewells: true }
-        for (const message of walk(seed, world).network.sent) {
+        const simulation = { voters: ['a', 'b', 'c', 'd', 'e'], learners: ['f'], steps: 1_000, changes: true, farewells: true }
+        for (const message of walk(seed, simulation).network.sent) {
           arrives(message, decodeMessage(encodeMessage(message)))
           said.set(message.type, (said.get(message.type) ?? 0) + 1)
         }

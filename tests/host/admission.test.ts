@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { Gate } from '../../shared/host/admission.ts'
+import { Admission } from '../../shared/host/admission.ts'
 import { Log } from '../../shared/raft/log.ts'
 import { start, NO_READS, NO_REST, type RaftNode } from '../../shared/raft/node.ts'
 import type { Input } from '../../shared/raft/step.ts'
@@ -35,8 +35,8 @@ function leader(term: number, commands: readonly Command[] = []): RaftNode {
   }
 }
 
-const gate = (applied: Record<string, number> = {}, lastApplied = 0, expired: readonly string[] = [], time = Infinity): Gate =>
-  new Gate({
+const gate = (applied: Record<string, number> = {}, lastApplied = 0, expired: readonly string[] = [], time = Infinity): Admission =>
+  new Admission({
     lastSeq: (session) => applied[session] ?? 0,
     isExpired: (session) => expired.includes(session),
     lastApplied,
@@ -132,8 +132,8 @@ test('C16: commands of an expired session are neither appended nor refused: the 
 
 describe('a state machine whose leader completes commands', () => {
   /** The state is a text, and each command has a letter. */
-  const completing = (applied: string): Gate =>
-    new Gate({
+  const completing = (applied: string): Admission =>
+    new Admission({
       lastSeq: () => 0,
       isExpired: () => false,
       lastApplied: applied.length,

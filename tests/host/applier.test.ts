@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { HostedReplica } from '../../shared/host/hosted-replica.ts'
-import { Applying, isSnapshotDue } from '../../shared/host/applier.ts'
+import { Applier, isSnapshotDue } from '../../shared/host/applier.ts'
 import { Proposals } from '../../shared/host/proposals.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import type { Snapshot } from '../../shared/raft/types.ts'
@@ -31,7 +31,7 @@ class Scene {
     Uint8Array.of(0),
     ({ session, seq }, result) => this.told.push(`${session}.${seq} ${result}`),
   )
-  readonly applying: Applying
+  readonly applying: Applier
 
   constructor(snapshotAfter = 1_000) {
     const replica = {
@@ -51,7 +51,7 @@ class Scene {
       snapshot: () => this.state,
       restore: (bytes: Uint8Array) => bytes.length > 0,
     } as unknown as HostedReplica<string> // It has all that is used here.
-    this.applying = new Applying({ replica, proposals: this.proposals, clock: new MemoryClock(), snapshotAfter })
+    this.applying = new Applier({ replica, proposals: this.proposals, clock: new MemoryClock(), snapshotAfter })
   }
 
   apply(count: number): void {
@@ -67,60 +67,60 @@ test('I1: a snapshot is due after more bytes of log than the last one had, and n
 })
 
 test('I1: it is taken of what was applied, once, and counting begins anew', () => {
-  const scene = new Scene()
+  const fixture = new Scene()
   const node = draw('A follower t1 1 |')
-  scene.apply(12)
-  expect(scene.applying.snapshotDue(node)).toBe(null)
-  scene.apply(2)
-  expect(scene.applying.snapshotDue(node)).toEqual({ type: 'snapshot', index: 7, bytes: scene.state })
-  expect(scene.applying.snapshotDue(node)).toBe(null)
-  scene.apply(14)
-  expect(scene.applying.snapshotDue({ ...node, snapshot: { ...SNAPSHOT, bytes: new Uint8Array(9_000) } })).toBe(null)
-  scene.state = null
-  expect(scene.applying.snapshotDue(node), 'of a machine that had to stop').toBe(null)
+  fixture.apply(12)
+  expect(fixture.applying.snapshotDue(node)).toBe(null)
+  fixture.apply(2)
+  expect(fixture.applying.snapshotDue(node)).toEqual({ type: 'snapshot', index: 7, bytes: fixture.state })
+  expect(fixture.applying.snapshotDue(node)).toBe(null)
+  fixture.apply(14)
+  expect(fixture.applying.snapshotDue({ ...node, snapshot: { ...SNAPSHOT, bytes: new Uint8Array(9_000) } })).toBe(null)
+  fixture.state = null
+  expect(fixture.applying.snapshotDue(node), 'of a machine that had to stop').toBe(null)
 })
 
 test('I1: after a snapshot is restored, counting begins anew', () => {
-  const scene = new Scene()
-  scene.apply(12)
-  scene.applying.restore(SNAPSHOT)
-  scene.apply(12)
-  expect(scene.applying.snapshotDue(draw('A follower t1 1 |'))).toBe(null)
+  const fixture = new Scene()
+  fixture.apply(12)
+  fixture.applying.restore(SNAPSHOT)
+  fixture.apply(12)
+  expect(fixture.applying.snapshotDue(draw('A follower t1 1 |'))).toBe(null)
 })
 
 test('C7: results that a snapshot brings go to the waiting clients in order; later commands still wait', async () => {
-  const scene = new Scene()
-  const results = [1, 2, 3].map((byte) => scene.proposals.submit(Uint8Array.of(byte), 0))
-  scene.lastSeq = 2
-  scene.applying.restore(SNAPSHOT)
-  expect(scene.told).toEqual(['s.1 result 1', 's.2 result 2'])
+  const fixture = new Scene()
+  const results = [1, 2, 3].map((byte) => fixture.proposals.submit(Uint8Array.of(byte), 0))
+  fixture.lastSeq = 2
+  fixture.applying.restore(SNAPSHOT)
+  expect(fixture.told).toEqual(['s.1 result 1', 's.2 result 2'])
   expect(await Promise.all(results.slice(0, 2))).toEqual(['result 1', 'result 2'])
-  expect(scene.proposals.pending().map(({ seq }) => seq)).toEqual([3])
-  expect(scene.kept.at(-1)).toBe('s 2')
+  expect(fixture.proposals.pending().map(({ seq }) => seq)).toEqual([3])
+  expect(fixture.kept.at(-1)).toBe('s 2')
 })
 
 test('C5: in a session that was taken over, commands whose results its page knew are settled without a result', () => {
-  const scene = new Scene()
-  scene.proposals.takeOver(
+  const fixture = new Scene()
+  fixture.proposals.takeOver(
     { session: 'old', settled: 0, last: 2, commands: [1, 2].map((seq) => ({ seq, command: Uint8Array.of(seq) })) },
     0,
     0,
   )
-  scene.lastSeq = 2
-  scene.lost = [1]
-  scene.applying.restore(SNAPSHOT)
-  expect(scene.told).toEqual(['old.2 result 2'])
-  expect(scene.proposals.count).toBe(0)
-  expect(scene.kept.at(-1)).toBe('old gone')
+  fixture.lastSeq = 2
+  fixture.lost = [1]
+  fixture.applying.restore(SNAPSHOT)
+  expect(fixture.told).toEqual(['old.2 result 2'])
+  expect(fixture.proposals.count).toBe(0)
+  expect(fixture.kept.at(-1)).toBe('old gone')
 })
 
 test('C16: when a session has expired, its commands are settled, after an entry and after a snapshot alike', () => {
   const submitted = (): Scene => {
-    const scene = new Scene()
-    void scene.proposals.submit(Uint8Array.of(1), 0)
-    scene.isExpired = true
-    expect(scene.told).toEqual([])
-    return scene
+    const fixture = new Scene()
+    void fixture.proposals.submit(Uint8Array.of(1), 0)
+    fixture.isExpired = true
+    expect(fixture.told).toEqual([])
+    return fixture
   }
   const [followed, restored] = [submitted(), submitted()]
   followed.apply(1)
@@ -129,26 +129,26 @@ test('C16: when a session has expired, its commands are settled, after an entry 
 })
 
 test('C16: a result that a snapshot holds is reported before commands without one are settled', () => {
-  const scene = new Scene()
-  for (const byte of [1, 2]) void scene.proposals.submit(Uint8Array.of(byte), 0)
-  scene.lastSeq = 1
-  scene.isExpired = true
-  scene.applying.restore(SNAPSHOT)
-  expect(scene.told).toEqual(['s.1 result 1', 's.2 decided 2'])
+  const fixture = new Scene()
+  for (const byte of [1, 2]) void fixture.proposals.submit(Uint8Array.of(byte), 0)
+  fixture.lastSeq = 1
+  fixture.isExpired = true
+  fixture.applying.restore(SNAPSHOT)
+  expect(fixture.told).toEqual(['s.1 result 1', 's.2 decided 2'])
 })
 
 test('a snapshot that cannot be read stops the host', () => {
-  const scene = new Scene()
-  expect(() => scene.applying.restore({ ...SNAPSHOT, bytes: new Uint8Array(0) })).toThrow('cannot be read')
+  const fixture = new Scene()
+  expect(() => fixture.applying.restore({ ...SNAPSHOT, bytes: new Uint8Array(0) })).toThrow('cannot be read')
 })
 
 test('C7: results that a union brings go to the waiting clients', () => {
-  const scene = new Scene()
-  for (const byte of [1, 2, 3]) void scene.proposals.submit(Uint8Array.of(byte), 0)
-  scene.lastSeq = 2
-  scene.apply(1)
-  expect(scene.told).toEqual([])
-  scene.isUnion = true
-  scene.apply(1)
-  expect([scene.told, scene.proposals.count]).toEqual([['s.1 result 1', 's.2 result 2'], 1])
+  const fixture = new Scene()
+  for (const byte of [1, 2, 3]) void fixture.proposals.submit(Uint8Array.of(byte), 0)
+  fixture.lastSeq = 2
+  fixture.apply(1)
+  expect(fixture.told).toEqual([])
+  fixture.isUnion = true
+  fixture.apply(1)
+  expect([fixture.told, fixture.proposals.count]).toEqual([['s.1 result 1', 's.2 result 2'], 1])
 })

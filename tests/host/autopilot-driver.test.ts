@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { unneeded } from '../../shared/host/hosted-nodes.ts'
-import { Pilot } from '../../shared/host/autopilot-driver.ts'
+import { AutopilotDriver } from '../../shared/host/autopilot-driver.ts'
 import { Routes } from '../../shared/host/routes.ts'
 import { newProgress } from '../../shared/raft/election.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
@@ -24,9 +24,9 @@ function leader(now = NOW, voters = ['A', 'B', 'C']): RaftNode {
   }
 }
 
-function pilotOf(): Pilot {
+function pilotOf(): AutopilotDriver {
   const clock = new MemoryClock()
-  return new Pilot(clock, new Ticks(clock), () => {})
+  return new AutopilotDriver(clock, new Ticks(clock), () => {})
 }
 
 /** The advice after the second start of B has said farewell, if `newest` is the newest known start. */
@@ -80,7 +80,7 @@ test.each([
   [12, false],
 ])('L11 E31: among %i members, a tab whose timers are 100 ms late counts as late: %s', async (members, isLate) => {
   const clock = new MemoryClock()
-  const pilot = new Pilot(clock, new Ticks(clock), () => {})
+  const pilot = new AutopilotDriver(clock, new Ticks(clock), () => {})
   const node = draw('A follower t2  1 2 |', Array.from('ABCDEFGHIJKL').slice(0, members))
   pilot.advise(node, () => [], { level: 1 }, 0)
   for (let k = 0; k < 12; k++) {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { CopiedProfiles } from '../../shared/host/clone-detector.ts'
+import { CloneDetector } from '../../shared/host/clone-detector.ts'
 import { Routes } from '../../shared/host/routes.ts'
 import type { Transport } from '../../shared/host/ports.ts'
 import type { Hello } from '../../shared/wire/hello.ts'
@@ -18,16 +18,16 @@ const helloOf = (tab: string, ...hosted: readonly (readonly [node: string, incar
   hosted: hosted.map(([node, incarnation]) => ({ node, incarnation, nonce: `${node}-${incarnation}` })),
 })
 
-function scene(): { routes: Routes; clock: MemoryClock; suspects: CopiedProfiles; refused: string[] } {
+function fixture(): { routes: Routes; clock: MemoryClock; suspects: CloneDetector; refused: string[] } {
   const refused: string[] = []
   const transport = { refuse: (tab: string) => void refused.push(tab) } as unknown as Transport
   const [routes, clock] = [new Routes(), new MemoryClock()]
-  return { routes, clock, suspects: new CopiedProfiles(routes, { clock, transport }), refused }
+  return { routes, clock, suspects: new CloneDetector(routes, { clock, transport }), refused }
 }
 
 describe('a tab that says it hosts an older start of a node', () => {
   test('is not refused for a hello that was on its way while the node moved (simulator, seeds 1463 and 1624)', async () => {
-    const { routes, clock, suspects, refused } = scene()
+    const { routes, clock, suspects, refused } = fixture()
     routes.own({ node: 'n', incarnation: 3, nonce: 'n-3' })
     expect(routes.hello('old', helloOf('old', ['m', 2], ['n', 2]), 0)).toEqual(['n'])
     suspects.look()
@@ -40,7 +40,7 @@ describe('a tab that says it hosts an older start of a node', () => {
   })
 
   test('is refused when it goes on saying so', async () => {
-    const { routes, clock, suspects, refused } = scene()
+    const { routes, clock, suspects, refused } = fixture()
     routes.own({ node: 'n', incarnation: 3, nonce: 'n-3' })
     routes.hello('copy', helloOf('copy', ['n', 2]), 0)
     suspects.look()
@@ -49,7 +49,7 @@ describe('a tab that says it hosts an older start of a node', () => {
     expect(routes.peer('copy')).toBeNull()
   })
   test('is refused once, however often others speak meanwhile', async () => {
-    const { routes, clock, suspects, refused } = scene()
+    const { routes, clock, suspects, refused } = fixture()
     routes.own({ node: 'n', incarnation: 3, nonce: 'n-3' })
     routes.hello('copy', helloOf('copy', ['n', 2]), 0)
     suspects.look()

@@ -99,7 +99,7 @@ export class Scene {
       { ...who, settings: SETTINGS, clock: this.clock, transport, replica, proposals, snapshotAfter: 1 },
       {
         changed: () => {},
-        foundCluster: () => {},
+        clusterDiscovered: () => {},
         removed: () => {},
         stopped: (node, { why }) => this.stopped.push(`${node}: ${why}`),
         transition: (transition) => this.transitions.push(transition),

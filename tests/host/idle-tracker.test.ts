@@ -1,7 +1,7 @@
 /** Whether anybody uses a tab: what it says to the others, and what it makes of their words. */
 import { expect, test } from 'vitest'
 import type { Hello } from '../../shared/wire/hello.ts'
-import { Resting } from '../../shared/host/idle-tracker.ts'
+import { IdleTracker } from '../../shared/host/idle-tracker.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
 import { Routes } from '../../shared/host/routes.ts'
 import { Ticks } from '../../shared/host/ticker.ts'
@@ -18,20 +18,20 @@ class Tab {
   readonly routes = new Routes()
   readonly did: string[] = []
   node: RaftNode
-  readonly resting: Resting
+  readonly resting: IdleTracker
 
   constructor(node: string) {
     this.node = draw(node, ['A', 'B', 'C'])
     const hosted = (): readonly RaftNode[] => [this.node]
     const transport = { rest: (tabs: readonly string[]) => this.did.push(`rests with ${tabs.join()}`) }
-    this.resting = new Resting(
+    this.resting = new IdleTracker(
       {
         get hosted() {
           return hosted()
         },
         routes: this.routes,
         options: { clock: this.clock, transport: transport as never, restAfter: AFTER },
-        sayAgain: () => void this.did.push(`says ${this.resting.activity}`),
+        resendHello: () => void this.did.push(`says ${this.resting.activity}`),
       },
       () => this.did.push('rouses'),
     )

@@ -1,7 +1,7 @@
 /** What a runner does while saves are slow, fail or collide, and which messages it sends in the meantime. */
 import { describe, expect, test } from 'vitest'
 import type { Journal, Result, SaveError } from '../../shared/host/ports.ts'
-import { Runner } from '../../shared/host/node-runner.ts'
+import { NodeRunner } from '../../shared/host/node-runner.ts'
 import type { Stopped } from '../../shared/host/node-runner.ts'
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Entry } from '../../shared/raft/types.ts'
@@ -35,7 +35,7 @@ class Scene {
   readonly restored: number[] = []
   readonly stopped: Stopped[] = []
   readonly waits: ('full' | 'lost' | null)[] = []
-  readonly runner: Runner
+  readonly runner: NodeRunner
 
   constructor(apply: () => boolean = () => false) {
     const journal: Journal = {
@@ -53,7 +53,7 @@ class Scene {
       },
       close: () => {},
     }
-    this.runner = new Runner(voter(), journal, SETTINGS, this.clock, {
+    this.runner = new NodeRunner(voter(), journal, SETTINGS, this.clock, {
       admit: (_, inputs) => inputs,
       send: (messages) => this.sent.push(...messages.map(({ type, term, to }) => `${type} t${term} to ${to}`)),
       restore: ({ index }) => this.restored.push(index),
@@ -111,178 +111,178 @@ const appends = (index: number, leaderCommit: number): Message => {
 
 describe('J2: a save', () => {
   test('is done when its journal says so: until then nothing that waits for it is said, and nothing counts as durable', async () => {
-    const scene = new Scene()
-    await scene.hear(asks('n2', 2))
-    await scene.pass(5_000)
-    expect(scene.written).toEqual(['2 save'])
-    expect(scene.sent).toEqual([])
-    expect(scene.runner.node.saves.durable).toMatchObject({ term: 1 })
-    await scene.end(OK)
-    expect(scene.sent).toEqual(['RequestVoteReply t2 to n2'])
-    expect(scene.runner.node.saves.durable).toMatchObject({ term: 2, votedFor: 'n2' })
+    const fixture = new Scene()
+    await fixture.hear(asks('n2', 2))
+    await fixture.pass(5_000)
+    expect(fixture.written).toEqual(['2 save'])
+    expect(fixture.sent).toEqual([])
+    expect(fixture.runner.node.saves.durable).toMatchObject({ term: 1 })
+    await fixture.end(OK)
+    expect(fixture.sent).toEqual(['RequestVoteReply t2 to n2'])
+    expect(fixture.runner.node.saves.durable).toMatchObject({ term: 2, votedFor: 'n2' })
   })
 
   test('that fails is tried once more under its own number', async () => {
-    const scene = new Scene()
-    await scene.hear(asks('n2', 2))
-    await scene.end(ABORTED)
-    expect(scene.written).toEqual(['2 save', '2 save'])
-    expect(scene.sent).toEqual([])
-    await scene.end(OK)
-    expect(scene.sent).toEqual(['RequestVoteReply t2 to n2'])
-    expect(scene.stopped).toEqual([])
+    const fixture = new Scene()
+    await fixture.hear(asks('n2', 2))
+    await fixture.end(ABORTED)
+    expect(fixture.written).toEqual(['2 save', '2 save'])
+    expect(fixture.sent).toEqual([])
+    await fixture.end(OK)
+    expect(fixture.sent).toEqual(['RequestVoteReply t2 to n2'])
+    expect(fixture.stopped).toEqual([])
   })
 
   test('that fails twice stops its node, and what waited for it is never said', async () => {
-    const scene = new Scene()
-    await scene.hear(asks('n2', 2))
-    await scene.end(ABORTED)
-    await scene.end(ABORTED)
-    expect(scene.stopped).toEqual([{ why: 'storage', error: ABORTED.error }])
-    await scene.pass(1_000_000)
-    expect(scene.written.length).toBe(2)
-    expect(scene.sent).toEqual([])
+    const fixture = new Scene()
+    await fixture.hear(asks('n2', 2))
+    await fixture.end(ABORTED)
+    await fixture.end(ABORTED)
+    expect(fixture.stopped).toEqual([{ why: 'storage', error: ABORTED.error }])
+    await fixture.pass(1_000_000)
+    expect(fixture.written.length).toBe(2)
+    expect(fixture.sent).toEqual([])
   })
 
   test.each(['full', 'lost'] as const)('J8: for which the browser is %s waits, and later changes follow in order', async (type) => {
-    const scene = new Scene()
-    await scene.hear(asks('n2', 2))
+    const fixture = new Scene()
+    await fixture.hear(asks('n2', 2))
     for (let k = 0; k < 3; k++) {
-      await scene.end({ ok: false, error: { type } })
-      expect(scene.waits).toEqual(Array(k + 1).fill(type))
-      await scene.hear(appends(2 + k, 1))
-      await scene.pass(1_500)
+      await fixture.end({ ok: false, error: { type } })
+      expect(fixture.waits).toEqual(Array(k + 1).fill(type))
+      await fixture.hear(appends(2 + k, 1))
+      await fixture.pass(1_500)
     }
-    expect(scene.written).toEqual(['2 save', '2 save', '2 save', '2 save'])
-    expect(scene.sent).toEqual([])
-    await scene.end(OK)
-    expect(scene.waits.at(-1)).toBe(null)
-    expect(scene.written.at(-1)).toBe('3 save')
-    await scene.end(OK)
-    expect(scene.sent[0]).toBe('RequestVoteReply t2 to n2')
-    expect(scene.stopped).toEqual([])
-    expect(scene.runner.node.saves.durable.lastIndex).toBe(4)
+    expect(fixture.written).toEqual(['2 save', '2 save', '2 save', '2 save'])
+    expect(fixture.sent).toEqual([])
+    await fixture.end(OK)
+    expect(fixture.waits.at(-1)).toBe(null)
+    expect(fixture.written.at(-1)).toBe('3 save')
+    await fixture.end(OK)
+    expect(fixture.sent[0]).toBe('RequestVoteReply t2 to n2')
+    expect(fixture.stopped).toEqual([])
+    expect(fixture.runner.node.saves.durable.lastIndex).toBe(4)
   })
 
   test('J1: whose number is taken stops its node at once: somebody else runs it', async () => {
-    const scene = new Scene()
-    await scene.hear(asks('n2', 2))
-    await scene.end(COLLISION)
-    expect(scene.written.length).toBe(1)
-    expect(scene.stopped).toEqual([{ why: 'storage', error: COLLISION.error }])
-    expect(scene.sent).toEqual([])
+    const fixture = new Scene()
+    await fixture.hear(asks('n2', 2))
+    await fixture.end(COLLISION)
+    expect(fixture.written.length).toBe(1)
+    expect(fixture.stopped).toEqual([{ why: 'storage', error: COLLISION.error }])
+    expect(fixture.sent).toEqual([])
   })
 
   test('S3: sends the messages that waited for it, and none that wait for the next', async () => {
-    const scene = new Scene()
-    await scene.hear(asks('n2', 2))
-    await scene.hear(appends(2, 1))
-    expect(scene.written.length, 'one is under way').toBe(1)
-    await scene.end(OK)
-    expect(scene.sent).toEqual(['RequestVoteReply t2 to n2'])
-    expect(scene.written).toEqual(['2 save', '3 save'])
-    await scene.end(OK)
-    expect(scene.sent).toEqual(['RequestVoteReply t2 to n2', 'AppendEntriesReply t2 to n2'])
+    const fixture = new Scene()
+    await fixture.hear(asks('n2', 2))
+    await fixture.hear(appends(2, 1))
+    expect(fixture.written.length, 'one is under way').toBe(1)
+    await fixture.end(OK)
+    expect(fixture.sent).toEqual(['RequestVoteReply t2 to n2'])
+    expect(fixture.written).toEqual(['2 save', '3 save'])
+    await fixture.end(OK)
+    expect(fixture.sent).toEqual(['RequestVoteReply t2 to n2', 'AppendEntriesReply t2 to n2'])
   })
 
   test('S3: lets nothing go whose term is over by then', async () => {
-    const scene = new Scene()
-    await scene.hear(asks('n2', 2))
-    await scene.hear(asks('n3', 3))
-    await scene.end(OK)
-    expect(scene.sent).toEqual([])
-    await scene.end(OK)
-    expect(scene.sent).toEqual(['RequestVoteReply t3 to n3'])
+    const fixture = new Scene()
+    await fixture.hear(asks('n2', 2))
+    await fixture.hear(asks('n3', 3))
+    await fixture.end(OK)
+    expect(fixture.sent).toEqual([])
+    await fixture.end(OK)
+    expect(fixture.sent).toEqual(['RequestVoteReply t3 to n3'])
   })
 })
 
 describe('S11: a commit hint', () => {
   test('is not written beside a save, whose number comes first', async () => {
-    const scene = new Scene()
-    await scene.hear(appends(2, 1))
-    await scene.end(OK)
-    await scene.hear(appends(3, 2))
-    await scene.hear({ ...appends(3, 3), entries: [], prevLogIndex: 3 } as Message)
-    expect(scene.runner.node.commitIndex).toBe(3)
-    await scene.pass(5_000)
-    expect(scene.written).toEqual(['2 save', '3 save'])
+    const fixture = new Scene()
+    await fixture.hear(appends(2, 1))
+    await fixture.end(OK)
+    await fixture.hear(appends(3, 2))
+    await fixture.hear({ ...appends(3, 3), entries: [], prevLogIndex: 3 } as Message)
+    expect(fixture.runner.node.commitIndex).toBe(3)
+    await fixture.pass(5_000)
+    expect(fixture.written).toEqual(['2 save', '3 save'])
   })
 
   test('is written at once when the tab closes, so that a reload shows as agreed what was agreed', async () => {
-    const scene = new Scene()
-    await scene.hear(appends(2, 1))
-    await scene.end(OK)
-    await scene.hear({ ...appends(3, 2), entries: [] } as Message)
-    scene.runner.stop({ why: 'left' })
-    expect(scene.written).toEqual(['2 save', '3 hint'])
+    const fixture = new Scene()
+    await fixture.hear(appends(2, 1))
+    await fixture.end(OK)
+    await fixture.hear({ ...appends(3, 2), entries: [] } as Message)
+    fixture.runner.stop({ why: 'left' })
+    expect(fixture.written).toEqual(['2 save', '3 hint'])
   })
 
   test('is written soon after a commit that follows a pause, and then once a second at most', async () => {
-    const scene = new Scene()
-    const commit = (index: number): Promise<void> => scene.hear({ ...appends(index + 1, index), entries: [] } as Message)
-    await scene.hear(appends(2, 1))
-    await scene.end(OK)
+    const fixture = new Scene()
+    const commit = (index: number): Promise<void> => fixture.hear({ ...appends(index + 1, index), entries: [] } as Message)
+    await fixture.hear(appends(2, 1))
+    await fixture.end(OK)
     await commit(2)
-    await scene.pass(100)
-    expect(scene.written).toEqual(['2 save', '3 hint'])
-    await scene.end(OK)
+    await fixture.pass(100)
+    expect(fixture.written).toEqual(['2 save', '3 hint'])
+    await fixture.end(OK)
     for (let index = 3; index < 10; index++) {
-      await scene.hear(appends(index, index - 1))
-      await scene.end(OK)
+      await fixture.hear(appends(index, index - 1))
+      await fixture.end(OK)
       await commit(index)
-      await scene.pass(100)
+      await fixture.pass(100)
     }
-    expect(scene.written.filter((what) => what.endsWith('hint'))).toEqual(['3 hint'])
-    await scene.pass(500)
-    expect(scene.written.at(-1)).toBe('11 hint')
+    expect(fixture.written.filter((what) => what.endsWith('hint'))).toEqual(['3 hint'])
+    await fixture.pass(500)
+    expect(fixture.written.at(-1)).toBe('11 hint')
   })
 
   test('is written after the save that was under way when the commit index moved', async () => {
-    const scene = new Scene()
-    await scene.hear(appends(2, 1))
-    await scene.hear({ ...appends(3, 2), entries: [] } as Message)
-    await scene.pass(5_000)
-    expect(scene.runner.node.commitIndex).toBe(2)
-    expect(scene.written).toEqual(['2 save'])
-    await scene.end(OK)
-    await scene.pass(100)
-    expect(scene.written).toEqual(['2 save', '3 hint'])
+    const fixture = new Scene()
+    await fixture.hear(appends(2, 1))
+    await fixture.hear({ ...appends(3, 2), entries: [] } as Message)
+    await fixture.pass(5_000)
+    expect(fixture.runner.node.commitIndex).toBe(2)
+    expect(fixture.written).toEqual(['2 save'])
+    await fixture.end(OK)
+    await fixture.pass(100)
+    expect(fixture.written).toEqual(['2 save', '3 hint'])
   })
 
   test('is written alone, and one whose number is taken stops its node', async () => {
-    const scene = new Scene()
-    await scene.hear(appends(2, 1))
-    await scene.end(OK)
-    await scene.hear({ ...appends(3, 2), entries: [] } as Message)
-    await scene.pass(1_500)
-    expect(scene.written).toEqual(['2 save', '3 hint'])
-    await scene.end(COLLISION)
-    expect(scene.stopped).toEqual([{ why: 'storage', error: COLLISION.error }])
+    const fixture = new Scene()
+    await fixture.hear(appends(2, 1))
+    await fixture.end(OK)
+    await fixture.hear({ ...appends(3, 2), entries: [] } as Message)
+    await fixture.pass(1_500)
+    expect(fixture.written).toEqual(['2 save', '3 hint'])
+    await fixture.end(COLLISION)
+    expect(fixture.stopped).toEqual([{ why: 'storage', error: COLLISION.error }])
   })
 })
 
 describe('a node that stopped', () => {
   test('because a rule broke says why, and steps no more', async () => {
-    const scene = new Scene(() => {
+    const fixture = new Scene(() => {
       throw new Error('broken on purpose')
     })
-    await scene.pass(0)
-    expect(scene.stopped).toMatchObject([{ why: 'broken' }])
-    const { node } = scene.runner
-    await scene.hear(asks('n2', 2))
-    expect(scene.runner.node).toBe(node)
+    await fixture.pass(0)
+    expect(fixture.stopped).toMatchObject([{ why: 'broken' }])
+    const { node } = fixture.runner
+    await fixture.hear(asks('n2', 2))
+    expect(fixture.runner.node).toBe(node)
   })
 
   test('K5: because its tab left hears nothing, saves nothing and lets nothing go', async () => {
-    const scene = new Scene()
-    await scene.hear(asks('n2', 2))
-    const { node } = scene.runner
-    scene.runner.stop({ why: 'left' })
-    await scene.end(OK)
-    await scene.hear(asks('n3', 3))
-    await scene.pass(1_000_000)
-    expect(scene.runner.node).toBe(node)
-    expect(scene.sent).toEqual([])
-    expect(scene.written.length).toBe(1)
+    const fixture = new Scene()
+    await fixture.hear(asks('n2', 2))
+    const { node } = fixture.runner
+    fixture.runner.stop({ why: 'left' })
+    await fixture.end(OK)
+    await fixture.hear(asks('n3', 3))
+    await fixture.pass(1_000_000)
+    expect(fixture.runner.node).toBe(node)
+    expect(fixture.sent).toEqual([])
+    expect(fixture.written.length).toBe(1)
   })
 })

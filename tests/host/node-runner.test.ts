@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Journal, Result, SaveError } from '../../shared/host/ports.ts'
-import { Runner } from '../../shared/host/node-runner.ts'
+import { NodeRunner } from '../../shared/host/node-runner.ts'
 import type { RunnerEvents, Stopped } from '../../shared/host/node-runner.ts'
 import type { Command, Entry } from '../../shared/raft/types.ts'
 import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
@@ -60,7 +60,7 @@ async function pass(clock: MemoryClock, ms: number): Promise<void> {
 interface Running {
   readonly clock: MemoryClock
   readonly journal: SlowJournal
-  readonly runner: Runner
+  readonly runner: NodeRunner
   readonly stopped: Stopped[]
 }
 
@@ -69,7 +69,7 @@ async function leading(events: Partial<RunnerEvents> = {}): Promise<Running> {
   const clock = new MemoryClock()
   const journal = new SlowJournal()
   const stopped: Stopped[] = []
-  const runner = new Runner(founder(), journal, ROOMY, clock, {
+  const runner = new NodeRunner(founder(), journal, ROOMY, clock, {
     admit: (_, inputs) => inputs,
     send: () => {},
     restore: () => {},

@@ -14,39 +14,39 @@ const FOR_DISPLAY = { min: 1, max: 6 }
 
 /** A tab whose node was never admitted, and others whose knowledge the test sets. */
 class Borrower {
-  readonly scene = new Scene()
+  readonly fixture = new Scene()
 
   constructor() {
-    this.scene.replica.restore = () => true
-    this.scene.host.add(newcomer('n1'), JOURNAL)
+    this.fixture.replica.restore = () => true
+    this.fixture.host.add(newcomer('n1'), JOURNAL)
   }
 
   static async waiting(): Promise<Borrower> {
     const borrower = new Borrower()
     borrower.asks()
-    await borrower.scene.pass(1_000)
+    await borrower.fixture.pass(1_000)
     return borrower
   }
 
   meets(tab: string, commitIndex: number, protocol: Readonly<Record<'min' | 'max', number>> = PROTOCOL): this {
-    this.scene.say(tab, { cluster: CLUSTER, hosted: [first(`node-${tab}`)], protocol })
+    this.fixture.say(tab, { cluster: CLUSTER, hosted: [first(`node-${tab}`)], protocol })
     return this.hears(tab, commitIndex)
   }
 
   hears(tab: string, commitIndex: number): this {
     const nodes = [{ node: `node-${tab}`, role: 'follower' as const, term: 1, leader: null, logLength: commitIndex, commitIndex }]
-    this.scene.listener.message(tab, encodeReport({ cluster: CLUSTER, nodes }))
+    this.fixture.listener.message(tab, encodeReport({ cluster: CLUSTER, nodes }))
     return this
   }
 
   asks() {
-    const before = this.scene.sent.length
-    this.scene.host.borrowing.look()
+    const before = this.fixture.sent.length
+    this.fixture.host.borrowing.look()
     return this.asked(before)
   }
 
   asked(since: number) {
-    return this.scene.sent.slice(since).flatMap((frame) => {
+    return this.fixture.sent.slice(since).flatMap((frame) => {
       const read = decodeBorrow(frame)
       return read.ok ? [{ index: read.value.index, offset: read.value.offset, isForDisplay: read.value.isForDisplay }] : []
     })
@@ -54,18 +54,18 @@ class Borrower {
 
   async isLent(tab: string, index: number, state: Uint8Array, more: Partial<Lend> = {}): Promise<void> {
     const lend = { cluster: CLUSTER, index, size: state.length, hash: hashOf(state), offset: 0, bytes: state, voters: [], covered: COVERED }
-    this.scene.listener.message(tab, encodeLend({ ...lend, ...more }))
-    await this.scene.pass(0)
+    this.fixture.listener.message(tab, encodeLend({ ...lend, ...more }))
+    await this.fixture.pass(0)
   }
 
   /** What the node has, as the core sees it. */
   get has() {
-    const { log, commitIndex, currentTerm, snapshot } = this.scene.host.main!
+    const { log, commitIndex, currentTerm, snapshot } = this.fixture.host.main!
     return { last: log.lastIndex, commitIndex, currentTerm, bytes: snapshot?.bytes ?? null }
   }
 
   get counts() {
-    return this.scene.host.traffic.counts
+    return this.fixture.host.traffic.counts
   }
 }
 
@@ -74,14 +74,14 @@ const NEWEST = { index: 0, offset: 0, isForDisplay: false }
 test('the tab with the newest state is asked once nobody has led for a second, and again once there is a newer one', async () => {
   const borrower = new Borrower().meets('old', 4).meets('new', 9)
   expect(borrower.asks()).toEqual([])
-  await borrower.scene.pass(1_000)
+  await borrower.fixture.pass(1_000)
   expect(borrower.asks()).toEqual([NEWEST])
   await borrower.isLent('old', 4, STATE)
   expect(borrower.has).toMatchObject({ last: 0, bytes: null })
   await borrower.isLent('new', 9, STATE)
   expect(borrower.has).toEqual({ last: 9, commitIndex: 9, currentTerm: 3, bytes: STATE })
 
-  await borrower.scene.pass(1_000)
+  await borrower.fixture.pass(1_000)
   expect(borrower.asks()).toEqual([])
   borrower.hears('old', 12)
   expect(borrower.asks()).toEqual([NEWEST])
@@ -93,7 +93,7 @@ test('an older state never replaces a newer one', async () => {
   const borrower = (await Borrower.waiting()).meets('b', 9)
   borrower.asks()
   await borrower.isLent('b', 9, STATE)
-  await borrower.scene.pass(1_000)
+  await borrower.fixture.pass(1_000)
   borrower.hears('b', 12).asks()
   await borrower.isLent('b', 5, STATE)
   expect(borrower.has).toMatchObject({ last: 9, commitIndex: 9 })
@@ -115,7 +115,7 @@ test('a large state comes piece after piece, one under way at a time', async () 
   const borrower = (await Borrower.waiting()).meets('b', 5)
   const state = new Uint8Array(LIMITS.chunkBytes + 10).fill(7)
   borrower.asks()
-  const before = borrower.scene.sent.length
+  const before = borrower.fixture.sent.length
   await borrower.isLent('b', 5, state, { bytes: state.subarray(0, LIMITS.chunkBytes) })
   expect(borrower.asked(before)).toEqual([{ index: 5, offset: LIMITS.chunkBytes, isForDisplay: false }])
   await borrower.isLent('b', 5, state, { offset: LIMITS.chunkBytes, bytes: state.subarray(LIMITS.chunkBytes) })
@@ -140,10 +140,10 @@ test.each([
 test('bytes that are no frame, and silence, end the same way', async () => {
   const borrower = (await Borrower.waiting()).meets('odd', 8).meets('silent', 7).meets('good', 4)
   borrower.asks()
-  borrower.scene.listener.message('odd', Uint8Array.of(3, 0xc1))
+  borrower.fixture.listener.message('odd', Uint8Array.of(3, 0xc1))
   borrower.asks()
   expect(borrower.asks()).toEqual([])
-  await borrower.scene.pass(2_000)
+  await borrower.fixture.pass(2_000)
   expect(borrower.asks()).toHaveLength(1)
   await borrower.isLent('good', 4, STATE)
   expect(borrower.has).toMatchObject({ last: 4 })
@@ -154,13 +154,13 @@ test('a tab of protocol 6 is asked only while no other has the list, and what it
   const borrower = (await Borrower.waiting()).meets('released', 9, FOR_DISPLAY)
   expect(borrower.asks()).toEqual([{ ...NEWEST, isForDisplay: true }])
   await borrower.isLent('released', 9, STATE, { covered: null })
-  expect(borrower.scene.host.borrowing.lent).toEqual({ index: 9, from: 'released', bytes: STATE })
+  expect(borrower.fixture.host.borrowing.lent).toEqual({ index: 9, from: 'released', bytes: STATE })
   expect(borrower.has).toMatchObject({ last: 0, bytes: null })
-  await borrower.scene.pass(1_000)
+  await borrower.fixture.pass(1_000)
   borrower.hears('released', 12).meets('today', 4)
   expect(borrower.asks()).toEqual([NEWEST])
   await borrower.isLent('today', 4, STATE)
   expect(borrower.has).toMatchObject({ last: 4 })
-  await borrower.scene.pass(1_000)
+  await borrower.fixture.pass(1_000)
   expect(borrower.asks()).toEqual([])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Punctuality } from '../../shared/host/timer-lag.ts'
+import { TimerLag } from '../../shared/host/timer-lag.ts'
 import { Ticks } from '../../shared/host/ticker.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
@@ -7,7 +7,7 @@ import { MemoryClock } from '../support/memory-clock.ts'
 async function looked(...late: readonly number[]): Promise<{ readonly seen: readonly boolean[]; readonly told: number }> {
   const clock = new MemoryClock()
   let told = 0
-  const punctuality = new Punctuality(clock, new Ticks(clock), () => void told++)
+  const punctuality = new TimerLag(clock, new Ticks(clock), () => void told++)
   const seen: boolean[] = []
   for (const ms of late) {
     clock.jump(250 + ms)
@@ -43,7 +43,7 @@ test('L12: once late it stays so for thirty seconds, and tells each change once'
 test('L11 K8: timers that are late while the cluster rests do not count', async () => {
   const clock = new MemoryClock()
   const ticks = new Ticks(clock)
-  const punctuality = new Punctuality(clock, ticks, () => {})
+  const punctuality = new TimerLag(clock, ticks, () => {})
   ticks.rest(true)
   for (let k = 0; k < 20; k++) {
     clock.jump(5_000 + 400)

@@ -10,12 +10,12 @@ import { MemoryClock } from '../support/memory-clock.ts'
 function tabWith(voters: readonly string[], keepStatus: KeepStatus, remembered: RememberedStop | null = null) {
   const clock = new MemoryClock()
   const host = { main: draw('A follower t2  1 2 |', voters), routes: { tabOf: () => null } }
-  const life = {
+  const client = {
     host: host as unknown as Host,
-    canGoOn: true,
+    canForceNewCluster: true,
     forced: 0,
-    async goOn() {
-      life.forced++
+    async forceNewCluster() {
+      client.forced++
       host.main = draw('A leader t2  1 2 |', ['A'])
       return true
     },
@@ -31,43 +31,43 @@ function tabWith(voters: readonly string[], keepStatus: KeepStatus, remembered: 
     },
   }
   const stop = { value: remembered }
-  const requests = new KeepRequests({ clock, life, server, secret: 'secret', stop })
+  const requests = new KeepRequests({ clock, client, server, secret: 'secret', stop })
   requests.update()
-  return { clock, life, server, stop, requests }
+  return { clock, client, server, stop, requests }
 }
 
 const KEPT = { keeps: true, decidedAt: 100 }
 
 test('K12: after Stop, a tab goes on once if the keeper left with the only vote, and remembers the Stop', async () => {
-  const { clock, life, stop, requests } = tabWith(['K'], KEPT)
+  const { clock, client, stop, requests } = tabWith(['K'], KEPT)
   await requests.stop(['K'])
   await clock.pass(60_000)
-  expect([life.forced, stop.value]).toEqual([1, { at: 900, nodes: [] }])
+  expect([client.forced, stop.value]).toEqual([1, { at: 900, nodes: [] }])
 })
 
 test('K12: after Stop, a tab waits for a missing device with which it could elect a leader', async () => {
-  const { clock, life, requests } = tabWith(['A', 'B', 'K'], KEPT)
+  const { clock, client, requests } = tabWith(['A', 'B', 'K'], KEPT)
   await requests.stop(['K'])
   await clock.pass(60_000)
-  expect(life.forced).toBe(0)
+  expect(client.forced).toBe(0)
 })
 
 test('K12: a Stop that the server refused is not remembered, and the tab does not go on', async () => {
-  const { clock, life, server, stop, requests } = tabWith(['K'], KEPT)
+  const { clock, client, server, stop, requests } = tabWith(['K'], KEPT)
   server.refusal = 'not-stored'
   await requests.stop(['K'])
   await clock.pass(60_000)
-  expect([life.forced, stop.value]).toEqual([0, null])
+  expect([client.forced, stop.value]).toEqual([0, null])
 })
 
 test('K12: at the next visit, the browser that pressed Stop goes on only once the server has said that it keeps nothing', async () => {
-  const { clock, life, server, requests } = tabWith(['K'], {}, { at: 101, nodes: ['K'] })
+  const { clock, client, server, requests } = tabWith(['K'], {}, { at: 101, nodes: ['K'] })
   await clock.pass(60_000)
-  expect(life.forced).toBe(0)
+  expect(client.forced).toBe(0)
   server.keepStatus = { keeps: false, decidedAt: 900 }
   requests.update()
   await clock.pass(60_000)
-  expect(life.forced).toBe(1)
+  expect(client.forced).toBe(1)
 })
 
 test('K12: a remembered Stop is repeated against an earlier Keep, dropped after a later one, and not sent to an older server', () => {
@@ -83,8 +83,8 @@ test.each([
   ['waits for a missing device', ['A', 'B'], false, 0],
   ['waits if the server had the list all along', ['K'], true, 0],
 ])('K12: after Keep, a tab %s', async (_, voters, keeps, forced) => {
-  const { clock, life, requests } = tabWith(voters, { keeps })
+  const { clock, client, requests } = tabWith(voters, { keeps })
   await requests.keep(['K'])
   await clock.pass(60_000)
-  expect(life.forced).toBe(forced)
+  expect(client.forced).toBe(forced)
 })

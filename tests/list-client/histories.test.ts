@@ -1,6 +1,6 @@
 import fc from '../support/fast-check.ts'
 import { expect, test, vi } from 'vitest'
-import { histories, World } from './histories.ts'
+import { histories, Simulation } from './histories.ts'
 import type { Step } from './histories.ts'
 
 /** Small, so that short histories reach the limits. */
@@ -14,7 +14,7 @@ test.each([4, 5])(
   (level) => {
     fc.assert(
       fc.property(histories, (history) => {
-        expect(new World(level).run(history)).toEqual([])
+        expect(new Simulation(level).run(history)).toEqual([])
       }),
       { seed: 19, numRuns: 2_000 },
     )
@@ -24,5 +24,5 @@ test.each([4, 5])(
 test('G9: a conflict that a guest left to others is still found after the next guest', () => {
   const step = (what: Step['what'], where = 0, other = 0): Step => ({ what, where, item: 0, other })
   const history = [step('add'), step('part'), step('edit'), step('guest', 1), step('add'), step('add'), step('guest', 1)]
-  expect(new World(4).run(history)).toEqual([])
+  expect(new Simulation(4).run(history)).toEqual([])
 })

@@ -1,7 +1,7 @@
 /** Histories of a list that goes on in several clusters, which meet again. Each is a row of choices, so that a failing one can be made small. */
 import fc from '../support/fast-check.ts'
 import { unionOf } from '../../shared/list-client/union-plan.ts'
-import type { Unseen } from '../../shared/list-client/diff.ts'
+import type { ListDiff } from '../../shared/list-client/diff.ts'
 import { LEVELS } from '../../shared/limits.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, CommandId, ItemId } from '../../shared/list/commands.ts'
@@ -41,10 +41,10 @@ interface Change {
   readonly after: ReadonlySet<CommandId>
 }
 
-export class World {
+export class Simulation {
   readonly #clusters: Cluster[]
   readonly #changes: Change[] = []
-  readonly #listed: Unseen['conflicts'][number][] = []
+  readonly #listed: ListDiff['conflicts'][number][] = []
   #unions = 0
 
   constructor(level: number = LEVELS.max) {

@@ -30,34 +30,34 @@ class Scene {
 }
 
 test('C3 C7: a command is applied once and told once, answered as often as it comes, and other entries say nothing', () => {
-  const scene = new Scene()
+  const fixture = new Scene()
   const answer = { session: 's', seq: 1, result: { ok: true, id: 's.1', revision: 1, overwrote: false } }
-  const answers = scene.apply(level(LEVELS.min), command(1, milk), command(1, milk), { type: 'noop' })
+  const answers = fixture.apply(level(LEVELS.min), command(1, milk), command(1, milk), { type: 'noop' })
   expect(answers).toMatchObject([null, answer, answer, null])
-  expect(scene.told).toMatchObject([{ session: 's', seq: 1, index: 2, command: { type: 'add', text: 'milk' }, result: answer.result }])
-  expect(scene.texts).toEqual(['milk'])
+  expect(fixture.told).toMatchObject([{ session: 's', seq: 1, index: 2, command: { type: 'add', text: 'milk' }, result: answer.result }])
+  expect(fixture.texts).toEqual(['milk'])
 })
 
 test('C21: a command that the level in force does not know loses what is new in it, if it has an older form', () => {
-  const scene = new Scene()
-  scene.apply(level(PAST_LEVEL - 1))
+  const fixture = new Scene()
+  fixture.apply(level(PAST_LEVEL - 1))
   const timed = packCommand({ type: 'add', text: 'milk', after: null, at: 29_000_000 })
-  expect(scene.replica.isValid(timed)).toBe(false)
-  expect(scene.replica.reworded(timed)).toEqual(packCommand({ type: 'add', after: null, text: 'milk' }))
+  expect(fixture.replica.isValid(timed)).toBe(false)
+  expect(fixture.replica.reworded(timed)).toEqual(packCommand({ type: 'add', after: null, text: 'milk' }))
   const take = packCommand({ type: 'take', id: 's.1', taken: true, from: null })
-  expect([milk, take, NONSENSE, NO_COMMAND].map((bytes) => scene.replica.reworded(bytes))).toEqual([null, null, null, null])
+  expect([milk, take, NONSENSE, NO_COMMAND].map((bytes) => fixture.replica.reworded(bytes))).toEqual([null, null, null, null])
 })
 
 test('bytes that are no command are refused, and told to nobody', () => {
-  const scene = new Scene()
-  scene.apply(level(LEVELS.min))
+  const fixture = new Scene()
+  fixture.apply(level(LEVELS.min))
   for (const bytes of [NO_COMMAND, NONSENSE]) {
-    expect([scene.replica.isValid(bytes), scene.replica.read(bytes)]).toEqual([false, null])
-    expect(scene.replica.decide({ session: 's', seq: 1, bytes, since: 0 })).toEqual({ ok: false, reason: 'malformed' })
+    expect([fixture.replica.isValid(bytes), fixture.replica.read(bytes)]).toEqual([false, null])
+    expect(fixture.replica.decide({ session: 's', seq: 1, bytes, since: 0 })).toEqual({ ok: false, reason: 'malformed' })
   }
-  expect(scene.apply(command(1, NO_COMMAND))).toMatchObject([{ result: { ok: false } }])
-  expect([scene.told, scene.texts]).toEqual([[], []])
-  expect(scene.replica.isValid(milk)).toBe(true)
+  expect(fixture.apply(command(1, NO_COMMAND))).toMatchObject([{ result: { ok: false } }])
+  expect([fixture.told, fixture.texts]).toEqual([[], []])
+  expect(fixture.replica.isValid(milk)).toBe(true)
 })
 
 test('I2: a snapshot is the list, and nothing of it is told; what is none changes nothing', () => {
@@ -85,10 +85,10 @@ test('C11: no snapshot is taken of what a long batch brought unless it agrees wi
 })
 
 test('C13: a tab that met a newer level takes no snapshot, since it has not applied all of its log', () => {
-  const scene = new Scene()
-  scene.apply(level(LEVELS.min))
-  expect(scene.replica.snapshot()).not.toBe(null)
-  scene.apply(level(LEVELS.max + 1))
-  expect(scene.replica.stop).not.toBe(null)
-  expect(scene.replica.snapshot()).toBe(null)
+  const fixture = new Scene()
+  fixture.apply(level(LEVELS.min))
+  expect(fixture.replica.snapshot()).not.toBe(null)
+  fixture.apply(level(LEVELS.max + 1))
+  expect(fixture.replica.stop).not.toBe(null)
+  expect(fixture.replica.snapshot()).toBe(null)
 })

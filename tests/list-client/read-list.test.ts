@@ -1,15 +1,15 @@
 /** Reading the list with `flotilla.read`: as this tab knows it, or with everything that was agreed before. */
 import { expect, test } from 'vitest'
-import { ListLives, readList } from '../../shared/list-client/list-client.ts'
+import { ListClient, readList } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
 
 test('Q5: a linearizable read waits for a leader and sees what was agreed before it; a local one sees what is here', async () => {
   const machine = await Machine.withList()
-  const life = await ListLives.open(machine.options('t1'), () => {})
+  const client = await ListClient.open(machine.options('t1'), () => {})
   const read = async (by: 'local' | 'linearizable'): Promise<unknown> => {
-    const { index, items, ...more } = await readList(life, by)
-    return { ...more, texts: items.map(({ text }) => text), isNewest: index === life.replica.lastApplied }
+    const { index, items, ...more } = await readList(client, by)
+    return { ...more, texts: items.map(({ text }) => text), isNewest: index === client.replica.lastApplied }
   }
   let isAnswered = false
   const asked = read('linearizable').finally(() => (isAnswered = true))
@@ -17,7 +17,7 @@ test('Q5: a linearizable read waits for a leader and sees what was agreed before
   expect(isAnswered).toBe(false)
   await machine.clock.pass(1_000)
   expect(await asked).toEqual({ ok: true, name: 'Camping', texts: [], isNewest: true })
-  await life.submit(packCommand({ type: 'add', text: 'milk', after: null }))
+  await client.submit(packCommand({ type: 'add', text: 'milk', after: null }))
   expect(await read('local')).toEqual({ ok: true, name: 'Camping', texts: ['milk'], isNewest: true })
   const again = read('linearizable')
   await machine.clock.pass(0)

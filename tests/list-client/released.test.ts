@@ -1,8 +1,8 @@
 /** Data stored by released builds opens completely. */
 import { expect, test } from 'vitest'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
-import type { LifeOptions } from '../../shared/supervisor/options.ts'
+import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import type { ListRecord, NodeRecord } from '../../shared/supervisor/ports.ts'
 import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import { overlay } from '../../shared/list/optimistic.ts'
@@ -13,7 +13,7 @@ import { Machine } from '../supervisor/machine.ts'
 /** A browser with the data that this build stored. */
 async function stored(
   build: Build,
-): Promise<{ readonly machine: Machine; readonly options: LifeOptions; readonly agreed: Released['agreed'] }> {
+): Promise<{ readonly machine: Machine; readonly options: SupervisorOptions; readonly agreed: Released['agreed'] }> {
   const { agreed, origin, journals } = released(build)
   const machine = new Machine()
   const { storage } = machine
@@ -32,16 +32,16 @@ async function stored(
 
 test.each(BUILDS)('a list of build %s has the same items, name and waiting edits, and its node goes on', async (build) => {
   const { machine, options, agreed } = await stored(build)
-  const life = await ListLives.open(options, () => {})
+  const client = await ListClient.open(options, () => {})
   await machine.clock.pass(1_000)
-  expect(life.phase).toEqual({ at: 'here' })
-  expect(life.status.id).toBe(agreed.node)
-  const { name, items } = life.replica.agreed.view()
+  expect(client.phase).toEqual({ at: 'here' })
+  expect(client.status.id).toBe(agreed.node)
+  const { name, items } = client.replica.agreed.view()
   expect(name).toBe(agreed.name)
   expect(
     items.map(({ id, text, done, revision, holder }) => ({ id, text, done, revision, ...(holder !== undefined && { holder }) })),
   ).toEqual(agreed.items)
-  const waiting = life.proposals.pending().map(({ session, seq, bytes }) => ({ ...life.replica.read(bytes), session, seq }))
+  const waiting = client.proposals.pending().map(({ session, seq, bytes }) => ({ ...client.replica.read(bytes), session, seq }))
   expect(waiting).toEqual(agreed.pending)
 })
 
@@ -52,9 +52,9 @@ test.each(BUILDS)(
     // A list goes on at the least level at which lists unite, unless it has a higher one.
     const level = build === 'c2ae9ae' || build === '17beb1e' ? REPLICA.eagerLevel : UNION_LEVEL
     const replication = { ...REPLICA, levels: { min: 1, max: level } }
-    const list = await ListLives.open({ ...options, replication }, () => {})
+    const list = await ListClient.open({ ...options, replication }, () => {})
     await machine.clock.pass(1_000)
-    expect(await list.goOn()).toBe(true)
+    expect(await list.forceNewCluster()).toBe(true)
     await machine.clock.pass(5_000)
     expect([list.status.role, list.replica.level, list.proposals.count, list.isMoving]).toEqual(['leader', level, 0, false])
     const { name, items } = list.replica.agreed.view()
@@ -70,7 +70,7 @@ test.each(BUILDS)('K9: a list of build %s is read as its page shows it, without 
   const before = JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))
   const read = await storedList(options, options.room)
   expect(JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))).toBe(before)
-  const list = await ListLives.open(options, () => {})
+  const list = await ListClient.open(options, () => {})
   const pending = list.proposals.pending().map(({ session, seq, bytes }) => ({ session, seq, command: list.replica.readOwn(bytes)! }))
   const { name, items } = overlay(list.replica.level, list.replica.agreed, pending)
   expect(read).toMatchObject({ name, items })

@@ -1,106 +1,106 @@
 /** A list read from what a browser stored has what its page shows, whoever has it open and whatever is under way. */
 import { expect, test } from 'vitest'
-import { mintId } from '../../shared/adapters/random-id.ts'
-import { foundList } from '../../client/tab/create-list.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { randomId } from '../../shared/adapters/random-id.ts'
+import { createList } from '../../client/tab/create-list.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { sessionOf } from '../../shared/list/commands.ts'
-import type { LifeOptions } from '../../shared/supervisor/options.ts'
+import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
 /** The texts in the copy. */
-async function copyOf(scene: Scene, machine: Machine): Promise<readonly string[] | null> {
+async function copyOf(fixture: Scene, machine: Machine): Promise<readonly string[] | null> {
   let read: readonly string[] | null | undefined
-  void storedList(scene.options(machine, 'reader'), ROOM).then((list) => (read = list?.items.map(({ text }) => text) ?? null))
-  await scene.until(() => read !== undefined)
+  void storedList(fixture.options(machine, 'reader'), ROOM).then((list) => (read = list?.items.map(({ text }) => text) ?? null))
+  await fixture.until(() => read !== undefined)
   return read!
 }
 
 /** Both vote, and the laptop leads. */
-async function twoMachines(latency = 0): Promise<{ readonly scene: Scene; readonly laptop: ListLives; readonly phone: ListLives }> {
-  const scene = await Scene.open(latency)
-  const { laptop, phone } = await scene.twoVoters()
-  return { scene, laptop, phone }
+async function twoMachines(latency = 0): Promise<{ readonly fixture: Scene; readonly laptop: ListClient; readonly phone: ListClient }> {
+  const fixture = await Scene.open(latency)
+  const { laptop, phone } = await fixture.twoVoters()
+  return { fixture, laptop, phone }
 }
 
 test('K9: what was agreed a moment ago is in the copy, in every browser that shows it', async () => {
-  const { scene, laptop, phone } = await twoMachines()
-  void scene.give(laptop, add('salt'))
-  await scene.until(() => texts(phone).length === 2)
-  expect(await copyOf(scene, scene.phone)).toEqual(texts(phone))
-  void scene.give(phone, add('tea'))
-  await scene.until(() => texts(laptop).length === 3)
+  const { fixture, laptop, phone } = await twoMachines()
+  void fixture.give(laptop, add('salt'))
+  await fixture.until(() => texts(phone).length === 2)
+  expect(await copyOf(fixture, fixture.phone)).toEqual(texts(phone))
+  void fixture.give(phone, add('tea'))
+  await fixture.until(() => texts(laptop).length === 3)
   laptop.leave()
-  expect(await copyOf(scene, scene.laptop)).toEqual(texts(laptop))
+  expect(await copyOf(fixture, fixture.laptop)).toEqual(texts(laptop))
 })
 
 test('K9: an edit of somebody else that is not agreed changes nothing in the copy, and one of this browser does', async () => {
-  const { scene, laptop } = await twoMachines()
-  const guest = await scene.tab(new Machine(), 'g', () => {}, {}, null)
-  await scene.until(() => texts(guest).length === 1)
-  scene.laptop.net.get('b')!.cut(['a', 'g'])
+  const { fixture, laptop } = await twoMachines()
+  const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
+  await fixture.until(() => texts(guest).length === 1)
+  fixture.laptop.net.get('b')!.cut(['a', 'g'])
   const [milk] = guest.replica.agreed.view().items
   const before = laptop.status.lastIndex
   void guest.submit(packCommand({ type: 'delete', id: milk!.id }))
-  await scene.until(() => laptop.status.lastIndex > before)
+  await fixture.until(() => laptop.status.lastIndex > before)
   void laptop.submit(packCommand(add('salt')))
-  await scene.pass(500)
+  await fixture.pass(500)
   expect(texts(laptop)).toEqual(['milk'])
-  expect(await copyOf(scene, scene.laptop)).toEqual(['salt', 'milk'])
+  expect(await copyOf(fixture, fixture.laptop)).toEqual(['salt', 'milk'])
 })
 
 test.each([
   ['has nothing of the other cluster', 0],
   ['has its log, but has not brought in its own edits', 1],
 ] as const)('K9: a page that closes on the way to another cluster, when it %s, leaves a copy with all that it showed', async (_, least) => {
-  const { scene, laptop, phone } = await twoMachines(5)
-  scene.laptop.net.get('a')!.cut(['b'])
-  await scene.until(() => phone.canGoOn)
-  await scene.give(laptop, add('bread'))
-  expect(await phone.goOn()).toBe(true)
-  await scene.give(phone, add('salt'))
-  scene.laptop.net.get('a')!.heal()
-  const storedThere = ({ isMoving, host }: ListLives): boolean => isMoving && (host.main?.saves.durable.lastIndex ?? 0) >= least
-  while (!storedThere(phone) && !storedThere(laptop)) await scene.pass(1)
-  const [mover, machine] = phone.isMoving ? [phone, scene.phone] : [laptop, scene.laptop]
+  const { fixture, laptop, phone } = await twoMachines(5)
+  fixture.laptop.net.get('a')!.cut(['b'])
+  await fixture.until(() => phone.canForceNewCluster)
+  await fixture.give(laptop, add('bread'))
+  expect(await phone.forceNewCluster()).toBe(true)
+  await fixture.give(phone, add('salt'))
+  fixture.laptop.net.get('a')!.heal()
+  const storedThere = ({ isMoving, host }: ListClient): boolean => isMoving && (host.main?.saves.durable.lastIndex ?? 0) >= least
+  while (!storedThere(phone) && !storedThere(laptop)) await fixture.pass(1)
+  const [mover, machine] = phone.isMoving ? [phone, fixture.phone] : [laptop, fixture.laptop]
   const shown = [...texts(mover)]
   expect(shown).toHaveLength(2)
   mover.leave()
-  expect(await copyOf(scene, machine)).toEqual(shown)
+  expect(await copyOf(fixture, machine)).toEqual(shown)
 })
 
 test('K9: without a copy there is nothing to read', async () => {
-  const scene = await Scene.open()
-  expect(await copyOf(scene, scene.phone)).toBe(null)
-  await scene.phone.newcomer('empty')
-  expect(await copyOf(scene, scene.phone)).toBe(null)
+  const fixture = await Scene.open()
+  expect(await copyOf(fixture, fixture.phone)).toBe(null)
+  await fixture.phone.newcomer('empty')
+  expect(await copyOf(fixture, fixture.phone)).toBe(null)
 })
 
 test('K9: the copy of a node that never runs again can still be saved', async () => {
-  const scene = await Scene.open()
-  const laptop = await scene.tab(scene.laptop, 'a')
-  await scene.give(laptop, add('milk'))
+  const fixture = await Scene.open()
+  const laptop = await fixture.tab(fixture.laptop, 'a')
+  await fixture.give(laptop, add('milk'))
   laptop.leave()
-  const [record] = await scene.laptop.registry.nodes(ROOM)
-  await scene.laptop.registry.putNode({ ...record!, retired: true })
-  expect(await copyOf(scene, scene.laptop)).toEqual(['milk'])
+  const [record] = await fixture.laptop.registry.nodes(ROOM)
+  await fixture.laptop.registry.putNode({ ...record!, retired: true })
+  expect(await copyOf(fixture, fixture.laptop)).toEqual(['milk'])
 })
 
 test('K9: an edit whose session the list has forgotten is in the copy once', async () => {
   const machine = await Machine.withList()
   const forgetful = { ...REPLICA, sessions: { from: 2, count: 1, idle: Infinity } }
-  const options = (tab: string): LifeOptions => ({ ...machine.options(tab), mintId, replication: forgetful })
+  const options = (tab: string): SupervisorOptions => ({ ...machine.options(tab), randomId, replication: forgetful })
   const give = async (tab: string, text: string): Promise<string> => {
-    const life = await ListLives.open(options(tab), () => {})
+    const client = await ListClient.open(options(tab), () => {})
     await machine.clock.pass(2_000)
-    const given = life.submit(packCommand(add(text)))
+    const given = client.submit(packCommand(add(text)))
     await machine.clock.pass(1_000)
     const result = await given
-    life.leave()
+    client.leave()
     await machine.clock.pass(1_000)
     return result.ok ? result.id! : ''
   }
@@ -116,14 +116,14 @@ test('K9: an edit whose session the list has forgotten is in the copy once', asy
 test('K4: a list that begins with items has them all at once, ticked and in order, and goes on as any other', async () => {
   const machine = new Machine()
   const items = Array.from({ length: 5_000 }, (_, at) => ({ text: `${at} ${'語'.repeat(100)}`, done: at % 3 === 0 }))
-  const browser = { ...machine.options('t'), mintId, remembered: { get: () => null, set: () => {} } }
-  expect(await foundList(browser, 'Long', false, items)).toMatchObject({ ok: true })
+  const browser = { ...machine.options('t'), randomId, remembered: { get: () => null, set: () => {} } }
+  expect(await createList(browser, 'Long', false, items)).toMatchObject({ ok: true })
   const [record] = await machine.registry.lists()
   const read = async () => (await storedList(browser, record!.room))!.items.map(({ text, done }) => ({ text, done }))
   expect(await read()).toEqual(items)
-  const life = await ListLives.open({ ...browser, room: record!.room }, () => {})
+  const client = await ListClient.open({ ...browser, room: record!.room }, () => {})
   await machine.clock.pass(1_000)
-  const deleted = life.submit(packCommand({ type: 'delete', id: life.replica.agreed.view().items[0]!.id }))
+  const deleted = client.submit(packCommand({ type: 'delete', id: client.replica.agreed.view().items[0]!.id }))
   await machine.clock.pass(1_000)
   expect(await deleted).toMatchObject({ ok: true })
   expect(await read()).toEqual(items.slice(1))

@@ -1,6 +1,6 @@
 /** A list that continues in two places, as a sequence of choices, so that a failing run can be reduced, and the union of the two. */
 import fc from '../support/fast-check.ts'
-import type { State, Unseen } from '../../shared/list-client/diff.ts'
+import type { State, ListDiff } from '../../shared/list-client/diff.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { List } from '../../shared/list/list.ts'
@@ -66,7 +66,7 @@ export class Copy implements State {
   }
 
   /** Applies all commands at once and notes them as seen. Returns the refused ones. */
-  unite(other: Copy, { commands }: Unseen): readonly CommandResult[] {
+  unite(other: Copy, { commands }: ListDiff): readonly CommandResult[] {
     const results = commands.map(({ id, command }) => this.agreed.apply(this.level, command, { id }))
     for (const [session, seq] of other.#seqs) this.#seqs.set(session, Math.max(seq, this.lastSeq(session)))
     return results.filter(({ ok }) => !ok)

@@ -14,10 +14,10 @@ function mine(...commands: readonly Command[]): readonly Pending[] {
 }
 
 function breadAndMilk(): Scene {
-  const scene = new Scene()
-  scene.add('ben', 'bread')
-  scene.add('ben', 'milk')
-  return scene
+  const fixture = new Scene()
+  fixture.add('ben', 'bread')
+  fixture.add('ben', 'milk')
+  return fixture
 }
 
 const texts = (items: readonly { readonly text: string }[]) => items.map((item) => item.text).join(' ')
@@ -49,17 +49,17 @@ describe('the list as its user sees it', () => {
   })
 
   test('a command that would be refused changes nothing, and its item is found where it stood', () => {
-    const scene = breadAndMilk()
-    scene.add('ben', 'jam')
-    scene.do('ben', { type: 'delete', id: 'ben.1' })
-    scene.do('ben', { type: 'delete', id: 'ben.3' })
+    const fixture = breadAndMilk()
+    fixture.add('ben', 'jam')
+    fixture.do('ben', { type: 'delete', id: 'ben.1' })
+    fixture.do('ben', { type: 'delete', id: 'ben.3' })
     const pending = mine(
       { type: 'edit', id: 'ben.3', revision: 1, text: 'typed for long' },
       { type: 'add', after: 'zoe.1', text: 'typed too' },
       { type: 'skip' },
     )
-    const seen = overlay(4, scene.list, pending)
-    expect(seen.items).toEqual(scene.list.view().items)
+    const seen = overlay(4, fixture.list, pending)
+    expect(seen.items).toEqual(fixture.list.view().items)
     expect(visibleBefore(seen.list, 'ben.3')).toBe('ben.2')
     expect(visibleBefore(seen.list, 'ben.1')).toBe(null)
     expect(visibleBefore(seen.list, 'zoe.1')).toBe(null)

@@ -5,20 +5,20 @@ import { List } from '../../shared/list/list.ts'
 import { readResult, restore, snapshot } from '../../shared/list/snapshot.ts'
 import { Scene } from './fixture.ts'
 
-function scene(): Scene {
-  const scene = new Scene()
-  const bread = scene.add('ada', 'bread')
-  const milk = scene.add('ada', 'milk')
-  scene.do('ben', { type: 'rename', name: 'Food' })
-  scene.do('ben', { type: 'delete', id: milk })
-  scene.do('ada', { type: 'move', id: bread, after: 'end' })
-  scene.do('ada', { type: 'edit', id: bread, revision: 1, text: 'rye' })
-  return scene
+function fixture(): Scene {
+  const fixture = new Scene()
+  const bread = fixture.add('ada', 'bread')
+  const milk = fixture.add('ada', 'milk')
+  fixture.do('ben', { type: 'rename', name: 'Food' })
+  fixture.do('ben', { type: 'delete', id: milk })
+  fixture.do('ada', { type: 'move', id: bread, after: 'end' })
+  fixture.do('ada', { type: 'edit', id: bread, revision: 1, text: 'rye' })
+  return fixture
 }
 
 describe('snapshot', () => {
   test('holds all there is in plain values', () => {
-    expect(snapshot(scene().list)).toEqual({
+    expect(snapshot(fixture().list)).toEqual({
       version: 1,
       name: 'Food',
       namedBy: 'ben.1',
@@ -40,7 +40,7 @@ describe('snapshot', () => {
   })
 
   test('bytes that are no snapshot are refused', () => {
-    const good = snapshot(scene().list)
+    const good = snapshot(fixture().list)
     expect(restore(structuredClone(good))).not.toBe(null)
     const milk = good.items[0]!
     const bad: readonly unknown[] = [

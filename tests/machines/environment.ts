@@ -2,7 +2,7 @@
 import { startChromium } from '../support/browser.ts'
 import type { StartProxy } from '../support/proxies.ts'
 import { serveKeeper, type SiteApart } from '../support/site.ts'
-import { Stage } from '../support/environment.ts'
+import { TestEnvironment } from '../support/environment.ts'
 import type { Wires } from './wires.ts'
 
 const PORT = 3000
@@ -15,13 +15,13 @@ export function stageOn(
   wires: Wires,
   settings: Readonly<Record<string, string>>,
   startProxy: StartProxy | null,
-): readonly [Stage, () => SiteApart] {
+): readonly [TestEnvironment, () => SiteApart] {
   let site: SiteApart
   const serve = async (): Promise<SiteApart> =>
     (site = await (startProxy === null ? serveByHttps(wires, settings) : serveBehind(startProxy, wires)))
   // The browsers accept every certificate, as a person would accept that of the server.
   const args = ['--ignore-certificate-errors', `--host-resolver-rules=MAP ${NAME} ${wires.address('server')}`]
-  return [new Stage(serve, (name, options) => startChromium({ ...options, within: wires.at(name[0]!), args })), () => site]
+  return [new TestEnvironment(serve, (name, options) => startChromium({ ...options, within: wires.at(name[0]!), args })), () => site]
 }
 
 async function serveByHttps(wires: Wires, settings: Readonly<Record<string, string>>): Promise<SiteApart> {

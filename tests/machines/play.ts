@@ -3,7 +3,7 @@ import { afterAll, afterEach, describe, test } from 'vitest'
 import { findProgram } from '../support/programs.ts'
 import { startCaddy, startNginx } from '../support/proxies.ts'
 import type { SiteApart } from '../support/site.ts'
-import type { Stage } from '../support/environment.ts'
+import type { TestEnvironment } from '../support/environment.ts'
 import { HOSTS, machineScenes, type Place } from './scenarios.ts'
 import { stageOn } from './environment.ts'
 import { startTurn } from './turn.ts'
@@ -21,7 +21,7 @@ const BESIDE: { readonly [place in Place]: string | null } = {
 interface Machines {
   readonly place: Place
   readonly wires: Wires
-  readonly stage: Stage
+  readonly environment: TestEnvironment
   site(this: void): SiteApart
   close(): Promise<void>
 }
@@ -46,8 +46,8 @@ export function playOnMachines(isWanted: (isQuick: boolean) => boolean): void {
       test.skipIf(isMissing)(`${title}${isMissing ? ` (skipped: needs ${program})` : ''}`, async () => {
         if (machines?.place !== place) await end()
         machines ??= machinesAt(place)
-        const { wires, stage, site } = machines
-        await stage.play((scene) => play(scene, wires, site()))
+        const { wires, environment, site } = machines
+        await environment.play((scenario) => play(scenario, wires, site()))
       })
     }
   })
@@ -57,14 +57,14 @@ function machinesAt(place: Place): Machines {
   const wires = new Wires(HOSTS, place === 'one network' ? 'one' : 'apart')
   const turn = BESIDE[place] !== 'turnserver' ? null : startTurn(wires, 'server', place === 'subnets' ? 'right password' : 'wrong password')
   const startProxy = place === 'behind nginx' ? startNginx : place === 'behind Caddy' ? startCaddy : null
-  const [stage, site] = stageOn(wires, turn?.settings ?? {}, startProxy)
+  const [environment, site] = stageOn(wires, turn?.settings ?? {}, startProxy)
   return {
     place,
     wires,
-    stage,
+    environment,
     site,
     async close() {
-      await stage.close()
+      await environment.close()
       await turn?.close()
       wires.down()
     },

@@ -7,7 +7,7 @@ import { keepIt, untilServerLeads } from '../support/keep-it.ts'
 import { keepWords, wordsOf } from '../support/said-words.ts'
 import { AWAY } from '../support/offline-environment.ts'
 import type { SiteApart } from '../support/site.ts'
-import type { Scene } from '../support/environment.ts'
+import type { Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 import type { Wires } from './wires.ts'
 
@@ -20,15 +20,15 @@ interface MachineScene {
   readonly isQuick: boolean
   /** One network by default. */
   readonly place?: Place
-  readonly play: (scene: Scene, wires: Wires, site: SiteApart) => Promise<void>
+  readonly play: (scenario: Scenario, wires: Wires, site: SiteApart) => Promise<void>
 }
 
 const THREE = ['a', 'b', 'c'] as const
 export const HOSTS = ['server', ...THREE, 'd'] as const
 
 /** The leader, one of its followers, and a third tab. */
-async function roles(scene: Scene, tabs: readonly Tab[]): Promise<readonly [Tab, Tab, Tab]> {
-  const leader = await scene.leader(tabs)
+async function roles(scenario: Scenario, tabs: readonly Tab[]): Promise<readonly [Tab, Tab, Tab]> {
+  const leader = await scenario.leader(tabs)
   const [follower, third] = tabs.filter((tab) => tab !== leader)
   return [leader, follower!, third!]
 }
@@ -36,10 +36,10 @@ async function roles(scene: Scene, tabs: readonly Tab[]): Promise<readonly [Tab,
 const hostOf = (tab: Tab): string => tab.name[0]!
 
 /** Each tab adds an item, and all agree on all of them. */
-async function allEdit(scene: Scene, tabs: readonly Tab[], when: string): Promise<void> {
+async function allEdit(scenario: Scenario, tabs: readonly Tab[], when: string): Promise<void> {
   const before = (await tabs[0]!.items()).length
   for (const tab of tabs) await tab.add(`${when} ${tab.name}`)
-  expect(await scene.agree(tabs)).toHaveLength(before + tabs.length)
+  expect(await scenario.agree(tabs)).toHaveLength(before + tabs.length)
 }
 
 /** How a tab's table shows that frames take a detour. */
@@ -49,16 +49,16 @@ async function isRound(tab: Tab): Promise<boolean> {
   return (await tab.page.getByRole('row').filter({ hasText: ROUND }).count()) > 0
 }
 
-async function keptApart(scene: Scene, apart: (leader: string, follower: string) => void, wires: Wires): Promise<void> {
-  const tabs = await scene.cluster(THREE, 'Apart')
-  const [leader, follower] = await roles(scene, tabs)
+async function keptApart(scenario: Scenario, apart: (leader: string, follower: string) => void, wires: Wires): Promise<void> {
+  const tabs = await scenario.cluster(THREE, 'Apart')
+  const [leader, follower] = await roles(scenario, tabs)
   await follower.cluster.click()
   apart(hostOf(leader), hostOf(follower))
-  await scene.until('frames go over the third', () => isRound(follower))
-  await allEdit(scene, tabs, 'round')
+  await scenario.until('frames go over the third', () => isRound(follower))
+  await allEdit(scenario, tabs, 'round')
   wires.heal()
-  await scene.until('frames go straight again', async () => !(await isRound(follower)))
-  await allEdit(scene, tabs, 'straight')
+  await scenario.until('frames go straight again', async () => !(await isRound(follower)))
+  await allEdit(scenario, tabs, 'straight')
 }
 
 /** Of tabs that reach each other, however long it takes. */
@@ -67,15 +67,15 @@ const UNTRUE = /Nobody with this list|your networks keep you apart|cannot reach 
 const slow = (title: string, spoil: (wires: Wires) => Promise<void> | void): MachineScene => ({
   title,
   isQuick: false,
-  async play(scene, wires) {
+  async play(scenario, wires) {
     await spoil(wires)
-    for (const host of THREE) await keepWords((await scene.stage.machine(host)).context)
-    const tabs = await scene.cluster(THREE, 'Slow')
-    await allEdit(scene, tabs, 'first')
+    for (const host of THREE) await keepWords((await scenario.environment.machine(host)).context)
+    const tabs = await scenario.cluster(THREE, 'Slow')
+    await allEdit(scenario, tabs, 'first')
     for (const { page } of tabs) expect(await wordsOf(page)).not.toMatch(UNTRUE)
-    const [leader, ...others] = await roles(scene, tabs)
+    const [leader, ...others] = await roles(scenario, tabs)
     await leader.close()
-    await allEdit(scene, others, 'without a leader')
+    await allEdit(scenario, others, 'without a leader')
   },
 })
 
@@ -88,50 +88,50 @@ export const machineScenes: readonly MachineScene[] = [
   {
     title: 'N7: a leader and a follower that cannot reach each other go on over the third machine',
     isQuick: true,
-    play: (scene, wires) => keptApart(scene, (leader, follower) => wires.part(leader, follower), wires),
+    play: (scenario, wires) => keptApart(scenario, (leader, follower) => wires.part(leader, follower), wires),
   },
   {
     title: 'N7: so do they where only one does not hear the other',
     isQuick: false,
-    play: (scene, wires) => keptApart(scene, (leader, follower) => wires.deafen(follower, leader), wires),
+    play: (scenario, wires) => keptApart(scenario, (leader, follower) => wires.deafen(follower, leader), wires),
   },
   {
     title: 'A17: beside a server that keeps the list, one machine goes on alone, and the next one finds everything',
     isQuick: false,
-    async play(scene, wires) {
-      scene.expectTrouble(AWAY)
-      const [a, b] = (await scene.cluster(['a', 'b'], 'Kept')) as readonly [Tab, Tab]
+    async play(scenario, wires) {
+      scenario.expectTrouble(AWAY)
+      const [a, b] = (await scenario.cluster(['a', 'b'], 'Kept')) as readonly [Tab, Tab]
       await keepIt(a)
-      await untilServerLeads(scene, b)
+      await untilServerLeads(scenario, b)
       wires.unplug('a')
       await b.add('Tent')
-      await untilAgreed(scene, b, 'Tent')
+      await untilAgreed(scenario, b, 'Tent')
       // If both voters were gone within a second, the server would have to wait for one of them.
-      await scene.until('the server votes alone', async () => (await b.status())!.voters.length === 1)
+      await scenario.until('the server votes alone', async () => (await b.status())!.voters.length === 1)
       await b.close()
-      const c = await scene.open('c', 'c3', b.link)
+      const c = await scenario.open('c', 'c3', b.link)
       await c.row('Tent').waitFor()
       await c.add('Lamp')
-      await untilAgreed(scene, c, 'Tent', 'Lamp')
+      await untilAgreed(scenario, c, 'Tent', 'Lamp')
       wires.plug('a')
-      expect(await scene.agree([a, c])).toEqual(['Tent', 'Lamp'])
+      expect(await scenario.agree([a, c])).toEqual(['Tent', 'Lamp'])
     },
   },
   {
     title: 'the cable of the leader is pulled amid edits: the others go on, and nothing is lost once it is back',
     isQuick: true,
-    async play(scene, wires) {
-      scene.expectTrouble(AWAY)
-      const tabs = await scene.cluster(THREE, 'Cable')
-      const [leader, ...others] = await roles(scene, tabs)
+    async play(scenario, wires) {
+      scenario.expectTrouble(AWAY)
+      const tabs = await scenario.cluster(THREE, 'Cable')
+      const [leader, ...others] = await roles(scenario, tabs)
       for (const tab of tabs) await tab.pour(tab.name)
-      await scene.until('edits are agreed', async () => tabs.every(({ agreed }) => agreed.length > 5))
+      await scenario.until('edits are agreed', async () => tabs.every(({ agreed }) => agreed.length > 5))
       wires.unplug(hostOf(leader))
       const before = others.map(({ agreed }) => agreed.length)
-      await scene.until('the others go on', async () => others.every(({ agreed }, i) => agreed.length > before[i]! + 5))
+      await scenario.until('the others go on', async () => others.every(({ agreed }, i) => agreed.length > before[i]! + 5))
       wires.plug(hostOf(leader))
       for (const tab of tabs) await tab.stopPouring()
-      const texts = await scene.agree(tabs)
+      const texts = await scenario.agree(tabs)
       for (const tab of tabs) expect(texts).toEqual(expect.arrayContaining([...tab.agreed]))
       expect(new Set(texts).size).toBe(texts.length)
     },
@@ -139,56 +139,56 @@ export const machineScenes: readonly MachineScene[] = [
   {
     title: 'without a gateway and without multicast they are linked straight',
     isQuick: true,
-    async play(scene, wires) {
+    async play(scenario, wires) {
       wires.dropMulticast()
-      const tabs = await scene.cluster(THREE, 'Bare')
-      await allEdit(scene, tabs, 'bare')
+      const tabs = await scenario.cluster(THREE, 'Bare')
+      await allEdit(scenario, tabs, 'bare')
       for (const tab of tabs) {
         await tab.cluster.click()
-        await scene.until('all links are direct', async () => !(await isRound(tab)))
+        await scenario.until('all links are direct', async () => !(await isRound(tab)))
       }
     },
   },
   {
     title: 'the machine of the server is gone and a tab is reloaded meanwhile: the others go on, and it comes back',
     isQuick: false,
-    async play(scene, wires) {
-      scene.expectTrouble(AWAY)
-      const tabs = await scene.cluster(THREE, 'Server')
-      await allEdit(scene, tabs, 'before')
-      const [reloaded, ...others] = await roles(scene, tabs)
+    async play(scenario, wires) {
+      scenario.expectTrouble(AWAY)
+      const tabs = await scenario.cluster(THREE, 'Server')
+      await allEdit(scenario, tabs, 'before')
+      const [reloaded, ...others] = await roles(scenario, tabs)
       const { link } = reloaded
       wires.unplug('server')
       const loading = reloaded.page.reload().catch(() => {}) // No server has the page now.
-      await allEdit(scene, others, 'without a server')
+      await allEdit(scenario, others, 'without a server')
       wires.plug('server')
       await loading
-      await scene.until('the page is there again', async () => (await reloaded.page.goto(link))?.ok() !== false)
-      await scene.seated(tabs)
-      await allEdit(scene, tabs, 'after')
+      await scenario.until('the page is there again', async () => (await reloaded.page.goto(link))?.ok() !== false)
+      await scenario.seated(tabs)
+      await allEdit(scenario, tabs, 'after')
     },
   },
   {
     title: 'subnets that reach only the server: all are linked by way of its TURN server',
     isQuick: false,
     place: 'subnets',
-    async play(scene) {
-      const tabs = await scene.cluster(THREE, 'Subnets')
+    async play(scenario) {
+      const tabs = await scenario.cluster(THREE, 'Subnets')
       for (const tab of tabs) await tab.cluster.click()
-      await scene.until('all links are direct', async () => !(await Promise.all(tabs.map(isRound))).includes(true))
-      await allEdit(scene, tabs, 'relayed')
-      const [leader, ...others] = await roles(scene, tabs)
+      await scenario.until('all links are direct', async () => !(await Promise.all(tabs.map(isRound))).includes(true))
+      await allEdit(scenario, tabs, 'relayed')
+      const [leader, ...others] = await roles(scenario, tabs)
       await leader.close()
-      await allEdit(scene, others, 'without a leader')
+      await allEdit(scenario, others, 'without a leader')
     },
   },
   {
     title: 'a wrong TURN password: they go on over the signaling server, and the page names the password',
     isQuick: false,
     place: 'subnets, and a wrong TURN password',
-    async play(scene) {
-      const tabs = await scene.cluster(['a', 'b'], 'Password')
-      await allEdit(scene, tabs, 'slowly')
+    async play(scenario) {
+      const tabs = await scenario.cluster(['a', 'b'], 'Password')
+      await allEdit(scenario, tabs, 'slowly')
       for (const { cluster, page } of tabs) {
         await cluster.click()
         await page
@@ -202,26 +202,26 @@ export const machineScenes: readonly MachineScene[] = [
   ...[leftBehind, twoAges, nobodyThere, pockets, serverKilled].map(({ title, play }): MachineScene => ({
     title,
     isQuick: false,
-    play: (scene, _, site) => play(scene, site),
+    play: (scenario, _, site) => play(scenario, site),
   })),
   {
     title: 'behind nginx, with port 443 alone: tabs meet, and the server keeps their list',
     isQuick: true,
     place: 'behind nginx',
-    async play(scene, _, site) {
-      scene.expectTrouble(AWAY)
-      await allEdit(scene, await scene.cluster(['a', 'b'], 'nginx'), 'by the server')
-      await nobodyThere.play(scene, site)
+    async play(scenario, _, site) {
+      scenario.expectTrouble(AWAY)
+      await allEdit(scenario, await scenario.cluster(['a', 'b'], 'nginx'), 'by the server')
+      await nobodyThere.play(scenario, site)
     },
   },
   {
     title: 'behind Caddy, with port 443 alone: tabs meet, and the server takes so many new lists from each machine',
     isQuick: true,
     place: 'behind Caddy',
-    async play(scene) {
-      await allEdit(scene, await scene.cluster(['a', 'b'], 'Caddy'), 'by the server')
+    async play(scenario) {
+      await allEdit(scenario, await scenario.cluster(['a', 'b'], 'Caddy'), 'by the server')
       const ask = async (host: string, answer?: string): Promise<void> => {
-        const tab = await scene.found(host, `${host} new`, 'New')
+        const tab = await scenario.found(host, `${host} new`, 'New')
         await keepIt(tab, answer)
         await tab.close()
       }

@@ -1,14 +1,14 @@
 /** The real BroadcastChannel, which Node has as well. */
 import { afterEach, expect, test } from 'vitest'
 import { openNear } from '../../client/network/broadcast-channel.ts'
-import type { Near } from '../../shared/mesh/types.ts'
+import type { LocalChannel } from '../../shared/mesh/types.ts'
 
-const open: Near[] = []
+const open: LocalChannel[] = []
 afterEach(() => {
   for (const near of open.splice(0)) near.close()
 })
 
-function tab(room: string, name: string): { readonly near: Near; readonly told: readonly string[] } {
+function tab(room: string, name: string): { readonly near: LocalChannel; readonly told: readonly string[] } {
   const told: string[] = []
   const near = openNear(room, name, {
     here: (other) => told.push(`here ${other}`),

@@ -1,12 +1,12 @@
 /** A mesh whose code is loaded later. */
 import { expect, test } from 'vitest'
-import { LaterMesh } from '../../client/network/lazy-mesh.ts'
+import { LazyMesh } from '../../client/network/lazy-mesh.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
 import type { TransportListener } from '../../shared/host/ports.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 /** What the mesh is told, as text. The code is loaded, or fails to load, when the test says so. */
-function scene() {
+function fixture() {
   const told: string[] = []
   const loads: { come(): Promise<void>; fail(): Promise<void> }[] = []
   const tell =
@@ -23,13 +23,13 @@ function scene() {
       loads.push({ come, fail })
     })
   const clock = new MemoryClock()
-  return { told, loads, clock, later: new LaterMesh(load, clock) }
+  return { told, loads, clock, later: new LazyMesh(load, clock) }
 }
 
 const LISTENER = { toString: () => 'host' } as unknown as TransportListener
 
 test('begins as soon as the code is there, with the newest HELLO and all cuts; what is sent before is lost, as without a link', async () => {
-  const { told, loads, later } = scene()
+  const { told, loads, later } = fixture()
   later.setHello(Uint8Array.of(1))
   later.listen(LISTENER)
   later.setHello(Uint8Array.of(2))
@@ -38,26 +38,26 @@ test('begins as soon as the code is there, with the newest HELLO and all cuts; w
   later.cut(['b', 'c'])
   later.part(['d'])
   later.send('b', Uint8Array.of(3))
-  later.hurry()
+  later.retryNow()
   expect([later.reach, later.links(), later.wayTo('b')]).toEqual(['linked', [], 'straight'])
   await loads[0]!.come()
   expect(told).toEqual(['cut a', 'heal', 'cut b,c', 'part d', 'setHello 2', 'listen host'])
   later.send('b', Uint8Array.of(4))
-  later.hurry()
+  later.retryNow()
   later.close()
   expect([told.slice(6), later.reach, loads.length]).toEqual([['send b 4 false', 'hurry', 'farewell '], 'apart', 1])
 })
 
 test('code that does not come is asked for again later, or at once if the network may be back', async () => {
-  const { told, loads, clock, later } = scene()
+  const { told, loads, clock, later } = fixture()
   later.listen(LISTENER)
   await loads[0]!.fail()
   expect(loads.length).toBe(1)
   await clock.pass(250)
   expect(loads.length).toBe(2)
   await loads[1]!.fail()
-  later.hurry()
-  later.hurry()
+  later.retryNow()
+  later.retryNow()
   expect(loads.length).toBe(3)
   await loads[2]!.come()
   await clock.pass(60_000)
@@ -65,11 +65,11 @@ test('code that does not come is asked for again later, or at once if the networ
 })
 
 test('a page that went meets nobody', async () => {
-  const late = scene()
+  const late = fixture()
   late.later.listen(LISTENER)
   late.later.close()
   await late.loads[0]!.come()
-  const failing = scene()
+  const failing = fixture()
   await failing.loads[0]!.fail()
   failing.later.close()
   await failing.clock.pass(60_000)

@@ -35,7 +35,7 @@ test('N9: with the network off they are linked until it is back, and then straig
   expect([a.told, b.told]).toEqual([['up b'], ['up a']])
   expect(a.mesh.wayTo('b')).toBe('near')
   air.isBlocked = false
-  a.mesh.hurry()
+  a.mesh.retryNow()
   await clock.pass(20_000)
   expect([a.told, b.told]).toEqual([
     ['up b', 'down b', 'up b'],

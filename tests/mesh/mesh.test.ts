@@ -53,7 +53,7 @@ describe('making a link', () => {
     expect(a.ends.length).toBeLessThan(20)
     expect(a.ends.filter(({ isOver }) => !isOver).length).toBeLessThanOrEqual(1)
     air.isBlocked = false
-    a.mesh.hurry()
+    a.mesh.retryNow()
     await clock.pass(CONNECT_AT_ALL)
     expect([a.told, b.told]).toEqual([['up b'], ['up a']])
   })
@@ -65,7 +65,7 @@ describe('making a link', () => {
     await clock.pass(100_000)
     air.isBlocked = false
     while (a.mesh.links()[0]!.state !== 'waiting') await clock.pass(10)
-    b.mesh.hurry()
+    b.mesh.retryNow()
     await clock.pass(50)
     expect([a.told, b.told]).toEqual([['up b'], ['up a']])
   })

@@ -1,7 +1,7 @@
 /** Frames over the signaling server, if nothing else reaches the other tab. */
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import { framesIn, ServerWay } from '../../shared/mesh/server-relay.ts'
+import { framesIn, ServerRelay } from '../../shared/mesh/server-relay.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { MemoryAir } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
@@ -57,7 +57,7 @@ describe('N10: by way of the signaling server', () => {
   test.each([100, 15_000])('a tab sends at most ten signals and 64 KiB a second to the server: frames of up to %i bytes', async (most) => {
     const clock = new MemoryClock()
     const sent: { readonly at: number; readonly bytes: number }[] = []
-    const way = new ServerWay({
+    const way = new ServerRelay({
       now: () => clock.now(),
       signal: (_, bytes) => sent.push({ at: clock.now(), bytes: bytes.byteLength }),
       isServed: () => false,
@@ -79,7 +79,7 @@ describe('N10: by way of the signaling server', () => {
       fc.property(fc.array(fc.uint8Array({ maxLength: 300 }), { minLength: 1, maxLength: 10 }), (frames) => {
         const signals: Uint8Array[] = []
         let now = 0
-        const way = new ServerWay({ now: () => now, signal: (_, bytes) => signals.push(bytes), isServed: () => false, isInServer: false })
+        const way = new ServerRelay({ now: () => now, signal: (_, bytes) => signals.push(bytes), isServed: () => false, isInServer: false })
         for (const frame of frames) way.send('b', frame)
         now = 1_000
         way.pass()

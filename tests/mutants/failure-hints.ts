@@ -74,11 +74,15 @@ export const GONE: readonly Mutant[] = [
       '#tick',
     ),
   ),
-  mutant('a freed lock is a hint like any', 'ours', inFile('life')('this.host.gone(tab, true)', 'this.host.gone(tab, false)')),
+  mutant(
+    'a freed lock is a hint like any',
+    'ours',
+    inFile('life')('this.host.handleTabGone(tab, true)', 'this.host.handleTabGone(tab, false)'),
+  ),
   mutant(
     'a hint from the signaling server counts as certain',
     'ours',
-    host('left: (tab) => this.gone(tab, false)', 'left: (tab) => this.gone(tab, true)', 'constructor'),
+    host('left: (tab) => this.handleTabGone(tab, false)', 'left: (tab) => this.handleTabGone(tab, true)', 'constructor'),
   ),
   mutant(
     'if a tab moved some nodes elsewhere, all its nodes count as gone',

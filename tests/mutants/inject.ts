@@ -71,7 +71,7 @@ interface Named {
 }
 
 /** Applies the current result of `patches`. */
-export function planting(patches: () => readonly Patch[]): Plugin {
+export function injectionPlugin(patches: () => readonly Patch[]): Plugin {
   return {
     name: 'plant',
     enforce: 'pre',
@@ -84,23 +84,23 @@ export function planting(patches: () => readonly Patch[]): Plugin {
 
 /** The whole simulator with this mistake. */
 export function plant(mutant: Mutant | null): Promise<typeof Simulator> {
-  return plantIn<typeof Simulator>('tests/sim/harness/run.ts', mutant?.patches ?? [])
+  return buildWithMutant<typeof Simulator>('tests/sim/harness/run.ts', mutant?.patches ?? [])
 }
 
 /** The bare simulator with this mistake. */
-export function plantBare(mutant: Mutant | null): Promise<typeof BareSimulator> {
-  return plantIn<typeof BareSimulator>('tests/sim/core/run.ts', mutant?.patches ?? [])
+export function injectIntoCore(mutant: Mutant | null): Promise<typeof BareSimulator> {
+  return buildWithMutant<typeof BareSimulator>('tests/sim/core/run.ts', mutant?.patches ?? [])
 }
 
 /** The exports of `entry`, with these mistakes in it and in everything that it imports. */
-export async function plantIn<Exports>(entry: string, patches: readonly Patch[] = []): Promise<Exports> {
+export async function buildWithMutant<Exports>(entry: string, patches: readonly Patch[] = []): Promise<Exports> {
   const built = await build({
     root: ROOT,
     configFile: false,
     logLevel: 'error',
     ssr: { noExternal: true },
     build: { write: false, minify: false, target: 'node20', ssr: join(ROOT, entry) },
-    plugins: [planting(() => patches)],
+    plugins: [injectionPlugin(() => patches)],
   })
   const [output] = [built].flat()
   if (output === undefined || !('output' in output)) throw new Error('nothing was built')

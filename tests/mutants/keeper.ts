@@ -25,7 +25,7 @@ export const KEEPING: readonly Mutant[] = [
   mutant(
     'a keeper that stops does not wait until the tabs can go on',
     'ours',
-    inFile('serverMember')('timeout > 0 && isNeeded(this.life.host)', 'timeout < 0', 'close'),
+    inFile('serverMember')('timeout > 0 && isNeeded(this.client.host)', 'timeout < 0', 'close'),
   ),
   mutant(
     'a kept list is opened again for each tab',

@@ -40,7 +40,7 @@ export function isCaughtSoon({ test, swarm, bare }: Kill): boolean {
 }
 
 function isFound(swarmed: Swarmed | null | undefined): boolean {
-  return (swarmed?.law ?? null) !== null
+  return (swarmed?.invariant ?? null) !== null
 }
 
 /** The whole page: totals, and a table for each subject. */
@@ -84,7 +84,7 @@ function describeTest({ file, title }: CaughtByTest): string {
 
 function describeSwarm(swarm: Swarmed | null | undefined): string {
   if (swarm == null) return ''
-  return swarm.law === null ? `- (${swarm.seeds})` : `${swarm.seeds}: ${cell(swarm.law)}`
+  return swarm.invariant === null ? `- (${swarm.seeds})` : `${swarm.seeds}: ${cell(swarm.invariant)}`
 }
 
 function cell(text: string): string {

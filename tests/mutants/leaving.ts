@@ -8,7 +8,7 @@ const proposal = inFile('proposal')
 const host = inFile('host')
 const runner = inFile('runner')
 const frames = inFile('farewellFrames')
-const life = inFile('life')
+const client = inFile('life')
 
 const FAREWELLS: readonly Mutant[] = [
   mutant(
@@ -144,8 +144,8 @@ const FAREWELLS: readonly Mutant[] = [
       'leave',
     ),
   ),
-  mutant('a tab that left keeps its locks', 'ours', life('this.#held.releaseAll()', 'void 0', 'leave')),
-  mutant('a tab lets its locks go and stays', 'ours', life('    this.host.leave(isForGood)\n', '', 'leave')),
+  mutant('a tab that left keeps its locks', 'ours', client('this.#held.releaseAll()', 'void 0', 'leave')),
+  mutant('a tab lets its locks go and stays', 'ours', client('    this.host.leave(isForGood)\n', '', 'leave')),
 ]
 
 const TRANSFERS: readonly Mutant[] = [

@@ -2,7 +2,7 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const life = inFile('life')
+const client = inFile('life')
 const writer = inFile('outboxWriter')
 const left = inFile('leftSessions')
 const routes = inFile('routes')
@@ -24,7 +24,7 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'the unsettled commands of a closed tab are never looked for',
     'ours',
-    life('if (this.#sessions.isDue(now, leftAt) && sinceOneLeft >= RELOAD_MS)', 'if (sinceOneLeft < 0)', '#tick'),
+    client('if (this.#sessions.isDue(now, leftAt) && sinceOneLeft >= RELOAD_MS)', 'if (sinceOneLeft < 0)', '#tick'),
   ),
   mutant(
     'agreed commands are not cleared away',
@@ -36,7 +36,7 @@ export const OUTBOX: readonly Mutant[] = [
     'ours',
     writer('outbox.settle(room, session, settled)', 'outbox.settle(room, session, settled + 1)', '#tell'),
   ),
-  mutant('a closing page does not keep the commands that are not agreed', 'ours', life('    this.#store.keep()\n', '', 'leave')),
+  mutant('a closing page does not keep the commands that are not agreed', 'ours', client('    this.#store.keep()\n', '', 'leave')),
   mutant(
     'commands that take long to be agreed are never kept',
     'ours',
@@ -69,7 +69,7 @@ export const OUTBOX: readonly Mutant[] = [
     'ours',
     writer('for (const known of [this.#kept, this.#settled, this.#told]) known.delete(session)', '', 'drop'),
   ),
-  mutant('a command too long for any entry is taken', 'ours', life('if (bytes.length > LIMITS.entryBytes) return null\n', '', 'give')),
+  mutant('a command too long for any entry is taken', 'ours', client('if (bytes.length > LIMITS.entryBytes) return null\n', '', 'enqueue')),
   mutant(
     'an edit is given up where an older build leads',
     'ours',

@@ -65,7 +65,7 @@ export const PROPOSERS: readonly Mutant[] = [
     proposals(
       'const seq = ++this.#own.last',
       'const seq = (this.#own.last = this.#own.waiting.size === 0 ? Math.max(this.#own.last, 1) : this.#own.last + 1)',
-      'give',
+      'enqueue',
     ),
   ),
   mutant(
@@ -111,7 +111,7 @@ export const PROPOSERS: readonly Mutant[] = [
     'ours',
     proposals('line.unconfirmedFrom = Math.min(line.unconfirmedFrom, seq)', 'void seq', 'keepResult'),
   ),
-  mutant('an edit is not kept until it is agreed', 'ours', proposals('    this.#store.put(session, seq, bytes)\n', '', 'give')),
+  mutant('an edit is not kept until it is agreed', 'ours', proposals('    this.#store.put(session, seq, bytes)\n', '', 'enqueue')),
   mutant(
     'any number of commands is under way',
     'ours',

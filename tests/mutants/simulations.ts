@@ -1,18 +1,18 @@
 /** Runs simulated worlds with a planted mistake. */
 import type { Mutant } from './mutant.ts'
-import type { Verdict } from '../sim/harness/run-result.ts'
-import { plant, plantBare } from './inject.ts'
+import type { RunResult } from '../sim/harness/run-result.ts'
+import { plant, injectIntoCore } from './inject.ts'
 
 /** How many worlds were run, and the law that the last one broke. Null if none did. */
 export interface Swarmed {
   readonly seeds: number
-  readonly law: string | null
+  readonly invariant: string | null
 }
 
-export type Worlds = 'whole' | 'bare'
+export type Simulations = 'whole' | 'bare'
 
 /** True for code that runs in whole worlds. Their links are simulated. */
-export function isInWorlds({ patches }: Mutant): boolean {
+export function isInSimulations({ patches }: Mutant): boolean {
   return patches.every(({ file }) => file.startsWith('shared/') && !file.startsWith('shared/mesh/'))
 }
 
@@ -22,7 +22,7 @@ export function isInCore({ patches }: Mutant): boolean {
 }
 
 /** Runs the worlds of seeds `from` to `to`. `ended` is called after each. */
-export async function swarm(mutant: Mutant, worlds: Worlds, from: number, to: number, ended: () => void): Promise<Swarmed> {
+export async function swarm(mutant: Mutant, simulations: Simulations, from: number, to: number, ended: () => void): Promise<Swarmed> {
   let rejected: string | null = null
   const hear = (): void => {
     rejected = 'a promise was rejected'
@@ -30,19 +30,19 @@ export async function swarm(mutant: Mutant, worlds: Worlds, from: number, to: nu
   process.on('unhandledRejection', hear)
   process.on('uncaughtException', hear)
   try {
-    const run = await runnerOf(mutant, worlds)
+    const run = await runnerOf(mutant, simulations)
     for (let seed = from; seed <= to; seed++) {
-      const law = await run({ seed }).then(({ violation }) => violation?.law ?? null, String)
+      const invariant = await run({ seed }).then(({ violation }) => violation?.invariant ?? null, String)
       ended()
-      if (law !== null || rejected !== null) return { seeds: seed, law: law ?? rejected }
+      if (invariant !== null || rejected !== null) return { seeds: seed, invariant: invariant ?? rejected }
     }
-    return { seeds: to, law: null }
+    return { seeds: to, invariant: null }
   } finally {
     process.off('unhandledRejection', hear)
     process.off('uncaughtException', hear)
   }
 }
 
-async function runnerOf(mutant: Mutant, worlds: Worlds): Promise<(options: { readonly seed: number }) => Promise<Verdict>> {
-  return worlds === 'whole' ? (await plant(mutant)).runSeed : (await plantBare(mutant)).runBareSeed
+async function runnerOf(mutant: Mutant, simulations: Simulations): Promise<(options: { readonly seed: number }) => Promise<RunResult>> {
+  return simulations === 'whole' ? (await plant(mutant)).runSeed : (await injectIntoCore(mutant)).runBareSeed
 }

@@ -6,7 +6,7 @@ import { OUTBOX, COPIES } from './outbox.ts'
 const decisions = inFile('decisions')
 const nodeState = inFile('nodeState')
 const orphans = inFile('orphans')
-const life = inFile('life')
+const client = inFile('life')
 const newNodes = inFile('newNodes')
 const held = inFile('heldLocks')
 const shortage = inFile('shortage')
@@ -41,7 +41,7 @@ const ORPHANS: readonly Mutant[] = [
   mutant(
     'the others that a majority needs are left where they are',
     'ours',
-    life('      if (more !== null) void this.#adopt(more)\n', '      void more\n', '#openStored'),
+    client('      if (more !== null) void this.#adopt(more)\n', '      void more\n', '#openStored'),
   ),
   mutant(
     'a node whose lock another tab holds is no reason to wait',
@@ -134,14 +134,14 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'the lock of a node that stopped is kept',
     'ours',
-    life('    this.#held.release(nodeLock(node))\n    this.#answer()', '    this.#answer()', '#stopped'),
+    client('    this.#held.release(nodeLock(node))\n    this.#answer()', '    this.#answer()', '#stopped'),
   ),
   mutant(
     'a lock that is granted after the farewell is kept',
     'ours',
     held('if (this.#isOver) lock.release()\n    else this', 'this', 'take'),
   ),
-  mutant('a node that is opened after the farewell runs', 'ours', life('      return alive.journal.close()\n', '', '#host')),
+  mutant('a node that is opened after the farewell runs', 'ours', client('      return alive.journal.close()\n', '', '#host')),
   mutant(
     'a damaged journal is replaced by a new node',
     '@usex/raft',
@@ -165,22 +165,22 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'a node that lost its storage joins under its old id',
     'Vanlightly/raft-tlaplus; @usex/raft',
-    newNodes('const node = mintId()', 'const node = options.remembered.get(room) ?? mintId()', 'mintMember'),
+    newNodes('const node = randomId()', 'const node = options.remembered.get(room) ?? randomId()', 'mintMember'),
   ),
   mutant(
     'a copied node is taken again at the next start',
     'ours',
-    life("stopped.why === 'copied'", "stopped.why === 'broken' && stopped.error === 0", '#stopped'),
+    client("stopped.why === 'copied'", "stopped.why === 'broken' && stopped.error === 0", '#stopped'),
   ),
   mutant(
     'a tab does not answer for the nodes it hosts',
     'ours',
-    life('this.#options.locks?.answerFor(this.host.hosted.map(({ id }) => id))', 'this.#options.locks?.answerFor([])'),
+    client('this.#options.locks?.answerFor(this.host.hosted.map(({ id }) => id))', 'this.#options.locks?.answerFor([])'),
   ),
   mutant(
     'a new node replaces one that is damaged',
     'ours',
-    life(
+    client(
       "this.#phase.at !== 'looking' || this.host.main !== null) return\n    this.#setPhase({ at: 'here' })",
       "this.host.main !== null) return\n    this.#setPhase({ at: 'here' })",
       '#join',
@@ -189,9 +189,9 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'a sleep is not noticed',
     'ours',
-    life('if (late > SLEPT_MS - TICK_MS) this.host.suspended()', 'if (late > SLEPT_MS * Infinity) this.host.suspended()', '#tick'),
+    client('if (late > SLEPT_MS - TICK_MS) this.host.suspended()', 'if (late > SLEPT_MS * Infinity) this.host.suspended()', '#tick'),
   ),
-  mutant('the newest log is not remembered', 'ours', life('    this.#notes.look(now)\n', '', '#tick')),
+  mutant('the newest log is not remembered', 'ours', client('    this.#notes.look(now)\n', '', '#tick')),
 ]
 
 export const LIFE: readonly Mutant[] = [...ORPHANS, ...LOCKS, ...OUTBOX, ...COPIES]

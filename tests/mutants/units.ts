@@ -4,7 +4,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { createVitest } from 'vitest/node'
 import type { TestCase, TestModule, TestSpecification, Vitest } from 'vitest/node'
 import type { Patch } from './mutant.ts'
-import { planting } from './inject.ts'
+import { injectionPlugin } from './inject.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 /** In this order, after the folder of the mistake itself. */
@@ -88,7 +88,7 @@ async function begin(planted: () => readonly Patch[], started: (title: string) =
     },
     {
       // Texts of the page follow its language, which is a rune.
-      plugins: [planting(planted), svelte({ configFile: false })],
+      plugins: [injectionPlugin(planted), svelte({ configFile: false })],
     },
   )
   await vitest.standalone()

@@ -7,7 +7,7 @@ import { Cluster, SETTINGS } from '../support/cluster.ts'
 import { appendEntries, requestVote } from '../support/cluster-messages.ts'
 import { Roads } from '../support/cluster-latency.ts'
 import type { Way } from '../support/cluster-latency.ts'
-import { diceOf } from '../support/prng.ts'
+import { prngOf } from '../support/prng.ts'
 
 const ABC = ['A', 'B', 'C']
 const FIVE = ['A', 'B', 'C', 'D', 'E']
@@ -109,8 +109,8 @@ describe('a network that is not fast', () => {
 
   test('E21: a timeout is long enough for the heartbeats that may be lost in a row; a silence does not count as loss', () => {
     const cluster = led()
-    const dice = diceOf(2)
-    const roads = new Roads(cluster, ({ type }) => (type === 'AppendEntries' && dice() < 0.5 ? null : 5)).pass(10_000)
+    const prng = prngOf(2)
+    const roads = new Roads(cluster, ({ type }) => (type === 'AppendEntries' && prng() < 0.5 ? null : 5)).pass(10_000)
     // Half of them are lost, so ten in a row are lost once in a thousand times.
     expect(known(cluster, 'B').measured!.loss).toBeGreaterThan(0.3)
     for (const pace of paces(cluster)) expect(pace).toBeGreaterThan(5 * heartbeat)

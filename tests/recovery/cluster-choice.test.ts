@@ -1,7 +1,7 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import { nextCluster } from '../../shared/recovery/new-cluster.ts'
-import { LedClusters, UNLED_MS, whereTo } from '../../shared/recovery/cluster-choice.ts'
+import { ClustersWithLeader, UNLED_MS, whereTo } from '../../shared/recovery/cluster-choice.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
 
 const LED = { unledFor: 0, isAdmitted: true }
@@ -24,8 +24,8 @@ describe('where to move', () => {
 test('G6: a cluster comes before the one that it leaves, or after it where most machines are elsewhere', () => {
   const id = fc.integer({ min: 0x1000, max: 0xffffefff }).map((digits) => digits.toString(16).padStart(8, '0') + '7'.repeat(24))
   fc.assert(
-    fc.property(id, fc.double({ min: 0, max: 0.999, noNaN: true }), (left, dice) => {
-      const [before, after] = [false, true].map((isMinority) => nextCluster(left, isMinority, () => dice))
+    fc.property(id, fc.double({ min: 0, max: 0.999, noNaN: true }), (left, prng) => {
+      const [before, after] = [false, true].map((isMinority) => nextCluster(left, isMinority, () => prng))
       expect(before! < left && left < after!).toBe(true)
       expect([before, after].every((one) => /^[0-9a-f]{32}$/.test(one!))).toBe(true)
     }),
@@ -35,7 +35,7 @@ test('G6: a cluster comes before the one that it leaves, or after it where most 
 
 test('G5: a tab that found no leader somewhere ignores those who reported one, and believes all others', () => {
   const peer = (tab: string, led: boolean, cluster = 'a'): PeerTab => ({ tab, since: 0, hello: { cluster, led } }) as PeerTab
-  const clusters = new LedClusters()
+  const clusters = new ClustersWithLeader()
   clusters.leftInVain('a', [peer('one', true), peer('other', false), peer('elsewhere', true, 'b')], 0)
   const looks = (tab: string): readonly string[] => [1_000, 3_000].map((now) => clusters.look([peer(tab, true)], now)).at(-1)!
   expect(looks('one')).toEqual([])
@@ -45,7 +45,7 @@ test('G5: a tab that found no leader somewhere ignores those who reported one, a
 
 test('G5: a leader that is reported only just now may still be heard, so its cluster is not left yet', () => {
   const reporter = { tab: 'one', since: 0, hello: { cluster: 'a', led: true } } as PeerTab
-  const clusters = new LedClusters()
+  const clusters = new ClustersWithLeader()
   const isFresh = (peers: readonly PeerTab[], now: number): boolean => {
     clusters.look(peers, now)
     return clusters.isFresh('a', now)

@@ -2,69 +2,69 @@
 import { describe, expect, test } from 'vitest'
 import { foundNext } from '../../shared/recovery/new-cluster.ts'
 import { retireNodes } from '../../shared/recovery/retire-nodes.ts'
-import type { LifeOptions } from '../../shared/supervisor/options.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { ListReplica } from '../../shared/list-client/list-replica.ts'
 import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
-const sorted = (list: ListLives): string => texts(list).toSorted().join()
+const sorted = (list: ListClient): string => texts(list).toSorted().join()
 
 class KeptList {
-  readonly scene: Scene
+  readonly fixture: Scene
   /** What the keeper draws for the number of terms to skip. The same number twice makes it reuse a term. */
   draw = 0.5
-  keeper!: ListLives
-  readonly #options: Partial<LifeOptions>
-  readonly #tabs = new Map<ListLives, string>()
+  keeper!: ListClient
+  readonly #options: Partial<SupervisorOptions>
+  readonly #tabs = new Map<ListClient, string>()
 
-  private constructor(scene: Scene, options: Partial<LifeOptions>) {
-    this.scene = scene
+  private constructor(fixture: Scene, options: Partial<SupervisorOptions>) {
+    this.fixture = fixture
     this.#options = options
   }
 
-  static async create(options: Partial<LifeOptions> = {}): Promise<KeptList> {
+  static async create(options: Partial<SupervisorOptions> = {}): Promise<KeptList> {
     const kept = new KeptList(await Scene.open(1), options)
     await kept.startKeeper()
-    await kept.scene.give(kept.keeper, add('tent'))
+    await kept.fixture.give(kept.keeper, add('tent'))
     return kept
   }
 
   async startKeeper(): Promise<void> {
-    const { clock } = this.scene.laptop
+    const { clock } = this.fixture.laptop
     const drawn = { now: () => clock.now(), wall: () => clock.wall(), wake: clock.wake.bind(clock), random: () => this.draw }
-    this.keeper = await this.open(this.scene.laptop, { device: 'server', clock: drawn })
-    await this.scene.until(() => this.keeper.status.leader !== null)
+    this.keeper = await this.open(this.fixture.laptop, { device: 'server', clock: drawn })
+    await this.fixture.until(() => this.keeper.status.leader !== null)
   }
 
-  async open(machine: Machine, options: Partial<LifeOptions> = {}): Promise<ListLives> {
+  async open(machine: Machine, options: Partial<SupervisorOptions> = {}): Promise<ListClient> {
     const tab = `tab${this.#tabs.size}`
-    const opening = ListLives.open({ ...this.scene.options(machine, tab), isSeen: () => true, ...this.#options, ...options }, () => {})
-    await this.scene.pass(50)
+    const opening = ListClient.open({ ...this.fixture.options(machine, tab), isSeen: () => true, ...this.#options, ...options }, () => {})
+    await this.fixture.pass(50)
     this.#tabs.set(await opening, tab)
     return opening
   }
 
-  async close(list: ListLives): Promise<void> {
+  async close(list: ListClient): Promise<void> {
     list.leave()
-    await this.scene.pass(50)
-    this.scene.laptop.net.crash(this.#tabs.get(list)!)
+    await this.fixture.pass(50)
+    this.fixture.laptop.net.crash(this.#tabs.get(list)!)
   }
 
   /** Opens the list, adds these items and leaves it open. */
-  async visit(machine: Machine, ...items: readonly string[]): Promise<ListLives> {
+  async visit(machine: Machine, ...items: readonly string[]): Promise<ListClient> {
     const list = await this.open(machine)
-    await this.scene.until(() => list.status.leader !== null)
-    for (const item of items) await this.scene.give(list, add(item))
+    await this.fixture.until(() => list.status.leader !== null)
+    for (const item of items) await this.fixture.give(list, add(item))
     return list
   }
 
   /** Restarts the keeper around a backup. The result restarts it from that backup. */
   async backUp(): Promise<(draw: number) => Promise<void>> {
     await this.close(this.keeper)
-    const { journals, nodes } = this.scene.laptop.storage
+    const { journals, nodes } = this.fixture.laptop.storage
     const backup = structuredClone({ journals, nodes })
     await this.startKeeper()
     return async (draw) => {
@@ -78,8 +78,8 @@ class KeptList {
     }
   }
 
-  expectAll(lists: readonly ListLives[], items: string): Promise<void> {
-    return this.scene.until(() =>
+  expectAll(lists: readonly ListClient[], items: string): Promise<void> {
+    return this.fixture.until(() =>
       [this.keeper, ...lists].every((list) => sorted(list) === items && !list.isMoving && list.host.cluster === this.keeper.host.cluster),
     )
   }
@@ -98,18 +98,18 @@ describe('a sole voter that starts from its disk', () => {
     ['skips terms once the list has been on another device', true],
     ['goes on with the next term if the list has never left it', false],
   ])('G11: a browser %s', async (_, isShared) => {
-    const scene = await Scene.open()
-    const laptop = await scene.tab(scene.laptop, 'a')
-    await scene.give(laptop, add('milk'))
+    const fixture = await Scene.open()
+    const laptop = await fixture.tab(fixture.laptop, 'a')
+    await fixture.give(laptop, add('milk'))
     if (isShared) {
-      const guest = await scene.tab(scene.phone, 'b', () => {}, {}, null)
-      await scene.until(() => texts(guest).length === 1)
+      const guest = await fixture.tab(fixture.phone, 'b', () => {}, {}, null)
+      await fixture.until(() => texts(guest).length === 1)
       guest.leave()
     }
     const { term } = laptop.status
     laptop.leave()
-    const reloaded = await scene.tab(scene.laptop, 'c')
-    await scene.give(reloaded, add('salt'))
+    const reloaded = await fixture.tab(fixture.laptop, 'c')
+    await fixture.give(reloaded, add('salt'))
     expect(reloaded.status.term > term + 1).toBe(isShared)
   })
 })
@@ -129,7 +129,7 @@ describe.each([
     const ann = new Machine()
     await kept.close(await kept.visit(ann, 'lamp', 'map'))
     await restore(draw)
-    await kept.scene.pass(1_000)
+    await kept.fixture.pass(1_000)
     const others = later.length === 0 ? [] : [await kept.visit(new Machine(), ...later)]
     const returned = await kept.visit(ann, 'pan')
     await kept.expectAll([returned, ...others], ['lamp', 'map', 'pan', ...later, 'tent'].join())
@@ -157,10 +157,10 @@ test('G10: an edit that builds on the lost history is not sent to the restored k
   await kept.close(await kept.visit(ann, 'lamp'))
   await restore(0.75)
   await kept.visit(new Machine(), 'rope', 'salt', 'stove', 'tea')
-  const returned = await ListLives.open({ ...kept.scene.options(ann, 'returned'), isSeen: () => true }, () => {})
-  await kept.scene.pass(0)
+  const returned = await ListClient.open({ ...kept.fixture.options(ann, 'returned'), isSeen: () => true }, () => {})
+  await kept.fixture.pass(0)
   const lamp = returned.replica.agreed.view().items.find(({ text }) => text === 'lamp')!
-  await kept.scene.give(returned, { type: 'add', after: lamp.id, text: 'map' })
+  await kept.fixture.give(returned, { type: 'add', after: lamp.id, text: 'map' })
   await kept.expectAll([returned], 'lamp,map,rope,salt,stove,tea,tent')
 })
 
@@ -185,46 +185,46 @@ test('G4: a tab is offered to go on if its only voter is connected, but was rest
   const kept = await KeptList.create()
   const [ann, ben] = [new Machine(), new Machine()]
   const [first, second] = [await kept.visit(ann, 'lamp'), await kept.visit(ben, 'rope')]
-  await kept.scene.until(() => kept.keeper.status.voters.length === 3)
-  const { journals, nodes } = kept.scene.laptop.storage
+  await kept.fixture.until(() => kept.keeper.status.voters.length === 3)
+  const { journals, nodes } = kept.fixture.laptop.storage
   const backup = structuredClone({ journals, nodes })
   await kept.close(second)
-  await kept.scene.until(() => first.status.voters.length === 1)
-  await kept.scene.give(first, add('map'))
+  await kept.fixture.until(() => first.status.voters.length === 1)
+  await kept.fixture.give(first, add('map'))
   await kept.close(first)
   await kept.close(kept.keeper)
   for (const [node, records] of backup.journals) journals.set(node, records)
   for (const [node, record] of backup.nodes) nodes.set(node, record)
-  kept.keeper = await kept.open(kept.scene.laptop, { device: 'server' })
+  kept.keeper = await kept.open(kept.fixture.laptop, { device: 'server' })
 
   const returned = await kept.open(ann)
-  await kept.scene.pass(15_000)
+  await kept.fixture.pass(15_000)
   expect(returned.status).toMatchObject({ leader: null, majority: true })
-  expect(returned.canGoOn).toBe(true)
-  void returned.goOn()
+  expect(returned.canForceNewCluster).toBe(true)
+  void returned.forceNewCluster()
   await kept.expectAll([returned], 'lamp,map,rope,tent')
 })
 
 test('G10: a diverged node that has no entry yet makes way for a new node in the same cluster', async () => {
-  const scene = await Scene.open(100)
-  await scene.tab(scene.laptop, 'a')
-  const newcomer = await scene.tab(scene.phone, 'b')
-  await scene.until(() => newcomer.host.main !== null)
+  const fixture = await Scene.open(100)
+  await fixture.tab(fixture.laptop, 'a')
+  const newcomer = await fixture.tab(fixture.phone, 'b')
+  await fixture.until(() => newcomer.host.main !== null)
   expect(newcomer.host.main!.log.lastIndex).toBe(0)
-  const options = scene.phone.options('any')
+  const options = fixture.phone.options('any')
   expect(await foundNext(options, () => new ListReplica(options.replication), newcomer.host, 1)).toBe(newcomer.host.cluster)
 })
 
 describe('a follower whose state differs although its log matches', () => {
   /** Changes the state behind the log's back, as a bug in the state machine would. */
-  const corrupt = (list: ListLives): unknown => list.replica.agreed.apply(list.replica.level, add('ghost'), { id: 't0_ghost.1' })
+  const corrupt = (list: ListClient): unknown => list.replica.agreed.apply(list.replica.level, add('ghost'), { id: 't0_ghost.1' })
 
   test('C23: it is detected when the cluster goes idle, and rebuilt from the logs', async () => {
     const kept = await KeptList.create()
     const ann = await kept.visit(new Machine(), 'lamp')
-    await kept.scene.pass(3_000)
+    await kept.fixture.pass(3_000)
     corrupt(ann)
-    await kept.scene.give(ann, add('map'))
+    await kept.fixture.give(ann, add('map'))
     await kept.expectAll([ann], 'lamp,map,tent')
   })
 
@@ -244,11 +244,11 @@ describe('a follower whose state differs although its log matches', () => {
     corrupt(ann)
     await kept.expectAll([ann], 'lamp,tent')
     const restore = await kept.backUp()
-    await kept.scene.give(ann, add('map'))
+    await kept.fixture.give(ann, add('map'))
     corrupt(ann)
-    await kept.scene.give(ann, add('pan'))
+    await kept.fixture.give(ann, add('pan'))
 
-    await kept.scene.until(() => ann.phase.at === 'stopped')
+    await kept.fixture.until(() => ann.phase.at === 'stopped')
     expect(ann.phase).toMatchObject({ why: { why: 'disagrees' } })
 
     await kept.close(ann)

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { mint } from '../../shared/host/node-start.ts'
-import type { Minting } from '../../shared/host/node-start.ts'
+import type { NodeIdentity } from '../../shared/host/node-start.ts'
 import type { Disk } from '../../shared/host/ports.ts'
 import type { ReplicaSettings } from '../../shared/host/hosted-replica.ts'
 import { ListReplica } from '../../shared/list-client/list-replica.ts'
 import { afterLog, logOf, storedLog } from '../../shared/supervisor/stored-log.ts'
-import type { KeptLog } from '../../shared/supervisor/stored-log.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import type { StoredLog } from '../../shared/supervisor/stored-log.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { beginWith } from '../../shared/supervisor/create-node.ts'
 import { LEVELS, LIMITS, SESSIONS } from '../../shared/limits.ts'
 import type { Body, Entry } from '../../shared/raft/types.ts'
@@ -16,20 +16,20 @@ import { Machine, ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 
 const SETTINGS = { levels: LEVELS, checksumEvery: LIMITS.checksumEvery, sessions: SESSIONS }
-const MINTING: Minting = { node: 'new', machine: 'laptop', cluster: 'f'.repeat(32), nonce: 'n', at: 5 }
+const MINTING: NodeIdentity = { node: 'new', machine: 'laptop', cluster: 'f'.repeat(32), nonce: 'n', at: 5 }
 
 function command(session: string, seq: number, text: string): Body {
   return { type: 'command', command: { header: { session, seq, settled: 0 }, bytes: packCommand(add(text)) } }
 }
 
 /** The log of a follower, which may not know that its entries are committed. */
-function drawnLog(...bodies: readonly Body[]): KeptLog {
+function drawnLog(...bodies: readonly Body[]): StoredLog {
   return { snapshot: null, entries: bodies.map((body, at): Entry => ({ index: at + 1, term: 7, time: 1_000 + at, body })) }
 }
 
-const keptList = (log: KeptLog, settings: ReplicaSettings): ListReplica | null => afterLog(new ListReplica(settings), log)
+const keptList = (log: StoredLog, settings: ReplicaSettings): ListReplica | null => afterLog(new ListReplica(settings), log)
 
-async function goOnFrom(disk: Disk, minting: Minting, log: KeptLog, settings: ReplicaSettings): ReturnType<typeof beginWith> {
+async function goOnFrom(disk: Disk, minting: NodeIdentity, log: StoredLog, settings: ReplicaSettings): ReturnType<typeof beginWith> {
   const replica = keptList(log, settings)
   return replica === null ? null : beginWith(disk, minting, replica)
 }
@@ -59,13 +59,13 @@ describe('G3: a list goes on in a new cluster', () => {
     const born = await goOnFrom(machine.disk, minting, log, { ...SETTINGS, levels: { min: 1, max: 2 } })
     if (born?.ok === true) born.value.journal.close()
     await machine.registry.putNode({ node: 'new', room: ROOM, lastTerm: 1, lastIndex: 2, incarnation: 1, retired: false })
-    const life = await ListLives.open(machine.options('t1'), () => {})
+    const client = await ListClient.open(machine.options('t1'), () => {})
     await machine.clock.pass(2_000)
-    void life.submit(packCommand(add('bread')))
+    void client.submit(packCommand(add('bread')))
     await machine.clock.pass(500)
-    expect([life.status.role, life.host.cluster, life.proposals.count]).toEqual(['leader', MINTING.cluster, 0])
-    expect(life.replica.agreed.view().items.map(({ text }) => text)).toEqual(['bread', 'milk'])
-    expect(keptList(logOf(life.host.main!), SETTINGS)?.agreed.view()).toEqual(life.replica.agreed.view())
+    expect([client.status.role, client.host.cluster, client.proposals.count]).toEqual(['leader', MINTING.cluster, 0])
+    expect(client.replica.agreed.view().items.map(({ text }) => text)).toEqual(['bread', 'milk'])
+    expect(keptList(logOf(client.host.main!), SETTINGS)?.agreed.view()).toEqual(client.replica.agreed.view())
   })
 
   test('a large one in several records, all of them or none', async () => {

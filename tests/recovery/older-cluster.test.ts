@@ -1,8 +1,8 @@
 /** A tab of an older build keeps the cluster of a list at a level that has no unions, or no times. */
 import { expect, test } from 'vitest'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { openLife } from '../../shared/sim/page.ts'
-import type { ListLife } from '../../shared/list-client/recovery-strategy.ts'
+import type { ListSupervisor } from '../../shared/list-client/recovery-strategy.ts'
 import { underWay } from '../../shared/list-client/pending-commands.ts'
 import { mint } from '../../shared/host/node-start.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
@@ -15,104 +15,104 @@ import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
 interface Older {
-  readonly laptop: ListLife
-  readonly phone: ListLives
+  readonly laptop: ListSupervisor
+  readonly phone: ListClient
   /** Leads the cluster of the laptop. */
-  readonly tablet: ListLives
+  readonly tablet: ListClient
 }
 
 /** The laptop has an older build. It lost the phone, which can go on by itself, and gained a tablet. */
-async function withOlder(scene: Scene, max = 2): Promise<Older> {
-  const options = scene.options(scene.laptop, 'a')
+async function withOlder(fixture: Scene, max = 2): Promise<Older> {
+  const options = fixture.options(fixture.laptop, 'a')
   let isSeen = true
   const replication = { ...options.replication, levels: { min: 1, max } }
   const laptop = await openLife({ ...options, replication, isSeen: () => isSeen }, () => {})
-  await scene.until(() => laptop.status.role === 'leader')
+  await fixture.until(() => laptop.status.role === 'leader')
   void laptop.submit(packCommand(add('milk')))
-  const phone = await scene.tab(scene.phone, 'b')
-  await scene.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
-  scene.laptop.net.get('b')!.cut(['a', 'c'])
-  await scene.until(() => phone.canGoOn)
-  const tablet = await ListLives.open({ ...scene.options(new Machine(), 'c'), isSeen: () => true }, () => {})
-  await scene.until(() => texts(tablet).length === 1 && tablet.status.voters.length === 2)
+  const phone = await fixture.tab(fixture.phone, 'b')
+  await fixture.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
+  fixture.laptop.net.get('b')!.cut(['a', 'c'])
+  await fixture.until(() => phone.canForceNewCluster)
+  const tablet = await ListClient.open({ ...fixture.options(new Machine(), 'c'), isSeen: () => true }, () => {})
+  await fixture.until(() => texts(tablet).length === 1 && tablet.status.voters.length === 2)
   // Of two machines, the one in use leads.
   isSeen = false
   laptop.host.announce()
-  await scene.until(() => tablet.status.role === 'leader')
+  await fixture.until(() => tablet.status.role === 'leader')
   return { laptop, phone, tablet }
 }
 
 test('G5: a tab with a copy moves there only once its edits can be added, and goes on by itself until then', async () => {
-  const scene = await Scene.open()
-  const { laptop, phone, tablet } = await withOlder(scene)
-  await phone.goOn()
-  await scene.give(phone, add('tea'))
+  const fixture = await Scene.open()
+  const { laptop, phone, tablet } = await withOlder(fixture)
+  await phone.forceNewCluster()
+  await fixture.give(phone, add('tea'))
   const own = phone.host.cluster
-  scene.laptop.net.get('b')!.heal()
-  await scene.pass(20_000)
-  await scene.give(phone, add('salt'))
+  fixture.laptop.net.get('b')!.heal()
+  await fixture.pass(20_000)
+  await fixture.give(phone, add('salt'))
   expect([phone.host.cluster, phone.isMoving]).toEqual([own, false])
 
   laptop.leave()
-  await scene.tab(scene.laptop, 'd')
-  await scene.until(() => [phone, tablet].every((tab) => texts(tab).toSorted().join() === 'milk,salt,tea'))
+  await fixture.tab(fixture.laptop, 'd')
+  await fixture.until(() => [phone, tablet].every((tab) => texts(tab).toSorted().join() === 'milk,salt,tea'))
   expect(phone.host.cluster).toBe(tablet.host.cluster)
 })
 
 test('G5: a tab that has nothing of another cluster moves there at once, and its edits are agreed', async () => {
-  const scene = await Scene.open()
-  await withOlder(scene)
+  const fixture = await Scene.open()
+  await withOlder(fixture)
   const machine = new Machine()
   const [node, cluster] = ['empty', 'f'.repeat(32)]
   const minted = await mint(machine.disk, { node, machine: await machine.registry.machine(), cluster, nonce: 'n', at: 0 })
   if (minted.ok) minted.value.journal.close()
   await machine.registry.putNode({ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false, cluster, epoch: 1 })
-  const newcomer = await scene.tab(machine, 'd')
-  await scene.until(() => texts(newcomer).join() === 'milk')
-  expect(await scene.give(newcomer, add('tea'))).toMatchObject({ ok: true })
+  const newcomer = await fixture.tab(machine, 'd')
+  await fixture.until(() => texts(newcomer).join() === 'milk')
+  expect(await fixture.give(newcomer, add('tea'))).toMatchObject({ ok: true })
 })
 
 /** What the tab brings from its old copy is under way, too. */
 const isAdd = ({ bytes }: PendingCommand): boolean => (unpackCommand(bytes) as { value?: { type: string } }).value?.type === 'add'
 
 test('C21: edits that are made while a tab moves to a cluster at a lower level are agreed there', async () => {
-  const scene = await Scene.open()
-  const { phone, tablet } = await withOlder(scene, PAST_LEVEL - 1)
-  await phone.goOn()
-  await scene.until(() => phone.replica.level === EAGER_LEVEL)
-  scene.laptop.net.get('b')!.heal()
+  const fixture = await Scene.open()
+  const { phone, tablet } = await withOlder(fixture, PAST_LEVEL - 1)
+  await phone.forceNewCluster()
+  await fixture.until(() => phone.replica.level === EAGER_LEVEL)
+  fixture.laptop.net.get('b')!.heal()
   const given: string[] = []
   let hidden = 0
-  await scene.until(() => {
+  await fixture.until(() => {
     given.push(`item ${given.length}`)
     if (given.length < 200) void phone.submit(packCommand(forLevel(phone.replica.level, { ...add(given.at(-1)!), at: 29_000_000 })))
     hidden += phone.proposals.pending().filter(isAdd).length - underWay(phone).length
     return phone.host.cluster === tablet.host.cluster && !phone.isMoving
   })
-  await scene.until(() => given.slice(0, 199).every((text) => texts(tablet).includes(text)))
+  await fixture.until(() => given.slice(0, 199).every((text) => texts(tablet).includes(text)))
   expect([tablet.replica.level, hidden]).toEqual([PAST_LEVEL - 1, 0])
 })
 
 test('C8, G5: a tab that would move to a cluster of newer builds is told that it is too old, and keeps its own copy', async () => {
-  const scene = await Scene.open()
-  const older = (tab: string): Promise<ListLives> => {
-    const options = scene.options(scene.laptop, tab)
-    return ListLives.open({ ...options, replication: { ...options.replication, levels: { min: 1, max: 3 } } }, () => {})
+  const fixture = await Scene.open()
+  const older = (tab: string): Promise<ListClient> => {
+    const options = fixture.options(fixture.laptop, tab)
+    return ListClient.open({ ...options, replication: { ...options.replication, levels: { min: 1, max: 3 } } }, () => {})
   }
   const before = await older('a')
-  await scene.until(() => before.status.role === 'leader')
-  await scene.give(before, add('milk'))
-  const phone = await scene.tab(scene.phone, 'b')
-  await scene.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
-  scene.laptop.net.get('b')!.cut(['a'])
+  await fixture.until(() => before.status.role === 'leader')
+  await fixture.give(before, add('milk'))
+  const phone = await fixture.tab(fixture.phone, 'b')
+  await fixture.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
+  fixture.laptop.net.get('b')!.cut(['a'])
   before.leave()
-  await scene.until(() => phone.canGoOn)
-  await phone.goOn()
-  await scene.give(phone, add('tea'))
+  await fixture.until(() => phone.canForceNewCluster)
+  await phone.forceNewCluster()
+  await fixture.give(phone, add('tea'))
   const back = await older('c')
   const own = back.host.cluster
-  await scene.until(() => back.host.refusedBy === 'protocol')
-  await scene.pass(60_000)
+  await fixture.until(() => back.host.refusedBy === 'protocol')
+  await fixture.pass(60_000)
   expect([texts(back), back.host.cluster, back.host.refusedBy]).toEqual([['milk'], own, 'protocol'])
 })
 
@@ -120,71 +120,71 @@ test.each([
   ['asks for the list', false],
   ['waits in another cluster', true],
 ])('C13: an older page that has nothing and %s is told that it is too old by a guest without a leader', async (_, isElsewhere) => {
-  const scene = await Scene.open()
-  const laptop = await scene.tab(scene.laptop, 'a')
-  await scene.give(laptop, add('milk'))
-  const guest = await scene.tab(new Machine(), 'g', () => {}, {}, null)
-  await scene.until(() => texts(guest).length === 1 && guest.replica.level === EAGER_LEVEL)
+  const fixture = await Scene.open()
+  const laptop = await fixture.tab(fixture.laptop, 'a')
+  await fixture.give(laptop, add('milk'))
+  const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
+  await fixture.until(() => texts(guest).length === 1 && guest.replica.level === EAGER_LEVEL)
   laptop.leave()
-  scene.laptop.net.crash('a')
-  if (isElsewhere) await scene.phone.newcomer('empty', 'f'.repeat(32))
-  const options = scene.options(scene.phone, 'b')
+  fixture.laptop.net.crash('a')
+  if (isElsewhere) await fixture.phone.newcomer('empty', 'f'.repeat(32))
+  const options = fixture.options(fixture.phone, 'b')
   const replication = { ...options.replication, levels: { min: 1, max: PAST_LEVEL - 1 } }
-  const opened = ListLives.open({ ...options, replication }, () => {})
-  await scene.pass(50)
+  const opened = ListClient.open({ ...options, replication }, () => {})
+  await fixture.pass(50)
   const older = await opened
-  await scene.until(() => older.host.refusedBy === 'protocol')
+  await fixture.until(() => older.host.refusedBy === 'protocol')
 
   older.leave()
-  const again = await scene.tab(scene.phone, 'c')
-  await scene.until(() => again.canGoOn)
-  await again.goOn()
-  await scene.until(() => texts(again).join() === 'milk')
+  const again = await fixture.tab(fixture.phone, 'c')
+  await fixture.until(() => again.canForceNewCluster)
+  await again.forceNewCluster()
+  await fixture.until(() => texts(again).join() === 'milk')
 })
 
 test('C13: a voter whose page is older is not refused, because the others may need its vote', async () => {
-  const scene = await Scene.open(5)
-  const laptop = await scene.tab(scene.laptop, 'a')
-  const phone = await scene.tab(scene.phone, 'b')
+  const fixture = await Scene.open(5)
+  const laptop = await fixture.tab(fixture.laptop, 'a')
+  const phone = await fixture.tab(fixture.phone, 'b')
   const tablet = new Machine()
-  const third = await scene.tab(tablet, 'c')
-  await scene.until(() => [laptop, phone, third].every((one) => one.status.voters.length === 3 && one.replica.level === EAGER_LEVEL))
+  const third = await fixture.tab(tablet, 'c')
+  await fixture.until(() => [laptop, phone, third].every((one) => one.status.voters.length === 3 && one.replica.level === EAGER_LEVEL))
   third.leave()
-  const options = scene.options(tablet, 'd')
-  const again = await ListLives.open(
+  const options = fixture.options(tablet, 'd')
+  const again = await ListClient.open(
     { ...options, replication: { ...options.replication, levels: { min: 1, max: PAST_LEVEL - 1 } } },
     () => {},
   )
-  await scene.pass(3_000)
+  await fixture.pass(3_000)
   expect([again.replica.stop?.type, again.host.refusedBy]).toEqual(['level', null])
-  scene.laptop.net.get('a')!.cut(['b', 'd'])
+  fixture.laptop.net.get('a')!.cut(['b', 'd'])
   laptop.leave()
-  await scene.until(() => phone.status.role === 'leader')
+  await fixture.until(() => phone.status.role === 'leader')
 })
 
 test('C19, G7: a take is there again once the last older page is gone, though its cluster could not take it in', async () => {
-  const scene = await Scene.open(5)
-  const options = scene.options(scene.laptop, 'a')
+  const fixture = await Scene.open(5)
+  const options = fixture.options(fixture.laptop, 'a')
   const replication = { ...options.replication, levels: { min: 1, max: TAKE_LEVEL - 1 } }
-  const opened = ListLives.open({ ...options, replication }, () => {})
-  await scene.pass(50)
+  const opened = ListClient.open({ ...options, replication }, () => {})
+  await fixture.pass(50)
   const laptop = await opened
-  await scene.give(laptop, add('milk'))
-  const phone = await scene.tab(scene.phone, 'b')
-  await scene.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
-  scene.laptop.net.get('a')!.cut(['b'])
-  await scene.until(() => phone.canGoOn)
-  await phone.goOn()
-  await scene.until(() => phone.replica.level === EAGER_LEVEL)
+  await fixture.give(laptop, add('milk'))
+  const phone = await fixture.tab(fixture.phone, 'b')
+  await fixture.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
+  fixture.laptop.net.get('a')!.cut(['b'])
+  await fixture.until(() => phone.canForceNewCluster)
+  await phone.forceNewCluster()
+  await fixture.until(() => phone.replica.level === EAGER_LEVEL)
   const milk = (): Item => phone.replica.agreed.view().items[0]!
-  await scene.give(phone, { type: 'take', id: milk().id, taken: true, from: null })
-  scene.laptop.net.get('a')!.heal()
-  await scene.until(() => phone.host.cluster === laptop.host.cluster && !phone.isMoving && phone.status.voters.length === 2)
-  await scene.pass(10_000)
+  await fixture.give(phone, { type: 'take', id: milk().id, taken: true, from: null })
+  fixture.laptop.net.get('a')!.heal()
+  await fixture.until(() => phone.host.cluster === laptop.host.cluster && !phone.isMoving && phone.status.voters.length === 2)
+  await fixture.pass(10_000)
   expect(milk().holder).toBe(undefined)
   laptop.leave()
-  await scene.tab(scene.laptop, 'c')
-  await scene.until(() => milk().holder !== undefined)
-  await scene.until(() => scene.phone.storage.nodes.size === 1)
+  await fixture.tab(fixture.laptop, 'c')
+  await fixture.until(() => milk().holder !== undefined)
+  await fixture.until(() => fixture.phone.storage.nodes.size === 1)
   expect(phone.conflicts).toEqual([])
 })

@@ -1,6 +1,6 @@
 /** A browser that comes to another cluster of its list, loses it again before it votes there, and goes back to its own copy. */
 import { describe, expect, test } from 'vitest'
-import type { ListLives } from '../../shared/list-client/list-client.ts'
+import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { openLife } from '../../shared/sim/page.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import type { CommandResult } from '../../shared/list/commands.ts'
@@ -10,27 +10,27 @@ import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
 interface Met {
-  readonly laptop: ListLives
-  readonly phone: ListLives
+  readonly laptop: ListClient
+  readonly phone: ListClient
   /** The cluster in which the phone went on alone. */
   readonly own: string
 }
 
 /** The phone went on alone and both changed the milk; then they met, until the laptop was gone again: `isLong` enough to compare. */
-async function metBriefly(scene: Scene, isLong = true): Promise<Met> {
-  const { laptop, phone } = await scene.twoVoters()
+async function metBriefly(fixture: Scene, isLong = true): Promise<Met> {
+  const { laptop, phone } = await fixture.twoVoters()
   const milk = phone.replica.agreed.view().items[0]!.id
-  scene.laptop.net.get('a')!.cut(['b'])
-  await scene.until(() => phone.canGoOn)
-  await phone.goOn()
+  fixture.laptop.net.get('a')!.cut(['b'])
+  await fixture.until(() => phone.canForceNewCluster)
+  await phone.forceNewCluster()
   const own = phone.host.cluster!
-  await scene.give(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
-  await scene.give(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
+  await fixture.give(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
+  await fixture.give(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
   await withOneVoter(async () => {
-    scene.laptop.net.get('a')!.heal()
+    fixture.laptop.net.get('a')!.heal()
     const isNoted = (): boolean => laptop.replica.conflicts.open.length > 0
-    await scene.until(() => phone.host.cluster === laptop.host.cluster && (!isLong || isNoted()))
-    scene.laptop.net.get('a')!.cut(['b'])
+    await fixture.until(() => phone.host.cluster === laptop.host.cluster && (!isLong || isNoted()))
+    fixture.laptop.net.get('a')!.cut(['b'])
   })
   return { laptop, phone, own }
 }
@@ -44,107 +44,107 @@ async function withOneVoter(work: () => Promise<void>): Promise<void> {
 
 describe('a browser that goes back', () => {
   test('G5: leads its own cluster again, in the same page', async () => {
-    const scene = await Scene.open()
-    const { phone, own } = await metBriefly(scene)
-    await scene.until(() => phone.host.cluster === own && phone.status.role === 'leader')
-    expect(await scene.give(phone, add('salt'))).toMatchObject({ ok: true })
+    const fixture = await Scene.open()
+    const { phone, own } = await metBriefly(fixture)
+    await fixture.until(() => phone.host.cluster === own && phone.status.role === 'leader')
+    expect(await fixture.give(phone, add('salt'))).toMatchObject({ ok: true })
   })
 
   test('G5: stays there, where it reaches others but not their leader', async () => {
-    const scene = await Scene.open()
-    const laptop = await scene.tab(scene.laptop, 'a')
-    await scene.give(laptop, add('milk'))
-    const phone = await scene.tab(scene.phone, 'b')
-    const tablet = await scene.tab(new Machine(), 'c')
-    await scene.until(() => [phone, tablet].every((tab) => texts(tab).length === 1 && tab.status.voters.length === 3))
-    scene.laptop.net.get('b')!.cut(['a', 'c'])
-    await scene.until(() => phone.canGoOn)
-    await phone.goOn()
+    const fixture = await Scene.open()
+    const laptop = await fixture.tab(fixture.laptop, 'a')
+    await fixture.give(laptop, add('milk'))
+    const phone = await fixture.tab(fixture.phone, 'b')
+    const tablet = await fixture.tab(new Machine(), 'c')
+    await fixture.until(() => [phone, tablet].every((tab) => texts(tab).length === 1 && tab.status.voters.length === 3))
+    fixture.laptop.net.get('b')!.cut(['a', 'c'])
+    await fixture.until(() => phone.canForceNewCluster)
+    await phone.forceNewCluster()
     const own = phone.host.cluster
-    await scene.give(phone, add('tea'))
-    scene.laptop.net.get('b')!.heal()
-    scene.laptop.net.get('b')!.cut(['a'])
-    await scene.until(() => phone.host.cluster === tablet.host.cluster)
-    await scene.until(() => phone.host.cluster === own && phone.status.role === 'leader')
-    await scene.pass(20_000)
+    await fixture.give(phone, add('tea'))
+    fixture.laptop.net.get('b')!.heal()
+    fixture.laptop.net.get('b')!.cut(['a'])
+    await fixture.until(() => phone.host.cluster === tablet.host.cluster)
+    await fixture.until(() => phone.host.cluster === own && phone.status.role === 'leader')
+    await fixture.pass(20_000)
     expect([phone.host.cluster, phone.status.role, phone.isMoving]).toEqual([own, 'leader', false])
   })
 
   test('G5: goes back to the copy of a learner as well, where it has received nothing in the other cluster', async () => {
-    const scene = await Scene.open(100)
+    const fixture = await Scene.open(100)
     await withOneVoter(async () => {
-      const laptop = await scene.tab(scene.laptop, 'a')
-      await scene.give(laptop, add('milk'))
-      const phone = await scene.tab(scene.phone, 'b')
-      const tablet = await scene.tab(new Machine(), 'c')
-      await scene.until(() => [phone, tablet].every((tab) => texts(tab).length === 1))
-      scene.laptop.net.get('a')!.cut(['b', 'c'])
-      await scene.until(() => tablet.canGoOn)
-      await tablet.goOn()
-      await scene.until(() => phone.host.cluster === tablet.host.cluster)
-      scene.laptop.net.get('c')!.cut(['b'])
-      await scene.pass(1_000)
-      expect([texts(phone), phone.isMoving, phone.canGoOn]).toEqual([['milk'], true, false])
-      await scene.until(() => phone.canGoOn)
-      await phone.goOn()
-      expect(await scene.give(phone, add('salt'))).toMatchObject({ ok: true })
+      const laptop = await fixture.tab(fixture.laptop, 'a')
+      await fixture.give(laptop, add('milk'))
+      const phone = await fixture.tab(fixture.phone, 'b')
+      const tablet = await fixture.tab(new Machine(), 'c')
+      await fixture.until(() => [phone, tablet].every((tab) => texts(tab).length === 1))
+      fixture.laptop.net.get('a')!.cut(['b', 'c'])
+      await fixture.until(() => tablet.canForceNewCluster)
+      await tablet.forceNewCluster()
+      await fixture.until(() => phone.host.cluster === tablet.host.cluster)
+      fixture.laptop.net.get('c')!.cut(['b'])
+      await fixture.pass(1_000)
+      expect([texts(phone), phone.isMoving, phone.canForceNewCluster]).toEqual([['milk'], true, false])
+      await fixture.until(() => phone.canForceNewCluster)
+      await phone.forceNewCluster()
+      expect(await fixture.give(phone, add('salt'))).toMatchObject({ ok: true })
       expect(texts(phone)).toEqual(['salt', 'milk'])
     })
   })
 
   test('G9: keeps what is to be decided, also when they meet for good', async () => {
-    const scene = await Scene.open()
-    const { laptop, phone, own } = await metBriefly(scene)
-    await scene.until(() => phone.host.cluster === own && phone.status.role === 'leader')
-    await scene.pass(10_000)
-    scene.laptop.net.get('a')!.heal()
-    await scene.until(() => phone.host.cluster === laptop.host.cluster && phone.status.voters.length === 2)
-    await scene.pass(10_000)
+    const fixture = await Scene.open()
+    const { laptop, phone, own } = await metBriefly(fixture)
+    await fixture.until(() => phone.host.cluster === own && phone.status.role === 'leader')
+    await fixture.pass(10_000)
+    fixture.laptop.net.get('a')!.heal()
+    await fixture.until(() => phone.host.cluster === laptop.host.cluster && phone.status.voters.length === 2)
+    await fixture.pass(10_000)
     const listed = phone.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text : [])))
     expect([...new Set([...texts(phone), ...listed])].toSorted()).toEqual(['oat milk', 'soy milk'])
   })
 })
 
 test('G7: what another page of this browser agreed on in a cluster that this one left comes in as well', async () => {
-  const scene = await Scene.open()
-  const { laptop, phone, own } = await metBriefly(scene, false)
-  const options = { ...scene.options(scene.phone, 'c'), cluster: own }
-  scene.laptop.net.get('c')!.cut(['a', 'b'])
+  const fixture = await Scene.open()
+  const { laptop, phone, own } = await metBriefly(fixture, false)
+  const options = { ...fixture.options(fixture.phone, 'c'), cluster: own }
+  fixture.laptop.net.get('c')!.cut(['a', 'b'])
   const older = await openLife(options, () => {})
-  await scene.until(() => older.status.role === 'leader')
+  await fixture.until(() => older.status.role === 'leader')
   const told: unknown[] = []
   void older.submit(packCommand(add('rice'))).then((result) => told.push(result))
-  await scene.until(() => told.length > 0)
+  await fixture.until(() => told.length > 0)
   older.leave()
-  scene.laptop.net.get('a')!.heal()
-  await scene.until(() => phone.host.cluster === laptop.host.cluster && phone.status.voters.length === 2)
-  await scene.until(() => [phone, laptop].every((list) => texts(list).includes('rice')))
+  fixture.laptop.net.get('a')!.heal()
+  await fixture.until(() => phone.host.cluster === laptop.host.cluster && phone.status.voters.length === 2)
+  await fixture.until(() => [phone, laptop].every((list) => texts(list).includes('rice')))
 })
 
 test('C22, G7: an edit of a page that closed on its way is agreed, however soon the next page sends it', async () => {
-  const scene = await Scene.open(100)
+  const fixture = await Scene.open(100)
   const refused: CommandResult[] = []
   const watch = { settled: (_: unknown, result: CommandResult) => void (result.ok || refused.push(result)) }
-  const laptop = await scene.tab(scene.laptop, 'a')
-  await scene.give(laptop, add('milk'))
-  const phone = await scene.tab(scene.phone, 'b', () => {}, watch)
-  await scene.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
-  const writer = await scene.tab(scene.phone, 'c')
-  await scene.until(() => writer.status.leader !== null)
-  await scene.pass(3_000)
-  scene.laptop.net.get('a')!.cut(['b', 'c'])
-  await scene.until(() => phone.canGoOn)
-  await phone.goOn()
-  await scene.give(phone, add('tea'))
-  await scene.until(() => texts(writer).length === 2)
-  await scene.pass(3_000)
+  const laptop = await fixture.tab(fixture.laptop, 'a')
+  await fixture.give(laptop, add('milk'))
+  const phone = await fixture.tab(fixture.phone, 'b', () => {}, watch)
+  await fixture.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
+  const writer = await fixture.tab(fixture.phone, 'c')
+  await fixture.until(() => writer.status.leader !== null)
+  await fixture.pass(3_000)
+  fixture.laptop.net.get('a')!.cut(['b', 'c'])
+  await fixture.until(() => phone.canForceNewCluster)
+  await phone.forceNewCluster()
+  await fixture.give(phone, add('tea'))
+  await fixture.until(() => texts(writer).length === 2)
+  await fixture.pass(3_000)
   const tea = phone.replica.agreed.view().items.find(({ text }) => text === 'tea')!.id
-  scene.laptop.net.get('a')!.heal()
-  await scene.until(() => writer.isMoving)
+  fixture.laptop.net.get('a')!.heal()
+  await fixture.until(() => writer.isMoving)
   void writer.submit(packCommand({ type: 'edit', id: tea, revision: 1, text: 'green tea' }))
-  await scene.pass(50)
+  await fixture.pass(50)
   writer.leave()
-  await scene.tab(scene.phone, 'd', () => {}, watch)
-  await scene.until(() => texts(laptop).includes('green tea') || refused.length > 0)
+  await fixture.tab(fixture.phone, 'd', () => {}, watch)
+  await fixture.until(() => texts(laptop).includes('green tea') || refused.length > 0)
   expect(refused).toEqual([])
 })

@@ -56,10 +56,10 @@ describe('checksums', () => {
 
   test('C10: one that nobody noted gives way to the next, and both can be compared', () => {
     const { replica: early } = new Scene().add(1, 1, 1)
-    const scene = new Scene().add(1, 1, 1, 1, 1, 1)
-    expect(scene.checksum?.index).toBe(6)
-    expect(scene.compare(early.checksum!)).toEqual({ type: 'none' })
-    expect(scene.checksum?.index).toBe(6)
+    const fixture = new Scene().add(1, 1, 1, 1, 1, 1)
+    expect(fixture.checksum?.index).toBe(6)
+    expect(fixture.compare(early.checksum!)).toEqual({ type: 'none' })
+    expect(fixture.checksum?.index).toBe(6)
   })
 
   test('C10: of several commands applied in one go, only the newest state is hashed', () => {
@@ -68,10 +68,10 @@ describe('checksums', () => {
       hashed.push(snapshot)
       return hash(snapshot)
     }
-    const scene = new Scene(counting)
-    scene.catchUp([1, 2, 3], { index: 3, hash: Uint8Array.of(9) }, [4, 5, 6, 7])
+    const fixture = new Scene(counting)
+    fixture.catchUp([1, 2, 3], { index: 3, hash: Uint8Array.of(9) }, [4, 5, 6, 7])
     expect(hashed, 'and that when somebody asks').toEqual([])
-    expect(scene.checksum?.index).toBe(6)
+    expect(fixture.checksum?.index).toBe(6)
     expect(hashed).toMatchObject([{ lastApplied: 6 }])
   })
 
@@ -79,9 +79,9 @@ describe('checksums', () => {
     const wrong = { index: 6, hash: Uint8Array.of(9) }
     const stop = { type: 'checksum', index: 6 }
     const scenes = [new Scene(), new Scene()] as const
-    for (const scene of scenes) {
-      expect(scene.catchUp([1, 2, 3, 4, 5, 6], wrong, [7]).at(-1)).toMatchObject({ type: 'applied' })
-      expect(scene.replica.stop).toBeNull()
+    for (const fixture of scenes) {
+      expect(fixture.catchUp([1, 2, 3, 4, 5, 6], wrong, [7]).at(-1)).toMatchObject({ type: 'applied' })
+      expect(fixture.replica.stop).toBeNull()
     }
     const [goes, stores] = scenes
     expect(goes.add(8).replica).toMatchObject({ stop, lastApplied: 8 })
@@ -121,16 +121,16 @@ describe('checksums', () => {
     ['it goes on', (own: Uint8Array) => Uint8Array.of(...own, 0)],
     ['it ends sooner', (own: Uint8Array) => own.slice(1)],
   ])('C11: a hash is another where %s', (_, change) => {
-    const scene = new Scene().add(1, 2, 3)
-    const { index, hash: own } = scene.checksum!
-    expect(scene.compare({ index, hash: change(own) })).toMatchObject({ type: 'stopped' })
+    const fixture = new Scene().add(1, 2, 3)
+    const { index, hash: own } = fixture.checksum!
+    expect(fixture.compare({ index, hash: change(own) })).toMatchObject({ type: 'stopped' })
   })
 
   test('C11: with nothing to compare nobody disagrees: noted twice, of another rhythm, too long ago, or before a snapshot', () => {
     const hash = Uint8Array.of(9)
-    const scene = new Scene().add(1, 2, 3)
-    scene.compare(scene.checksum!)
-    for (const index of [3, 4]) expect(scene.compare({ index, hash })).toEqual({ type: 'none' })
+    const fixture = new Scene().add(1, 2, 3)
+    fixture.compare(fixture.checksum!)
+    for (const index of [3, 4]) expect(fixture.compare({ index, hash })).toEqual({ type: 'none' })
     const late = new Scene().add(...Array.from({ length: 15 }, () => 1))
     expect(late.compare({ index: 3, hash })).toEqual({ type: 'none' })
     expect(late.compare({ index: 6, hash }), 'four are kept').toMatchObject({ type: 'stopped' })

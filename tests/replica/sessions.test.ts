@@ -50,59 +50,59 @@ describe('the name of a session', () => {
 
 describe('sessions expire', () => {
   test('C14: after their time, counted from their last command by log time', () => {
-    const scene = new Scene(BRIEF)
-    expect([scene.say(1_000, named(1_000), 1), scene.say(1_080, named(1_000), 2), scene.say(1_180, named(1_000), 3)]).toEqual([
+    const fixture = new Scene(BRIEF)
+    expect([fixture.say(1_000, named(1_000), 1), fixture.say(1_080, named(1_000), 2), fixture.say(1_180, named(1_000), 3)]).toEqual([
       'applied',
       'applied',
       'applied',
     ])
-    expect(scene.replica.isExpired(named(1_000))).toBe(false)
-    scene.apply(1_281, { type: 'noop' })
-    expect(scene.replica.isExpired(named(1_000))).toBe(true)
-    expect(scene.replica.lastSeq(named(1_000))).toBe(0)
+    expect(fixture.replica.isExpired(named(1_000))).toBe(false)
+    fixture.apply(1_281, { type: 'noop' })
+    expect(fixture.replica.isExpired(named(1_000))).toBe(true)
+    expect(fixture.replica.lastSeq(named(1_000))).toBe(0)
   })
 
   test('C14: and by number, the one used longest ago first', () => {
-    const scene = new Scene(FEW)
-    scene.say(10, named(10), 1)
-    scene.say(20, named(20), 1)
-    scene.say(30, named(10), 2)
-    scene.say(40, named(40), 1)
-    expect([10, 20, 40].map((time) => scene.replica.isExpired(named(time)))).toEqual([false, true, false])
-    expect(scene.replica.snapshot()).toMatchObject({ forgottenAt: 20 })
+    const fixture = new Scene(FEW)
+    fixture.say(10, named(10), 1)
+    fixture.say(20, named(20), 1)
+    fixture.say(30, named(10), 2)
+    fixture.say(40, named(40), 1)
+    expect([10, 20, 40].map((time) => fixture.replica.isExpired(named(time)))).toEqual([false, true, false])
+    expect(fixture.replica.snapshot()).toMatchObject({ forgottenAt: 20 })
   })
 
   test('C14: of several used at one time, the one whose command stands first in the log', () => {
-    const scene = new Scene(FEW)
-    for (const owner of ['b', 'a', 'c']) scene.say(10, sessionName(5, owner), 1)
-    expect(['a', 'b', 'c'].map((owner) => scene.replica.lastSeq(sessionName(5, owner)))).toEqual([1, 0, 1])
+    const fixture = new Scene(FEW)
+    for (const owner of ['b', 'a', 'c']) fixture.say(10, sessionName(5, owner), 1)
+    expect(['a', 'b', 'c'].map((owner) => fixture.replica.lastSeq(sessionName(5, owner)))).toEqual([1, 0, 1])
   })
 
   test('C15: whose commands are answered so, whatever their number: applied nowhere, remembered nowhere', () => {
-    const scene = new Scene(FEW)
-    for (const time of [10, 20, 30]) scene.say(time, named(time), 1)
-    const { sum } = scene.machine
-    const before = scene.replica.snapshot()
-    expect([1, 2, 5].map((seq) => scene.say(30, named(10), seq))).toEqual(['expired', 'expired', 'expired'])
-    expect(scene.machine.sum).toBe(sum)
-    expect(scene.replica.snapshot()).toEqual({ ...(before as object), lastApplied: 7 })
+    const fixture = new Scene(FEW)
+    for (const time of [10, 20, 30]) fixture.say(time, named(time), 1)
+    const { sum } = fixture.machine
+    const before = fixture.replica.snapshot()
+    expect([1, 2, 5].map((seq) => fixture.say(30, named(10), seq))).toEqual(['expired', 'expired', 'expired'])
+    expect(fixture.machine.sum).toBe(sum)
+    expect(fixture.replica.snapshot()).toEqual({ ...(before as object), lastApplied: 7 })
   })
 
   test('C15: one that was born since begins at 1; one that cannot be told from a forgotten one does not', () => {
-    const scene = new Scene({ from: 2, count: 1, idle: Infinity })
-    scene.say(20, named(10), 1)
-    scene.say(30, named(25), 1)
-    expect(scene.replica.snapshot()).toMatchObject({ forgottenAt: 20 })
-    expect(scene.say(30, sessionName(20, 'other'), 1)).toBe('expired')
-    expect(scene.say(30, 'named-by-an-older-build', 1)).toBe('expired')
-    expect(scene.say(30, sessionName(21, 'other'), 2)).toBe('gap')
-    expect(scene.say(30, sessionName(21, 'other'), 1)).toBe('applied')
+    const fixture = new Scene({ from: 2, count: 1, idle: Infinity })
+    fixture.say(20, named(10), 1)
+    fixture.say(30, named(25), 1)
+    expect(fixture.replica.snapshot()).toMatchObject({ forgottenAt: 20 })
+    expect(fixture.say(30, sessionName(20, 'other'), 1)).toBe('expired')
+    expect(fixture.say(30, 'named-by-an-older-build', 1)).toBe('expired')
+    expect(fixture.say(30, sessionName(21, 'other'), 2)).toBe('gap')
+    expect(fixture.say(30, sessionName(21, 'other'), 1)).toBe('applied')
   })
 
   test('C15: with a birth that the log has not come to none begins: it could begin twice', () => {
-    const scene = new Scene(FEW)
-    expect(scene.say(10, named(11), 1)).toBe('expired')
-    expect(scene.say(11, named(11), 1)).toBe('applied')
+    const fixture = new Scene(FEW)
+    expect(fixture.say(10, named(11), 1)).toBe('expired')
+    expect(fixture.say(11, named(11), 1)).toBe('applied')
   })
 
   test('C15: until one was forgotten, a name without a birth is as good as any', () => {
@@ -111,58 +111,58 @@ describe('sessions expire', () => {
 
   test('C14: a machine says from which of its levels on sessions expire', () => {
     const isForgotten = (from: number, level: 1 | 2): boolean => {
-      const scene = new Scene({ ...BRIEF, from }, level)
-      scene.say(1_000, named(1_000), 1)
-      scene.apply(1_200, { type: 'noop' })
+      const fixture = new Scene({ ...BRIEF, from }, level)
+      fixture.say(1_000, named(1_000), 1)
+      fixture.apply(1_200, { type: 'noop' })
       const copy = new Replica(new Adder(), { min: 1, max: 2 }, UNHASHED, { ...BRIEF, from })
-      expect(copy.restore(scene.replica.snapshot())).toBe(true)
-      expect(copy.isExpired(named(1_000))).toBe(scene.replica.isExpired(named(1_000)))
-      return scene.replica.isExpired(named(1_000))
+      expect(copy.restore(fixture.replica.snapshot())).toBe(true)
+      expect(copy.isExpired(named(1_000))).toBe(fixture.replica.isExpired(named(1_000)))
+      return fixture.replica.isExpired(named(1_000))
     }
     expect([isForgotten(1, 1), isForgotten(2, 1), isForgotten(2, 2), isForgotten(3, 2)]).toEqual([true, false, true, false])
   })
 
   test('C14: a session that is half expired is best replaced by a new one', () => {
-    const scene = new Scene(BRIEF)
-    scene.say(1_000, named(1_000), 1)
-    const areStale = (): boolean[] => [named(1_000), named(1_020)].map((name) => scene.replica.isStale(name))
-    scene.apply(1_050, { type: 'noop' })
+    const fixture = new Scene(BRIEF)
+    fixture.say(1_000, named(1_000), 1)
+    const areStale = (): boolean[] => [named(1_000), named(1_020)].map((name) => fixture.replica.isStale(name))
+    fixture.apply(1_050, { type: 'noop' })
     expect(areStale()).toEqual([false, false])
-    scene.apply(1_060, { type: 'noop' })
+    fixture.apply(1_060, { type: 'noop' })
     expect(areStale()).toEqual([true, false])
-    scene.apply(1_071, { type: 'noop' })
+    fixture.apply(1_071, { type: 'noop' })
     expect(areStale()).toEqual([true, true])
   })
 
   test('C14: a session that is forgotten because there are too many is stale at once', () => {
-    const scene = new Scene(FEW)
-    for (const time of [10, 20, 30]) scene.say(time, named(time), 1)
-    expect([10, 20].map((time) => scene.replica.isStale(named(time)))).toEqual([true, false])
+    const fixture = new Scene(FEW)
+    for (const time of [10, 20, 30]) fixture.say(time, named(time), 1)
+    expect([10, 20].map((time) => fixture.replica.isStale(named(time)))).toEqual([true, false])
   })
 })
 
 describe('expiry is part of the level', () => {
   test('C14: at level 1 nothing is forgotten, and the snapshot says nothing of it', () => {
-    const scene = new Scene({ from: 2, count: 1, idle: 1 }, 1)
-    for (const time of [10, 20, 30]) expect(scene.say(time, named(time), 1)).toBe('applied')
-    expect(scene.say(40, named(10), 2)).toBe('applied')
-    expect(scene.replica.snapshot()).not.toHaveProperty('forgottenAt')
-    expect(scene.replica.snapshot()).toMatchObject({
+    const fixture = new Scene({ from: 2, count: 1, idle: 1 }, 1)
+    for (const time of [10, 20, 30]) expect(fixture.say(time, named(time), 1)).toBe('applied')
+    expect(fixture.say(40, named(10), 2)).toBe('applied')
+    expect(fixture.replica.snapshot()).not.toHaveProperty('forgottenAt')
+    expect(fixture.replica.snapshot()).toMatchObject({
       sessions: [[named(10)], [named(20)], [named(30)]].map((one) => expect.arrayContaining(one)),
     })
   })
 
   test('C14: the entry that raises it forgets what was used too long ago by then, in the order of use', () => {
-    const scene = new Scene(FEW, 1)
+    const fixture = new Scene(FEW, 1)
     for (const [time, session] of [
       [10, 'a'],
       [20, 'b'],
       [30, 'c'],
     ] as const)
-      scene.say(time, session, 1)
-    scene.say(40, 'a', 2)
-    scene.apply(50, LEVEL_2)
-    expect(scene.replica.snapshot()).toMatchObject({
+      fixture.say(time, session, 1)
+    fixture.say(40, 'a', 2)
+    fixture.apply(50, LEVEL_2)
+    expect(fixture.replica.snapshot()).toMatchObject({
       forgottenAt: 20,
       sessions: [
         ['c', 1, 0, 30, [3]],
@@ -174,10 +174,10 @@ describe('expiry is part of the level', () => {
 
 describe('a snapshot with expiry', () => {
   test('C14: brings along who was forgotten last', () => {
-    const scene = new Scene(FEW)
-    for (const time of [10, 20, 30]) scene.say(time, named(time), 1)
+    const fixture = new Scene(FEW)
+    for (const time of [10, 20, 30]) fixture.say(time, named(time), 1)
     const other = new Scene(FEW, 1)
-    expect(other.replica.restore(structuredClone(scene.replica.snapshot()))).toBe(true)
+    expect(other.replica.restore(structuredClone(fixture.replica.snapshot()))).toBe(true)
     expect([10, 20, 30].map((time) => other.replica.isExpired(named(time)))).toEqual([true, false, false])
     expect(other.say(40, named(10), 1)).toBe('expired')
     expect(other.say(40, named(40), 1)).toBe('applied')
@@ -185,15 +185,15 @@ describe('a snapshot with expiry', () => {
   })
 
   test.each([[undefined], [-1], ['x'], [Number.NaN], [{}]])('C14: of this level without a log time there is none: %s', (forgottenAt) => {
-    const scene = new Scene(FEW)
-    const before = scene.replica.snapshot()
-    expect(scene.replica.restore({ ...(before as object), forgottenAt })).toBe(false)
-    expect(scene.replica.snapshot()).toEqual(before)
+    const fixture = new Scene(FEW)
+    const before = fixture.replica.snapshot()
+    expect(fixture.replica.restore({ ...(before as object), forgottenAt })).toBe(false)
+    expect(fixture.replica.snapshot()).toEqual(before)
   })
 
   test('C14: of level 1 says nothing of it', () => {
-    const scene = new Scene(FEW, 1)
-    expect(scene.replica.restore({ ...(scene.replica.snapshot() as object), forgottenAt: null })).toBe(false)
+    const fixture = new Scene(FEW, 1)
+    expect(fixture.replica.restore({ ...(fixture.replica.snapshot() as object), forgottenAt: null })).toBe(false)
   })
 })
 

@@ -21,8 +21,8 @@ async function two(): Promise<{ readonly rooms: Rooms; readonly tabs: readonly [
 async function part(rooms: Rooms, tabs: readonly [RoomTab, RoomTab]): Promise<{ readonly stuck: RoomTab; readonly leader: RoomTab }> {
   tabs[0].host.options.transport.cut([tabs[1].host.options.tab])
   const [stuck, leader] = tabs[0].status.role === 'leader' ? [tabs[1], tabs[0]] : tabs
-  await rooms.until(() => stuck.canGoOn)
-  await stuck.goOn()
+  await rooms.until(() => stuck.canForceNewCluster)
+  await stuck.forceNewCluster()
   await rooms.until(() => stuck.status.role === 'leader')
   return { stuck, leader }
 }

@@ -1,6 +1,6 @@
 /** A counter in three browsers whose links are cut and whose tabs end, at random. No two people are ever given the same number. */
 import { expect, test } from 'vitest'
-import { diceOf } from '../support/prng.ts'
+import { prngOf } from '../support/prng.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { Rooms } from './rooms.ts'
 import type { RoomTab } from './rooms.ts'
@@ -11,7 +11,7 @@ interface Counter {
 const RULES = { commands: { add: (state: Counter) => ++state.count } }
 
 test.each(Array.from({ length: 6 }, (_, seed) => seed))('O1: seed %i', async (seed) => {
-  const dice = diceOf(seed)
+  const prng = prngOf(seed)
   const rooms = await Rooms.begin({ count: 0 }, RULES)
   const browsers = [rooms.first, new Machine(), new Machine()]
   const tabs: RoomTab[] = []
@@ -20,16 +20,16 @@ test.each(Array.from({ length: 6 }, (_, seed) => seed))('O1: seed %i', async (se
 
   const answers: unknown[] = []
   for (let round = 0; round < 40; round++) {
-    const k = Math.floor(dice() * 3)
-    const what = dice()
+    const k = Math.floor(prng() * 3)
+    const what = prng()
     if (what < 0.15) tabs[k]!.host.options.transport.cut([tabs[(k + 1) % 3]!.host.options.tab])
     else if (what < 0.3) for (const tab of tabs) tab.host.options.transport.heal()
     else if (what < 0.35) {
       tabs[k]!.leave()
       tabs[k] = await rooms.tab(browsers[k]!, `tab${k}-${round}`)
     }
-    for (const tab of tabs) for (let n = dice() * 4; n > 1; n--) void rooms.give(tab, 'add').then(([, answer]) => answers.push(answer))
-    await rooms.pass(dice() * 400)
+    for (const tab of tabs) for (let n = prng() * 4; n > 1; n--) void rooms.give(tab, 'add').then(([, answer]) => answers.push(answer))
+    await rooms.pass(prng() * 400)
   }
   for (const tab of tabs) tab.host.options.transport.heal()
   await rooms.until(() => tabs.every(({ proposals }) => proposals.count === 0) && new Set(tabs.map(countOf)).size === 1)

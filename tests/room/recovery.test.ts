@@ -11,8 +11,8 @@ const said = (tab: RoomTab): readonly string[] => (tab.replica.agreed as Talk).s
 const cut = (tab: RoomTab, ...others: string[]): void => tab.host.options.transport.cut(others)
 
 async function forceNewCluster(rooms: Rooms, tab: RoomTab): Promise<void> {
-  await rooms.until(() => tab.canGoOn)
-  await tab.goOn()
+  await rooms.until(() => tab.canForceNewCluster)
+  await tab.forceNewCluster()
   await rooms.until(() => tab.status.role === 'leader' && !tab.isMoving)
 }
 

@@ -46,7 +46,7 @@ test('a room that 17beb1e stored opens whole and takes further commands', async 
 test('O7: the commands in the log of a room that 17beb1e stored survive a forced new cluster', async () => {
   const { rooms, browser, tab } = await openReleased()
   const empty = (): RoomReplica => new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
-  const cluster = await foundNext({ ...browser.options('founder'), mintId: () => 'founder' }, empty, tab.host, 1)
+  const cluster = await foundNext({ ...browser.options('founder'), randomId: () => 'founder' }, empty, tab.host, 1)
   const founder = (await browser.registry.nodes(ROOM)).find((record) => record.cluster === cluster)!
   const read = await readJournal(browser.disk, founder.node)
   if (!read.ok) throw new Error('the founder has no journal')

@@ -8,7 +8,7 @@ import type { RoomTab } from './rooms.ts'
 interface Counter {
   count: number
   told: number
-  dice: number[]
+  prng: number[]
 }
 
 const RULES = {
@@ -17,15 +17,15 @@ const RULES = {
     twice(state: Counter) {
       return [this.add(state), this.add(state)]
     },
-    roll: (state: Counter) => void state.dice.push(Math.random()),
+    roll: (state: Counter) => void state.prng.push(Math.random()),
     look: (state: Counter, _: unknown, { now }: { now: number }) => (state.told = now),
     refuse: () => {
       throw new Error('Not now')
     },
-    grow: (state: Counter, size: number) => void (state.dice = Array.from({ length: size }, (_, k) => k / 3)),
+    grow: (state: Counter, size: number) => void (state.prng = Array.from({ length: size }, (_, k) => k / 3)),
   },
 }
-const START: Counter = { count: 0, told: 0, dice: [] }
+const START: Counter = { count: 0, told: 0, prng: [] }
 
 const leads = ({ host }: RoomTab): boolean => host.hosted.some(({ role }) => role.name === 'leader')
 
@@ -46,7 +46,7 @@ test('O1: all have the same state, with random numbers in it, and the caller get
   expect(await rooms.ask(tabs[0]!, 'twice')).toEqual([0, [2, 3]])
   await rooms.pass(200)
   const [first, ...others] = tabs.map(({ replica }) => replica.agreed as Counter)
-  expect(first).toMatchObject({ count: 3, dice: [expect.any(Number)] })
+  expect(first).toMatchObject({ count: 3, prng: [expect.any(Number)] })
   for (const other of others) expect(other).toEqual(first)
 })
 
@@ -106,15 +106,15 @@ test('O2: a command that changes too much at once is refused, and says how much 
 })
 
 test('O4: a tab with a newer version leads, brings the state into its shape, and older ones are asked to reload', async () => {
-  const upgrade = (state: Counter, from: number): void => void (state.dice = [from])
+  const upgrade = (state: Counter, from: number): void => void (state.prng = [from])
   const rooms = await Rooms.begin(START, { ...RULES, upgrade })
   const old = await rooms.tab(rooms.first, 'old')
   expect(await rooms.ask(old, 'add')).toEqual([0, 1])
   const young = await rooms.tab(new Machine(), 'young', { version: 2 })
   await rooms.until(() => (young.replica.agreed as Counter).count === 1)
-  expect((young.replica.agreed as Counter).dice).toEqual([1])
+  expect((young.replica.agreed as Counter).prng).toEqual([1])
   expect(await rooms.ask(young, 'add', null, 2)).toEqual([0, 2])
   expect(leads(young)).toBe(true)
-  expect(young.replica.agreed).toMatchObject({ count: 2, dice: [1] })
+  expect(young.replica.agreed).toMatchObject({ count: 2, prng: [1] })
   expect([young.replica.isOutdated, old.replica.stop?.type]).toEqual([false, 'level'])
 })

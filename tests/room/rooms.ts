@@ -1,6 +1,6 @@
 /** Rooms in memory: browsers, the tabs in them, and the same app in each. */
 import { expect } from 'vitest'
-import { Lives } from '../../shared/recovery/cluster-client.ts'
+import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
 import { beginWith, storeFounder } from '../../shared/supervisor/create-node.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
@@ -11,7 +11,7 @@ import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { roomKind } from '../../shared/room/recovery-strategy.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
 
-export type RoomTab = Lives<RoomAnswer, RoomReplica>
+export type RoomTab = ClusterClient<RoomAnswer, RoomReplica>
 
 /** All browsers share one clock and one network. */
 export class Rooms {
@@ -43,8 +43,8 @@ export class Rooms {
     const { clock, net } = this.first
     const replication = replicationOf(version, REPLICA)
     const ports = { ...browser.options(name), ...(isGuest && { locks: null }) }
-    const options = { ...ports, replication, clock, transport: net.open(name), mintId: () => `${name}-${++this.#ids}` }
-    const opened = new Lives(options, roomKind(replication, this.rules(version, skew), name), { changed: () => {} }).begin()
+    const options = { ...ports, replication, clock, transport: net.open(name), randomId: () => `${name}-${++this.#ids}` }
+    const opened = new ClusterClient(options, roomKind(replication, this.rules(version, skew), name), { changed: () => {} }).begin()
     await this.pass(50)
     return opened
   }

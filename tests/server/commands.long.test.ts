@@ -56,7 +56,7 @@ function flotilla(folder: string, ...args: readonly string[]): Running {
 
 const succeeds = (text: string): object => ({ code: 0, output: expect.stringContaining(text) })
 const fails = (text: string): object => ({ code: 1, output: expect.stringContaining(text) })
-const isKept = ({ life: { status } }: NodeTab): boolean =>
+const isKept = ({ client: { status } }: NodeTab): boolean =>
   status.leader !== null && status.leader !== status.id && status.voters.length === 1
 
 const { lists } = RELEASED.keeper
@@ -186,6 +186,6 @@ async function interrupt(child: ChildProcess, signal: NodeJS.Signals, tab?: Node
   const exit = once(child, 'exit')
   await tab?.until(isKept)
   child.kill(signal)
-  void tab?.until(({ life }) => life.status.voters.length > 1).then(() => child.kill(signal))
+  void tab?.until(({ client }) => client.status.voters.length > 1).then(() => child.kill(signal))
   expect(await exit).toEqual([0, null])
 }

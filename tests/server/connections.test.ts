@@ -9,7 +9,7 @@ import { ownCertificate } from '../../server/http/certificate.ts'
 import { MEGABYTE, SERVER_LIMITS, type ServerLimits } from '../../server/signaling/limits.ts'
 import type { ListKeeper } from '../../server/signaling/virtual-peers.ts'
 import { logNothing } from '../../server/log.ts'
-import { Switchboard } from '../../server/signaling/socket-server.ts'
+import { SocketServer } from '../../server/signaling/socket-server.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { freePort } from '../support/free-port.ts'
 import { builtPage } from '../support/site.ts'
@@ -183,7 +183,7 @@ test('K10: Keep requests of a room are refused while too many wait for the keepe
   } as Partial<ListKeeper> as ListKeeper
   const http = createServer().listen(0, 'localhost')
   const limits = { ...SERVER_LIMITS, pendingKeeps: 1 }
-  const switchboard = new Switchboard({ http, limits, ice: [], stun: null, trustProxy: false, keeper, log: logNothing })
+  const switchboard = new SocketServer({ http, limits, ice: [], stun: null, trustProxy: false, keeper, log: logNothing })
   ended.push(() => switchboard.close())
   await once(http, 'listening')
   const socket = using(await joined((http.address() as AddressInfo).port, 'a'))

@@ -60,10 +60,11 @@ async function take(image: Image, word: string, rest: string, stages: ReadonlyMa
       image.workdir = rest
       return void mkdirSync(image.root + rest, { recursive: true })
     case 'COPY': {
-      const [, stage, from, to] = /^(?:--from=(\w+) )?(\S+) (\S+)$/.exec(rest)!
+      const [, environment, from, to] = /^(?:--from=(\w+) )?(\S+) (\S+)$/.exec(rest)!
       const isWanted = (path: string): boolean => !IGNORED.includes(relative(ROOT, path))
-      if (stage === undefined) return cpSync(join(ROOT, from!), join(image.root, image.workdir, to!), { recursive: true, filter: isWanted })
-      return cpSync(stages.get(stage)!.root + from!, image.root + to!, { recursive: true })
+      if (environment === undefined)
+        return cpSync(join(ROOT, from!), join(image.root, image.workdir, to!), { recursive: true, filter: isWanted })
+      return cpSync(stages.get(environment)!.root + from!, image.root + to!, { recursive: true })
     }
     case 'RUN':
       return void (await run('sh', ['-c', inside(image, rest)], { cwd: image.root + image.workdir, env: environmentOf(image) }))

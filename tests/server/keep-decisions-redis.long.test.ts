@@ -39,14 +39,14 @@ describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
     test(`A18: after Stop on one of two servers, the tab of a list ${state} leads it in the same cluster`, LONG, async () => {
       const { servers, untilKept } = await installation(0, 0)
       const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter }))
-      await vi.waitFor(() => expect(tab.life.status.voters).toHaveLength(restAfter === Infinity ? 3 : 1), SOON)
-      const { cluster } = tab.life.host
+      await vi.waitFor(() => expect(tab.client.status.voters).toHaveLength(restAfter === Infinity ? 3 : 1), SOON)
+      const { cluster } = tab.client.host
       expect(await tab.keep(false)).toBeNull()
       await untilKept([0, 0])
       await tab.until(() => keepersOf(tab).length === 0)
-      expect(tab.life.status.voters).toEqual([tab.life.status.id])
+      expect(tab.client.status.voters).toEqual([tab.client.status.id])
       expect(await tab.add('Lamp')).toMatchObject({ ok: true })
-      expect(tab.life.host.cluster).toBe(cluster)
+      expect(tab.client.host.cluster).toBe(cluster)
       await vi.waitFor(() => expect(servers.flatMap(({ folder }) => filesWith(folder, secret))).toEqual([]), SOON)
     })
 
@@ -120,7 +120,7 @@ describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
     const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter: 500 }))
     // A keeper is a member before the list has reached its disk.
     for (const { folder } of servers) await vi.waitFor(() => expect(filesWith(folder, 'Tent')).not.toEqual([]), SOON)
-    await vi.waitFor(() => expect(tab.life.status.voters).toHaveLength(1), SOON)
+    await vi.waitFor(() => expect(tab.client.status.voters).toHaveLength(1), SOON)
     tab.close()
     await Promise.all(servers.map((server) => server.close()))
     // Either may have had the vote.
@@ -129,8 +129,8 @@ describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
       await server.restart()
       const next = await new NodeBrowser(server.port).open(secret)
       await vi.waitFor(() => expect(next.items).toEqual(['Tent']), SOON)
-      await vi.waitFor(() => expect(isLedByKeeper(next) || next.life.canGoOn).toBe(true), SOON)
-      offers.push(await next.life.goOn())
+      await vi.waitFor(() => expect(isLedByKeeper(next) || next.client.canForceNewCluster).toBe(true), SOON)
+      offers.push(await next.client.forceNewCluster())
       expect(await next.add('Lamp')).toMatchObject({ ok: true })
       next.close()
       await server.close()

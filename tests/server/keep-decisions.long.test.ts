@@ -30,7 +30,7 @@ describe.concurrent('one server', () => {
     expect(filesWith(server.folder, secret)).not.toEqual([])
     expect(await tab.keep(false)).toBeNull()
     expect([secret, 'Doorcode4711xq'].flatMap((text) => filesWith(server.folder, text))).toEqual([])
-    expect(tab.life.status.voters).toEqual([tab.life.status.id])
+    expect(tab.client.status.voters).toEqual([tab.client.status.id])
   })
 
   test('K10: a list that has arrived is not forgotten, although the registry still says that its journal is empty', async () => {

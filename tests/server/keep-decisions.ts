@@ -75,11 +75,11 @@ export class TestServer {
   }
 }
 
-export const keepersOf = ({ life: { status } }: NodeTab): readonly string[] =>
+export const keepersOf = ({ client: { status } }: NodeTab): readonly string[] =>
   status.peers.flatMap(({ tab, nodes }) => (isKeeper(tab) ? nodes : []))
 
 export const isLedByKeeper = (tab: NodeTab): boolean =>
-  keepersOf(tab).includes(tab.life.status.leader ?? '') && tab.life.status.voters.length % 2 === 1
+  keepersOf(tab).includes(tab.client.status.leader ?? '') && tab.client.status.voters.length % 2 === 1
 
 interface KeptList {
   readonly browser: NodeBrowser
@@ -93,6 +93,6 @@ export async function keptList({ port }: TestServer, keepers = 1, browser = new 
   const tab = await browser.open(secret)
   cleanups.push(() => tab.close())
   expect(await tab.keep(true)).toBeNull()
-  await tab.until(() => isLedByKeeper(tab) && tab.life.status.members.length === keepers + 1)
+  await tab.until(() => isLedByKeeper(tab) && tab.client.status.members.length === keepers + 1)
   return { browser, secret, tab }
 }

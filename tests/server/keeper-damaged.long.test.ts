@@ -8,7 +8,7 @@ import { cleanups, newFolder, put } from './folders.ts'
 type Records = readonly (readonly [key: string, value: Uint8Array])[]
 type Damage = (journal: Records, nodes: Records) => readonly KeyChange[]
 
-const isKept = ({ life: { status } }: NodeTab): boolean =>
+const isKept = ({ client: { status } }: NodeTab): boolean =>
   status.leader !== null && status.leader !== status.id && status.voters.length === 1
 const spoil = ([key, value]: Records[number]): KeyChange =>
   put(
@@ -81,7 +81,7 @@ describe.concurrent('a damaged list', () => {
     const list = await damagedList(damage)
     const tab = await list.author.open(list.secret)
     expect(await tab.add('Stove')).toMatchObject({ ok: true })
-    await tab.until(() => isKept(tab) && tab.items.length === 4 && !tab.life.isMoving)
+    await tab.until(() => isKept(tab) && tab.items.length === 4 && !tab.client.isMoving)
     tab.close()
     await expectOnServer(list, ['Tent', 'Lamp', 'Rope', 'Stove'])
     expect(list.events.filter((event) => event === 'damaged-list' || event === 'resolved')).toEqual(['damaged-list', 'resolved'])

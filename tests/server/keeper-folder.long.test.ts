@@ -109,7 +109,7 @@ describe.concurrent("a keeper's folder", () => {
     const next = await startKeeper(folder)
     expect(next.failure()).toContain('another process is using it')
     const tab = await new NodeBrowser(next.port).open(first.secret)
-    await tab.until(({ life }) => life.status.signaling === 'up')
+    await tab.until(({ client }) => client.status.signaling === 'up')
     await old.close()
     await tab.until(({ items }) => items.length === first.items.length)
     expect([await next.problems(), (await next.get('/healthz?strict')).status]).toEqual([{}, 200])

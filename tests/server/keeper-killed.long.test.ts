@@ -21,7 +21,7 @@ test('K10: nothing that was agreed is lost, and nothing is doubled', { timeout: 
   const secret = await browser.found()
   const tab = await browser.open(secret)
   expect(await tab.keep(true)).toBeNull()
-  await tab.until(({ life: { status } }) => status.leader !== null && status.leader !== status.id)
+  await tab.until(({ client: { status } }) => status.leader !== null && status.leader !== status.id)
   const added: Promise<unknown>[] = []
   let agreed = 0
   const add = (): void => {

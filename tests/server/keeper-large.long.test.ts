@@ -1,6 +1,6 @@
 /** K21: the limits of a server stop a list that is inflated, and leave space for the largest one that the rules allow. */
 import { expect, test } from 'vitest'
-import { foundList } from '../../client/tab/create-list.ts'
+import { createList } from '../../client/tab/create-list.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { portsOn } from '../../server/keeper/ports.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
@@ -16,7 +16,7 @@ test('K21: a newcomer gets the largest list from the server and edits it, and no
   const [storage, clock] = [new KeeperStorage(keep), systemClock()]
   // Each character takes three bytes.
   const items = Array.from({ length: LIMITS.items - 1 }, () => ({ text: '帆'.repeat(LIMITS.itemText), done: false }))
-  const founded = await foundList(portsOn(storage, clock)().ports, 'Camping', false, items)
+  const founded = await createList(portsOn(storage, clock)().ports, 'Camping', false, items)
   if (!founded.ok) throw new Error(founded.error.type)
   await storage.close()
   clock.close()
@@ -24,7 +24,7 @@ test('K21: a newcomer gets the largest list from the server and edits it, and no
   const { port, counts } = await start({}, { keep })
   const tab = await new NodeBrowser(port).open(founded.value)
   expect(await tab.add('Lamp')).toMatchObject({ ok: true })
-  await tab.until(({ life }) => life.replica.agreed.size === LIMITS.items)
+  await tab.until(({ client }) => client.replica.agreed.size === LIMITS.items)
   tab.close()
   expect(Object.keys(counts()).filter((event) => /^hung-up|^refused:(?!not-here)/.test(event))).toEqual([])
 })
@@ -37,13 +37,13 @@ test.each([
   const browser = new NodeBrowser(port)
   const tab = await browser.open(await browser.found('Tent'))
   expect(await tab.keep(true)).toBeNull()
-  await tab.until(({ life: { status } }) => status.leader !== null && status.leader !== status.id && status.voters.length === 1)
+  await tab.until(({ client: { status } }) => status.leader !== null && status.leader !== status.id && status.voters.length === 1)
   expect(await tab.add('Lamp')).toMatchObject({ ok: true })
   const part = { type: 'union', more: true, time: 0, sessions, forgottenAt: null, commands: [] }
-  for (let at = 0; at < 20; at++) void tab.life.submit(packCommand({ ...part, at }))
+  for (let at = 0; at < 20; at++) void tab.client.submit(packCommand({ ...part, at }))
   await expect.poll(() => counts()['refused:list-too-large'], { timeout: 15_000 }).toBe(1)
-  await tab.until(({ life }) => life.canGoOn)
-  expect(await tab.life.goOn()).toBe(true)
+  await tab.until(({ client }) => client.canForceNewCluster)
+  expect(await tab.client.forceNewCluster()).toBe(true)
   expect(await tab.add('Rope')).toMatchObject({ ok: true })
   expect(tab.items.toSorted()).toEqual(['Lamp', 'Rope', 'Tent'])
   tab.close()

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 import { ended, start } from './fixture.ts'
 
-const isServed = ({ life: { status } }: NodeTab): boolean => status.leader !== null && status.leader !== status.id
+const isServed = ({ client: { status } }: NodeTab): boolean => status.leader !== null && status.leader !== status.id
 
 test('K10 G10: the tab adds what is newer, and the next one gets all of it from the server', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-'))

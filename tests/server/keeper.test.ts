@@ -41,7 +41,7 @@ async function kept(port: number, ...items: readonly string[]): Promise<{ readon
 }
 
 /** Another node leads, and is the only voter. */
-const isKept = ({ life: { status } }: NodeTab): boolean =>
+const isKept = ({ client: { status } }: NodeTab): boolean =>
   status.leader !== null && status.leader !== status.id && status.voters.length === 1
 
 describe.concurrent('a server that keeps lists', () => {
@@ -52,7 +52,7 @@ describe.concurrent('a server that keeps lists', () => {
     const first = await home.open(secret)
     await first.add('Lamp')
     expect(await first.keep(true)).toBeNull()
-    await first.until(({ life }) => life.status.leader !== null && life.status.leader !== life.status.id)
+    await first.until(({ client }) => client.status.leader !== null && client.status.leader !== client.status.id)
     first.close()
     const next = await new NodeBrowser(port).open(secret)
     await next.until(({ items }) => items.length === 2)
@@ -101,8 +101,8 @@ describe.concurrent('a server that keeps lists', () => {
     const server = await start()
     const { secret, tab } = await kept(server.port, 'Tent')
     const other = await new NodeBrowser(server.port).open(secret)
-    await other.until(({ life }) => life.status.voters.length === 3)
-    expect(other.life.status.voters).toContain(tab.life.status.id)
+    await other.until(({ client }) => client.status.voters.length === 3)
+    expect(other.client.status.voters).toContain(tab.client.status.id)
     other.hide()
     await tab.until(isKept)
     expect(await tab.add('Lamp')).toMatchObject({ ok: true })
@@ -114,12 +114,12 @@ describe.concurrent('a server that keeps lists', () => {
     const { port } = await start({ keep })
     const { secret, tab } = await kept(port, 'Tent')
     expect(await tab.keep(false)).toBeNull()
-    await tab.until(({ life }) => life.status.role === 'leader')
+    await tab.until(({ client }) => client.status.role === 'leader')
     expect(await tab.add('Lamp')).toMatchObject({ ok: true })
     tab.close()
     const next = await new NodeBrowser(port).open(secret)
-    await new Promise((resolve) => next.life.host.options.clock.wake(next.life.host.options.clock.now() + 1_000, () => resolve(null)))
-    expect(next.life.phase).toEqual({ at: 'looking' })
+    await new Promise((resolve) => next.client.host.options.clock.wake(next.client.host.options.clock.now() + 1_000, () => resolve(null)))
+    expect(next.client.phase).toEqual({ at: 'looking' })
     next.close()
   })
 
@@ -166,7 +166,7 @@ describe.concurrent('a server that keeps lists', () => {
     const { secret, tab } = await kept(port, 'Tent')
     const home = new NodeBrowser(port)
     const other = await home.open(secret)
-    await other.until(({ life }) => life.status.voters.length === 3)
+    await other.until(({ client }) => client.status.voters.length === 3)
     for (const one of [tab, other]) one.close()
     const next = await new NodeBrowser(port).open(secret)
     await next.until(({ items }) => items.length === 1)
@@ -205,8 +205,8 @@ test('K10: a server with a full disk leaves a list to its tabs, and says so', as
   const { tab } = await kept(port, 'Tent')
   const batch = vi.spyOn(ClassicLevel.prototype, 'batch').mockRejectedValue(new Error('No space left on device'))
   const added = tab.add('Lamp')
-  await tab.until(({ life }) => life.canGoOn)
-  expect(await tab.life.goOn()).toBe(true)
+  await tab.until(({ client }) => client.canForceNewCluster)
+  expect(await tab.client.forceNewCluster()).toBe(true)
   expect(await added).toMatchObject({ ok: true })
   expect(told).toContain('not-stored')
   batch.mockRestore()

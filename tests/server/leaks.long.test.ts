@@ -10,7 +10,7 @@ import { portsOn } from '../../server/keeper/ports.ts'
 import { seatedBy } from '../../server/keeper/local-signaling.ts'
 import { serveList } from '../../server/keeper/list-member.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
-import { foundList } from '../../client/tab/create-list.ts'
+import { createList } from '../../client/tab/create-list.ts'
 import { balance } from '../support/balancer.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { bytesOf } from '../../client/tab/encode-command.ts'
@@ -54,7 +54,7 @@ test('a kept list is opened and closed a hundred times, and leaves nothing in me
   const [storage, clock] = [new KeeperStorage(join(folder, 'lists')), systemClock()]
   const openPorts = portsOn(storage, clock)
   const items = Array.from({ length: 200 }, (_, k) => ({ text: `Item ${k}`, done: false }))
-  const founded = await foundList(openPorts().ports, 'Camping', false, items)
+  const founded = await createList(openPorts().ports, 'Camping', false, items)
   if (!founded.ok) throw new Error(founded.error.type)
   const takeSeat = () => ({ joined: { tabs: [], ice: [] }, signal() {}, leave() {} })
   const left = await leftBy(100, async () => {
@@ -80,7 +80,7 @@ test('twenty tabs lose their connection 25 times, and connections, timers and me
   }
   const tabs = (await Promise.all(Array.from({ length: 10 }, open))).flat()
   const areTogether = (connections: number): boolean =>
-    server.counts()['joined'] === connections && tabs.every(({ life }) => life.status.peers.length === 1)
+    server.counts()['joined'] === connections && tabs.every(({ client }) => client.status.peers.length === 1)
   const resources: number[] = []
   const left = await leftBy(26, async (round) => {
     await expect.poll(() => areTogether((round + 1) * tabs.length), { interval: 20 }).toBe(true)
@@ -117,8 +117,8 @@ test('after ten thousand edits, memory and the folder of the keeper are as large
   const left = await leftBy(50, async () => {
     const texts = Array.from({ length: 100 }, (_, k) => `${k} `.padEnd(500, 'tent '))
     await Promise.all(texts.map((text) => tab.add(text)))
-    const { items } = tab.life.replica.agreed.view()
-    await Promise.all(items.map(({ id }) => tab.life.submit(bytesOf({ type: 'delete', id }, tab.life.replica.level))))
+    const { items } = tab.client.replica.agreed.view()
+    await Promise.all(items.map(({ id }) => tab.client.submit(bytesOf({ type: 'delete', id }, tab.client.replica.level))))
     sizes.push(readdirSync(folder, { recursive: true }).reduce((sum, name) => sum + statSync(join(folder, String(name))).size, 0))
   })
   expect(tab.items).toEqual([])

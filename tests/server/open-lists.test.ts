@@ -1,6 +1,6 @@
 /** K21: the limits of open lists, with real storage and simulated time. */
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { foundList } from '../../client/tab/create-list.ts'
+import { createList } from '../../client/tab/create-list.ts'
 import { OPEN_LIST_LIMITS, type OpenListLimits } from '../../server/keeper/open-list-limits.ts'
 import { OpenLists } from '../../server/keeper/open-lists.ts'
 import { portsOn } from '../../server/keeper/ports.ts'
@@ -45,7 +45,7 @@ class Fixture {
   async stored(kilobytes = 1): Promise<string> {
     const items = Array.from({ length: kilobytes }, () => ({ text: 'x'.repeat(1_000), done: false }))
     const opening = portsOn(this.storage, this.clock)()
-    const founded = await foundList(opening.ports, 'Camping', false, items)
+    const founded = await createList(opening.ports, 'Camping', false, items)
     if (!founded.ok) throw new Error(founded.error.type)
     return this.keep(founded.value)
   }

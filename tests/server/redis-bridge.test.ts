@@ -1,6 +1,6 @@
 /** Several signaling servers behind one address, which find each other over Redis. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { Neighbours } from '../../server/signaling/redis-bridge.ts'
+import { RedisBridge } from '../../server/signaling/redis-bridge.ts'
 import { join, leave, type Rooms } from '../../server/signaling/rooms.ts'
 import type { JoinRequest } from '../../shared/signaling.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
@@ -55,7 +55,7 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
   })
 
   test('a tab stays known though a slow server tells late that it was there', async () => {
-    const neighbours = await Neighbours.connect(redis.url, () => {})
+    const neighbours = await RedisBridge.connect(redis.url, () => {})
     ended.push(() => neighbours.end())
     const rooms: Rooms = new Map()
     const seat = (request: JoinRequest) => {

@@ -24,8 +24,8 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
     const secret = await browser.found('Tent')
     const tab = await browser.open(secret)
     expect(await tab.keep(true)).toBeNull()
-    await tab.until(({ life }) => life.status.peers.filter(({ tab: id }) => id.startsWith('00000000')).length === 2)
-    await tab.until(({ life: { status } }) => status.members.length === 3 && status.leader !== status.id)
+    await tab.until(({ client }) => client.status.peers.filter(({ tab: id }) => id.startsWith('00000000')).length === 2)
+    await tab.until(({ client: { status } }) => status.members.length === 3 && status.leader !== status.id)
     expect(await tab.add('Lamp')).toMatchObject({ ok: true })
     tab.close()
     await one.close()
@@ -41,7 +41,7 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
     const browser = new NodeBrowser(one.port)
     const tab = await browser.open(await browser.found('Tent'))
     const keepers = (count: number) =>
-      tab.until(({ life }) => life.status.peers.filter(({ tab: id }) => id.startsWith('00000000')).length === count)
+      tab.until(({ client }) => client.status.peers.filter(({ tab: id }) => id.startsWith('00000000')).length === count)
     const kept = async ({ port }: { readonly port: number }): Promise<string | undefined> =>
       /^flotilla_kept_lists (\d+)$/m.exec(await (await fetch(`http://localhost:${port}/metrics`)).text())?.[1]
     expect(await tab.keep(true)).toBeNull()

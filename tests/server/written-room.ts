@@ -39,7 +39,7 @@ export class WrittenRoom {
     const browsers = Array.from({ length: 3 }, () => new NodeBrowser(port, isDirect ? { openChannel: openDirect } : {}))
     const secret = await browsers[0]!.found()
     const room = new WrittenRoom(name, await Promise.all(browsers.map((browser) => browser.open(secret))))
-    const areMembers = room.#tabs.map((tab) => tab.until(({ life }) => life.status.members.length === 3))
+    const areMembers = room.#tabs.map((tab) => tab.until(({ client }) => client.status.members.length === 3))
     await within(Promise.all(areMembers), () => `not all are members in ${room.state}`)
     return room
   }
@@ -64,7 +64,7 @@ export class WrittenRoom {
     this.#pending.add(since)
     const tab = this.#tabs[this.#asked % 3]!
     // Keys come before an edit, and end a rest.
-    tab.life.host.resting.use()
+    tab.client.host.resting.use()
     const { ok } = await tab.add(text)
     this.#pending.delete(since)
     if (ok) this.#agreed.push(text)
@@ -84,7 +84,7 @@ export class WrittenRoom {
 
   /** What each tab knows, for messages. */
   get state(): string {
-    const tabs = this.#tabs.map(({ items, counts, life: { status } }) => {
+    const tabs = this.#tabs.map(({ items, counts, client: { status } }) => {
       const { role, term, leader, members, peers, signaling, pending } = status
       const sees = `${leader === null ? 'no leader' : 'a leader'}, ${members.length} members, ${peers.length} tabs`
       return `${role} in term ${term}, sees ${sees}, signaling ${signaling}, ${items.length} items, ${pending} pending, ${JSON.stringify(counts)}`

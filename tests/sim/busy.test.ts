@@ -3,16 +3,16 @@ import { expect, test } from 'vitest'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import { BareCluster } from './core/cluster.ts'
 import { drawBareProfile } from './core/parameters.ts'
-import { Dice } from '../../shared/sim/prng.ts'
-import { World } from '../../shared/sim/simulation.ts'
+import { Prng } from '../../shared/sim/prng.ts'
+import { Simulation } from '../../shared/sim/simulation.ts'
 
 const MINUTES = 5
 
 test.each([150, 600, 1_200])('E32: where one turn in ten waits for up to %i ms, a leader stays for minutes', async (longest) => {
-  const world = new World({ seed: 1, budget: 1e6, trace: null })
-  const dice = new Dice(1, 'busy')
-  const cluster = new BareCluster(world, {
-    ...drawBareProfile(new Dice(1, 'bare profile')),
+  const simulation = new Simulation({ seed: 1, budget: 1e6, trace: null })
+  const prng = new Prng(1, 'busy')
+  const cluster = new BareCluster(simulation, {
+    ...drawBareProfile(new Prng(1, 'bare profile')),
     settings: SETTINGS,
     servers: 4,
     voters: 4,
@@ -20,13 +20,13 @@ test.each([150, 600, 1_200])('E32: where one turn in ten waits for up to %i ms, 
     disk: { save: [2, 10], slow: 0, slowMax: 0, lost: 0, late: 0 },
     clock: { drift: 0, rounding: 0, late: 0, lateMax: 0 },
     get gather() {
-      return dice.chance(0.1) ? dice.between(0, longest) : 0
+      return prng.chance(0.1) ? prng.between(0, longest) : 0
     },
   })
-  await world.run(10_000)
-  const reigns = cluster.laws.reigns
-  await world.run(world.now + MINUTES * 60_000)
-  expect(world.violation).toBe(null)
+  await simulation.run(10_000)
+  const reigns = cluster.invariants.reigns
+  await simulation.run(simulation.now + MINUTES * 60_000)
+  expect(simulation.violation).toBe(null)
   expect(cluster.leaders).not.toEqual([])
-  expect(cluster.laws.reigns - reigns).toBeLessThanOrEqual(MINUTES)
+  expect(cluster.invariants.reigns - reigns).toBeLessThanOrEqual(MINUTES)
 })

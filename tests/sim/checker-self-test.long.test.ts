@@ -12,12 +12,14 @@ const SLOW = /livelock|progress|never ends/
 
 /** Some mistakes for each law, the quickest first. */
 function sample(kills: readonly Kill[]): readonly string[] {
-  const found = kills.filter(({ swarm }) => swarm?.law !== undefined && swarm.law !== null && swarm.seeds === 1 && !SLOW.test(swarm.law))
-  const byLaw = new Map<string, readonly Kill[]>()
+  const found = kills.filter(
+    ({ swarm }) => swarm?.invariant !== undefined && swarm.invariant !== null && swarm.seeds === 1 && !SLOW.test(swarm.invariant),
+  )
+  const byInvariant = new Map<string, readonly Kill[]>()
   for (const kill of found.toSorted((a, b) => a.swarm!.seeds - b.swarm!.seeds)) {
-    byLaw.set(kill.swarm!.law!, [...(byLaw.get(kill.swarm!.law!) ?? []), kill])
+    byInvariant.set(kill.swarm!.invariant!, [...(byInvariant.get(kill.swarm!.invariant!) ?? []), kill])
   }
-  const inTurn = Array.from({ length: SAMPLE }, (_, at) => [...byLaw.values()].flatMap((kills) => kills[at] ?? [])).flat()
+  const inTurn = Array.from({ length: SAMPLE }, (_, at) => [...byInvariant.values()].flatMap((kills) => kills[at] ?? [])).flat()
   return inTurn.slice(0, SAMPLE).map(({ name }) => name)
 }
 
@@ -29,7 +31,7 @@ describe(`a planted mistake is found within ${SEEDS} seeds`, () => {
     let found: string | null = null
     for (let seed = 1; seed <= SEEDS && found === null; seed++) {
       const { violation } = await runSeed({ seed })
-      if (violation !== null) found = `seed ${seed}: ${violation.law}`
+      if (violation !== null) found = `seed ${seed}: ${violation.invariant}`
     }
     expect(found).not.toBeNull()
   })

@@ -9,7 +9,7 @@ const CALM = { loss: 0, duplicate: 0, reorder: 0, spike: 0, farewellLoss: 0, far
 async function played(
   checksumEvery: number,
   ...faults: readonly Fault[]
-): Promise<{ readonly law: string | null; readonly lines: string[] }> {
+): Promise<{ readonly invariant: string | null; readonly lines: string[] }> {
   const { network, disk, settings } = scheduleOf(1).profile
   const lines: string[] = []
   const { violation } = await runSeed({
@@ -29,7 +29,7 @@ async function played(
     faults: [...ARRIVALS, ...faults],
     trace: (line) => lines.push(line),
   })
-  return { law: violation?.law ?? null, lines }
+  return { invariant: violation?.invariant ?? null, lines }
 }
 
 const seen = (lines: readonly string[], what: RegExp): number => lines.filter((line) => what.test(line)).length
@@ -38,17 +38,17 @@ const corrupt: Fault = { at: 6_000, kind: 'corrupt', who: 0.9, other: 0, lasts: 
 
 describe('checksums', () => {
   test('C11: a tab whose list went wrong stops within the next checksums, the others agree, and it is well after a reload', async () => {
-    const { law, lines } = await played(10, corrupt)
+    const { invariant, lines } = await played(10, corrupt)
     expect(seen(lines, /is corrupt/)).toBe(1)
     const stopped = lines.filter((line) => /stopped .*: disagrees/.test(line))
     expect(stopped.map((line) => Number(line.slice(0, 10)) < 8_000)).toEqual([true])
-    expect(law).toBeNull()
+    expect(invariant).toBeNull()
   })
 
   test('C10: if no replica is wrong, none stops, however often they compare', async () => {
-    const { law, lines } = await played(2)
+    const { invariant, lines } = await played(2)
     expect(seen(lines, /"type":"checksum"/)).toBeGreaterThan(20)
     expect(seen(lines, /disagrees/)).toBe(0)
-    expect(law).toBeNull()
+    expect(invariant).toBeNull()
   })
 })

@@ -56,7 +56,7 @@ describe('a copied profile', () => {
     for (let seed = 1; seed <= 6 && harmed.length === 0; seed++) {
       const { verdict } = await played(seed, apart, { at: 6_000, kind: 'copy', who: 0, other: 0, lasts: 300 })
       expect(verdict.violation).toBeNull()
-      if (verdict.tolerated !== null) harmed.push(verdict.tolerated.law)
+      if (verdict.tolerated !== null) harmed.push(verdict.tolerated.invariant)
     }
     expect(harmed, 'else nothing would have to be suspended').not.toEqual([])
   })

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { runBareSeed } from './core/run.ts'
-import { mutantNamed, plantBare } from '../mutants/inject.ts'
+import { mutantNamed, injectIntoCore } from '../mutants/inject.ts'
 
 async function traceOf(seed: number): Promise<{ readonly lines: readonly string[]; readonly hash: string }> {
   const lines: string[] = []
@@ -64,10 +64,10 @@ const FOUND: Readonly<Record<string, RegExp>> = {
 }
 
 describe(`a mistake planted in the core is found within ${SEEDS} bare worlds`, () => {
-  test.each(Object.entries(FOUND))('%s', async (name, law) => {
-    const planted = await plantBare(mutantNamed(name))
+  test.each(Object.entries(FOUND))('%s', async (name, invariant) => {
+    const planted = await injectIntoCore(mutantNamed(name))
     let found: string | null = null
-    for (let seed = 1; seed <= SEEDS && found === null; seed++) found = (await planted.runBareSeed({ seed })).violation?.law ?? null
-    expect(found).toMatch(law)
+    for (let seed = 1; seed <= SEEDS && found === null; seed++) found = (await planted.runBareSeed({ seed })).violation?.invariant ?? null
+    expect(found).toMatch(invariant)
   })
 })

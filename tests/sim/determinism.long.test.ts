@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
-import { Dice } from '../../shared/sim/prng.ts'
+import { Prng } from '../../shared/sim/prng.ts'
 import { runSeed } from './harness/run.ts'
 
 const SEEDS = [3, 41, 72, 97]
@@ -51,8 +51,8 @@ describe('one seed decides everything', () => {
 
 describe('dice', () => {
   test('are sfc32: the same numbers on every machine', () => {
-    const dice = new Dice(42, 'golden')
-    expect([dice.next(), dice.next(), dice.below(1_000_000), dice.between(5, 6)]).toMatchInlineSnapshot(`
+    const prng = new Prng(42, 'golden')
+    expect([prng.next(), prng.next(), prng.below(1_000_000), prng.between(5, 6)]).toMatchInlineSnapshot(`
       [
         0.7497433288954198,
         0.9369468663353473,
@@ -63,7 +63,7 @@ describe('dice', () => {
   })
 
   test('of another stream roll other numbers', () => {
-    const [one, other] = [new Dice(1, 'network'), new Dice(1, 'disk')]
+    const [one, other] = [new Prng(1, 'network'), new Prng(1, 'disk')]
     expect(one.next()).not.toBe(other.next())
   })
 })

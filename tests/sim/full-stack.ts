@@ -1,7 +1,7 @@
 /** Runs many small worlds, each with its own faults. */
 import { expect, test } from 'vitest'
-import type { Verdict } from './harness/run-result.ts'
-import { plant, plantBare } from '../mutants/inject.ts'
+import type { RunResult } from './harness/run-result.ts'
+import { plant, injectIntoCore } from '../mutants/inject.ts'
 
 /**
  * How many bare worlds the tests run. Whole worlds cost more, so there are fewer. `WORLDS=n` changes all of them; `npm test -- --all` runs
@@ -38,7 +38,7 @@ export function swarm(part: Part): void {
 
 /** Worlds with cores only, and many more of them. */
 export function bareSwarm(part: Part): void {
-  const simulator = plantBare(null)
+  const simulator = injectIntoCore(null)
   holdInAll('bare', part, 'npm run sim -- --bare', async (seed) => (await simulator).runBareSeed({ seed }))
 }
 
@@ -46,7 +46,7 @@ export function bareSwarm(part: Part): void {
  * One test for each batch. A failure names its seeds, and `command` shows what happened. `run` comes from a compiled file, because module
  * lookups of the test runner would cost more time than the laws.
  */
-function holdInAll(kind: 'bare' | 'whole', { part, of }: Part, command: string, run: (seed: number) => Promise<Verdict>): void {
+function holdInAll(kind: 'bare' | 'whole', { part, of }: Part, command: string, run: (seed: number) => Promise<RunResult>): void {
   const [from, to] = [part - 1, part].map((parts) => Math.ceil((parts * COUNTS[kind]) / of)) as [number, number]
   let [seeds, events] = [0, 0]
   for (let first = from + 1; first <= to; first += BATCH) {
@@ -57,7 +57,7 @@ function holdInAll(kind: 'bare' | 'whole', { part, of }: Part, command: string, 
         const { violation, steps } = await run(seed)
         seeds++
         events += steps
-        if (violation !== null) broken.push(`${command} --seed ${seed}: ${violation.law}: ${violation.detail}`)
+        if (violation !== null) broken.push(`${command} --seed ${seed}: ${violation.invariant}: ${violation.detail}`)
       }
       expect(broken).toEqual([])
     })

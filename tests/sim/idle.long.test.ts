@@ -4,13 +4,15 @@ import { Cluster } from '../../shared/sim/cluster.ts'
 import { Network } from '../../shared/sim/network.ts'
 import type { SimPage } from '../../shared/sim/page.ts'
 import { scheduleOf } from './harness/run.ts'
-import { World } from '../../shared/sim/simulation.ts'
+import { Simulation } from '../../shared/sim/simulation.ts'
 
 const CALM = { loss: 0, duplicate: 0, reorder: 0, spike: 0, delayMin: 5, delayMax: 40, handshake: [20, 60] as const }
 
 /** Three tabs, at rest for a while. */
-async function atRest(seed: number): Promise<{ readonly cluster: Cluster; readonly world: World; readonly frames: () => number }> {
-  const world = new World({ seed, budget: 100_000, trace: null })
+async function atRest(
+  seed: number,
+): Promise<{ readonly cluster: Cluster; readonly simulation: Simulation; readonly frames: () => number }> {
+  const simulation = new Simulation({ seed, budget: 100_000, trace: null })
   const drawn = scheduleOf(seed).profile
   const { settings } = scheduleOf(seed).profile
   let count = 0
@@ -25,63 +27,63 @@ async function atRest(seed: number): Promise<{ readonly cluster: Cluster; readon
     oldBuilds: 0,
     newBuildAt: Infinity,
   }
-  const cluster = new Cluster(world, profile, undefined, (of, network, sent) => {
+  const cluster = new Cluster(simulation, profile, undefined, (of, network, sent) => {
     return new Network(of, network, (...frame) => {
       count++
       sent(...frame)
     })
   })
-  void cluster.foundList(cluster.newMachine())
-  await world.run(1_000)
+  void cluster.createList(cluster.newMachine())
+  await simulation.run(1_000)
   for (let k = 0; k < 2; k++) cluster.openTab(cluster.newMachine(), null)
-  await world.run(30_000 + 100 * seed)
-  return { cluster, world, frames: () => count }
+  await simulation.run(30_000 + 100 * seed)
+  return { cluster, simulation, frames: () => count }
 }
 
 const leads = ({ nodes }: SimPage): boolean => nodes.some(({ role }) => role.name === 'leader')
 const terms = ({ pages }: Cluster): readonly number[] => pages.flatMap(({ nodes }) => nodes.map(({ currentTerm }) => currentTerm))
 
 /** From an edit until it is agreed in its tab, in virtual time. */
-async function agreedAfter(world: World, page: SimPage): Promise<number> {
-  const before = page.life!.replica.lastApplied
-  const since = world.now
-  page.deliver(() => page.life!.host.resting.use())
-  page.deliver(() => void page.life!.submit(new Uint8Array(1)))
-  while (page.life!.proposals.count > 0 || page.life!.replica.lastApplied === before) await world.run(world.now + 5)
-  return world.now - since
+async function agreedAfter(simulation: Simulation, page: SimPage): Promise<number> {
+  const before = page.client!.replica.lastApplied
+  const since = simulation.now
+  page.deliver(() => page.client!.host.resting.use())
+  page.deliver(() => void page.client!.submit(new Uint8Array(1)))
+  while (page.client!.proposals.count > 0 || page.client!.replica.lastApplied === before) await simulation.run(simulation.now + 5)
+  return simulation.now - since
 }
 
 test('E28 K8: three tabs that nobody uses exchange a heartbeat and its answer every five seconds, in one term', async () => {
-  const { cluster, world, frames } = await atRest(1)
+  const { cluster, simulation, frames } = await atRest(1)
   const [before, since] = [terms(cluster), frames()]
-  expect(cluster.pages.map(({ life }) => life?.host.resting.activity)).toEqual(['resting', 'resting', 'resting'])
-  await world.run(world.now + 60_000)
+  expect(cluster.pages.map(({ client }) => client?.host.resting.activity)).toEqual(['resting', 'resting', 'resting'])
+  await simulation.run(simulation.now + 60_000)
   expect(frames() - since).toBe((2 * 2 * 60) / 5)
   expect(terms(cluster)).toEqual(before)
-  expect(world.violation).toBeNull()
+  expect(simulation.violation).toBeNull()
 })
 
 test('E29 K8: the first edit after a rest takes no longer than the next, and no election begins', async () => {
   for (let seed = 1; seed <= 4; seed++) {
-    const { cluster, world } = await atRest(seed)
+    const { cluster, simulation } = await atRest(seed)
     const before = terms(cluster)
     const page = cluster.pages.find((one) => !leads(one))!
-    const first = await agreedAfter(world, page)
-    const next = await agreedAfter(world, page)
+    const first = await agreedAfter(simulation, page)
+    const next = await agreedAfter(simulation, page)
     expect(first).toBeLessThanOrEqual(next + 20)
-    await world.run(world.now + 2_000)
+    await simulation.run(simulation.now + 2_000)
     expect(terms(cluster)).toEqual(before)
   }
 })
 
 test('E29 K8: where the leader crashed during a rest and nobody was told, it is agreed within 1.2 s', async () => {
   for (let seed = 1; seed <= 8; seed++) {
-    const { cluster, world } = await atRest(seed)
+    const { cluster, simulation } = await atRest(seed)
     cluster.network.signaling(false)
     cluster.pages.find(leads)!.crash()
-    await world.run(world.now + 100 * seed)
+    await simulation.run(simulation.now + 100 * seed)
     const took = await agreedAfter(
-      world,
+      simulation,
       cluster.pages.find((one) => one.isAlive && !leads(one))!,
     )
     expect(took, `seed ${seed}`).toBeLessThan(1_200)
@@ -90,17 +92,17 @@ test('E29 K8: where the leader crashed during a rest and nobody was told, it is 
 
 test('E30: whoever is left alone asks for votes rarely, and agrees as soon as ever when another is back', async () => {
   for (let seed = 1; seed <= 4; seed++) {
-    const { cluster, world } = await atRest(seed)
+    const { cluster, simulation } = await atRest(seed)
     const [first, ...others] = cluster.pages
     for (const page of others) page.crash()
-    await world.run(world.now + 60_000)
-    const before = world.steps
-    await world.run(world.now + 60_000)
-    expect(world.steps - before, `seed ${seed}`).toBeLessThan(60)
-    const since = world.now
+    await simulation.run(simulation.now + 60_000)
+    const before = simulation.steps
+    await simulation.run(simulation.now + 60_000)
+    expect(simulation.steps - before, `seed ${seed}`).toBeLessThan(60)
+    const since = simulation.now
     cluster.openTab(cluster.machines[others[0]!.machine]!, others[0]!.nodes[0]?.id ?? null)
-    while (!cluster.pages.some((page) => page.isAlive && leads(page))) await world.run(world.now + 5)
-    expect(world.now - since, `seed ${seed}`).toBeLessThan(1_000)
+    while (!cluster.pages.some((page) => page.isAlive && leads(page))) await simulation.run(simulation.now + 5)
+    expect(simulation.now - since, `seed ${seed}`).toBeLessThan(1_000)
     expect(first!.isAlive).toBe(true)
   }
 })

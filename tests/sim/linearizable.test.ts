@@ -1,7 +1,7 @@
 /** Tests the checker itself, with histories that are linearizable and others that are not. */
 import { describe, expect, test } from 'vitest'
 import type { CommandResult } from '../../shared/list/commands.ts'
-import { Dice } from '../../shared/sim/prng.ts'
+import { Prng } from '../../shared/sim/prng.ts'
 import { FIRST_NAME, History, ITEM_MODEL, NAME } from '../../shared/sim/client-history.ts'
 import { linearize } from '../../shared/sim/linearizable.ts'
 import type { Model, Operation } from '../../shared/sim/linearizable.ts'
@@ -58,15 +58,15 @@ describe('a register', () => {
   })
 
   test('drawn histories of one register are found, and stop being so when one read is falsified', () => {
-    const dice = new Dice(1, 'histories')
+    const prng = new Prng(1, 'histories')
     for (let k = 0; k < 300; k++) {
-      const history = drawn(dice)
+      const history = drawn(prng)
       const found = linearize(REGISTER, history)
       expect(found.is).toBe('found')
       if (found.is === 'found') expectExplained(history, found.order)
       const reads = history.filter(({ input }) => input === 'read')
       if (reads.length === 0) continue
-      const lie = dice.pick(reads)
+      const lie = prng.pick(reads)
       expect(
         linearize(
           REGISTER,
@@ -90,14 +90,14 @@ function expectExplained(history: readonly Operation<Write, number | 'done'>[], 
 }
 
 /** Twelve operations that take effect at a random moment between call and return. Some are never answered. */
-function drawn(dice: Dice): readonly Operation<Write, number | 'done'>[] {
+function drawn(prng: Prng): readonly Operation<Write, number | 'done'>[] {
   let value = 0
   return Array.from({ length: 12 }, (_, k) => {
     const effect = 10 * (k + 1)
-    const [called, returned] = [effect - dice.below(40), effect + dice.below(40)]
-    const isLost = dice.chance(0.2)
-    if (dice.chance(0.5)) return read(value, called, returned)
-    if (!isLost || dice.chance(0.5)) value = k + 1
+    const [called, returned] = [effect - prng.below(40), effect + prng.below(40)]
+    const isLost = prng.chance(0.2)
+    if (prng.chance(0.5)) return read(value, called, returned)
+    if (!isLost || prng.chance(0.5)) value = k + 1
     return write(k + 1, called, isLost ? Infinity : returned)
   })
 }

@@ -5,7 +5,7 @@ import { Cluster } from '../../shared/sim/cluster.ts'
 import type { SimPage } from '../../shared/sim/page.ts'
 import { scheduleOf } from './harness/run.ts'
 import { SESSIONS } from '../../shared/limits.ts'
-import { World } from '../../shared/sim/simulation.ts'
+import { Simulation } from '../../shared/sim/simulation.ts'
 
 const MINUTE = 60_000
 const HOURS = 8
@@ -16,7 +16,7 @@ const EDITS_IN_A_ROW = 30
 const TIMES = (HOURS * 60 * MINUTE) / EDITING_EVERY
 
 /** Counts the timers, frames and writes that are under way. */
-class CountingWorld extends World {
+class CountingSimulation extends Simulation {
   readonly #planned = new Set<Planned>()
 
   override at(time: number, run: () => void): Planned {
@@ -35,7 +35,7 @@ class CountingWorld extends World {
 }
 
 test('after a night of editing, disks and timers hold no more than after its first hours', async () => {
-  const world = new CountingWorld({ seed: 1, budget: Infinity, trace: null })
+  const simulation = new CountingSimulation({ seed: 1, budget: Infinity, trace: null })
   const { profile: drawn } = scheduleOf(1)
   const profile = {
     ...drawn,
@@ -70,34 +70,34 @@ test('after a night of editing, disks and timers hold no more than after its fir
     oldBuilds: 0,
     newBuildAt: Infinity,
   }
-  const cluster = new Cluster(world, profile)
-  void cluster.foundList(cluster.newMachine())
-  await world.run(1_000)
+  const cluster = new Cluster(simulation, profile)
+  void cluster.createList(cluster.newMachine())
+  await simulation.run(1_000)
   for (let k = 0; k < 2; k++) cluster.openTab(cluster.newMachine(), null)
-  await world.run(MINUTE)
+  await simulation.run(MINUTE)
 
   const held: { readonly bytes: number; readonly records: number; readonly planned: number }[] = []
   for (let time = 0; time < TIMES; time++) {
     for (let k = 0; k < EDITS_IN_A_ROW; k++) {
       edit(cluster.pages[k % 3]!)
-      await world.run(world.now + 1_000)
+      await simulation.run(simulation.now + 1_000)
     }
-    await world.run(EDITING_EVERY * (time + 1))
+    await simulation.run(EDITING_EVERY * (time + 1))
     const stores = cluster.machines.map(({ storage }) => storage)
     const records = stores.flatMap(({ journals }) => [...journals.values()].flatMap((journal) => [...journal.values()]))
     const bytes = records.reduce((sum, { byteLength }) => sum + byteLength, 0)
-    held.push({ bytes, records: records.length + stores.reduce((sum, { unsettled }) => sum + unsettled, 0), planned: world.planned })
+    held.push({ bytes, records: records.length + stores.reduce((sum, { unsettled }) => sum + unsettled, 0), planned: simulation.planned })
   }
-  expect(world.violation).toBeNull()
-  expect(cluster.pages.map(({ life }) => life!.proposals.count)).toEqual([0, 0, 0])
-  expect(new Set(cluster.pages.map(({ life }) => life!.replica.lastApplied)).size).toBe(1)
-  expect(cluster.pages[0]!.life!.replica.lastApplied).toBeGreaterThan(TIMES * EDITS_IN_A_ROW)
+  expect(simulation.violation).toBeNull()
+  expect(cluster.pages.map(({ client }) => client!.proposals.count)).toEqual([0, 0, 0])
+  expect(new Set(cluster.pages.map(({ client }) => client!.replica.lastApplied)).size).toBe(1)
+  expect(cluster.pages[0]!.client!.replica.lastApplied).toBeGreaterThan(TIMES * EDITS_IN_A_ROW)
   const most = (what: keyof (typeof held)[0], some: typeof held): number => Math.max(...some.map((one) => one[what]))
   const [first, last] = [held.slice(0, TIMES / 4), held.slice(-TIMES / 4)]
   for (const what of ['bytes', 'records', 'planned'] as const) expect(most(what, last), what).toBeLessThanOrEqual(1.1 * most(what, first))
 })
 
 function edit(page: SimPage): void {
-  page.deliver(() => page.life!.host.resting.use())
-  page.deliver(() => void page.life!.submit(new Uint8Array(1)))
+  page.deliver(() => page.client!.host.resting.use())
+  page.deliver(() => void page.client!.submit(new Uint8Array(1)))
 }

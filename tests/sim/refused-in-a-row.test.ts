@@ -2,24 +2,24 @@
 import { expect, test } from 'vitest'
 import { Cluster } from '../../shared/sim/cluster.ts'
 import { drawProfile, ORDINARY } from '../../shared/sim/parameters.ts'
-import { World } from '../../shared/sim/simulation.ts'
+import { Simulation } from '../../shared/sim/simulation.ts'
 import { ROOMY } from '../support/settings.ts'
 
 const COMMANDS = 30
 
 test('C1 C6: they use up their numbers within seconds', async () => {
-  const world = new World({ seed: 1, budget: 5_000, trace: null })
-  const cluster = new Cluster(world, { ...drawProfile(world.dice('profile')), settings: ROOMY, ...ORDINARY })
+  const simulation = new Simulation({ seed: 1, budget: 5_000, trace: null })
+  const cluster = new Cluster(simulation, { ...drawProfile(simulation.prng('profile')), settings: ROOMY, ...ORDINARY })
   cluster.calm()
-  void cluster.foundList(cluster.newMachine())
-  await world.run(1_000)
+  void cluster.createList(cluster.newMachine())
+  await simulation.run(1_000)
   cluster.openTab(cluster.newMachine(), null)
-  await world.run(5_000)
+  await simulation.run(5_000)
   const page = cluster.pages.find(({ nodes }) => nodes.every(({ role }) => role.name === 'follower'))!
-  const { life } = page
+  const { client } = page
   const results: unknown[] = []
-  for (let k = 0; k < COMMANDS; k++) page.deliver(() => void life!.submit(new Uint8Array(1)).then((result) => results.push(result)))
-  await world.run(15_000)
-  expect(world.violation).toBeNull()
+  for (let k = 0; k < COMMANDS; k++) page.deliver(() => void client!.submit(new Uint8Array(1)).then((result) => results.push(result)))
+  await simulation.run(15_000)
+  expect(simulation.violation).toBeNull()
   expect(results).toEqual(Array.from({ length: COMMANDS }, () => ({ ok: false, reason: 'skipped' })))
 })

@@ -50,7 +50,7 @@ const CASES: readonly Case[] = [
     name: 'K12: the tab that pressed Stop waits for the keeper',
     scenario: { ...VISITS, faults: ['keep and stop'] },
     invariant: /without a press/,
-    patches: [inFile('keepRequests')('void life.goOn()', '')],
+    patches: [inFile('keepRequests')('void client.forceNewCluster()', '')],
   },
   {
     name: 'K20: a keeper waits for the vote of its own damaged node',
@@ -63,6 +63,6 @@ const CASES: readonly Case[] = [
 for (const { name, scenario, invariant, patches } of CASES) {
   test(`${name}: the recovery simulation kills this mutant`, async () => {
     const violation = await firstViolation(patches, scenario, SEEDS_MAX)
-    expect(violation?.law).toMatch(invariant)
+    expect(violation?.invariant).toMatch(invariant)
   })
 }

@@ -29,5 +29,5 @@ test.each<[string, string, readonly Patch[]]>([
   ],
 ])('the room simulation finds a violation if %s', async (_, invariant, patches) => {
   const results = await searchRecovery(patches, 1, MUTANT_SEEDS)
-  expect(results.at(-1)?.violation?.law).toBe(invariant)
+  expect(results.at(-1)?.violation?.invariant).toBe(invariant)
 })

@@ -2,7 +2,7 @@
 import type * as Recovery from './room/recovery-run.ts'
 import type * as Counted from './room/run.ts'
 import type { Patch } from '../mutants/mutant.ts'
-import { plantIn } from '../mutants/inject.ts'
+import { buildWithMutant } from '../mutants/inject.ts'
 
 /** Looks at `count` seeds, from `first` on. With `isFirstEnough`, stops at the first broken law. */
 export async function searchCounted(
@@ -11,13 +11,13 @@ export async function searchCounted(
   count: number,
   isFirstEnough = false,
 ): Promise<{ readonly broken: readonly string[]; readonly answered: number }> {
-  const { runCountedSeed } = await plantIn<typeof Counted>('tests/sim/room/run.ts', patches)
+  const { runCountedSeed } = await buildWithMutant<typeof Counted>('tests/sim/room/run.ts', patches)
   const broken: string[] = []
   let answered = 0
   for (let seed = first; seed < first + count; seed++) {
     const verdict = await runCountedSeed({ seed })
     answered += verdict.answered
-    if (verdict.violation !== null) broken.push(`seed ${seed}: ${verdict.violation.law}: ${verdict.violation.detail}`)
+    if (verdict.violation !== null) broken.push(`seed ${seed}: ${verdict.violation.invariant}: ${verdict.violation.detail}`)
     if (isFirstEnough && broken.length > 0) break
   }
   return { broken, answered }
@@ -29,7 +29,7 @@ export async function searchRecovery(
   first: number,
   count: number,
 ): Promise<readonly Recovery.RoomRecoveryResult[]> {
-  const { runRoomRecoverySeed } = await plantIn<typeof Recovery>('tests/sim/room/recovery-run.ts', patches)
+  const { runRoomRecoverySeed } = await buildWithMutant<typeof Recovery>('tests/sim/room/recovery-run.ts', patches)
   const results: Recovery.RoomRecoveryResult[] = []
   for (let seed = first; seed < first + count; seed++) {
     const result = await runRoomRecoverySeed({ seed })

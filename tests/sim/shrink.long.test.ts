@@ -17,7 +17,7 @@ test('a planted mistake is shown by fewer faults in a milder world, in words tha
 
   const [before, after] = [await run(drawn), await run(small.schedule)]
   expect(after.violation).toEqual(small.violation)
-  expect(after.violation!.law).toBe(before.violation!.law)
+  expect(after.violation!.invariant).toBe(before.violation!.invariant)
   expect(small.schedule.faults.length).toBeLessThanOrEqual(drawn.faults.length / 2)
   expect(small.schedule.profile).not.toEqual(drawn.profile)
 

@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, expect, test } from 'vitest'
 import { keepIt } from '../support/keep-it.ts'
 import { serveSiteApart } from '../support/site.ts'
-import { Stage, type Scene } from '../support/environment.ts'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 import { beginCounting, heldBy } from './held.ts'
 
@@ -22,22 +22,22 @@ const NOISE = { factor: 1.2, more: 5 }
 type Held = Readonly<Record<string, number>>
 
 const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
-const stage = new Stage(() => serveSiteApart({ KEEP: folder }))
+const environment = new TestEnvironment(() => serveSiteApart({ KEEP: folder }))
 afterAll(async () => {
-  await stage.close()
+  await environment.close()
   rmSync(folder, { recursive: true })
 })
 
 test('tabs and keeper hold no more in the last third than before', { timeout: LASTS_MS + 30 * 60_000 }, () =>
-  stage.play(async (scene) => {
-    for (const name of MACHINES) await (await stage.machine(name)).context.addInitScript(beginCounting)
-    const tabs = await scene.cluster(MACHINES, 'Soak')
+  environment.play(async (scenario) => {
+    for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(beginCounting)
+    const tabs = await scenario.cluster(MACHINES, 'Soak')
     await tabs[0]!.add('Tent')
     await keepIt(tabs[0]!)
     const startedAt = performance.now()
     const samples: Held[] = []
     for (let round = 1; round <= ROUNDS; round++) {
-      await playRound(scene, tabs, MACHINES[round % MACHINES.length]!)
+      await playRound(scenario, tabs, MACHINES[round % MACHINES.length]!)
       await pause(Math.max(0, startedAt + (round / ROUNDS) * LASTS_MS - performance.now()))
       samples.push({ ...peaks(await Promise.all(tabs.map(({ page }) => heldBy(page)))), keeperKb: sizeKb() })
       process.stdout.write(`round ${round}: ${JSON.stringify(samples.at(-1))}\n`)
@@ -48,10 +48,10 @@ test('tabs and keeper hold no more in the last third than before', { timeout: LA
   }),
 )
 
-async function playRound(scene: Scene, tabs: readonly Tab[], machine: string): Promise<void> {
-  const visitor = await scene.open(machine, 'visitor', tabs[0]!.link)
+async function playRound(scenario: Scenario, tabs: readonly Tab[], machine: string): Promise<void> {
+  const visitor = await scenario.open(machine, 'visitor', tabs[0]!.link)
   await Promise.all(tabs.map(({ page }) => page.evaluate(edit, ITEMS)))
-  expect(await scene.agree()).toEqual(['Tent'])
+  expect(await scenario.agree()).toEqual(['Tent'])
   await visitor.close()
 }
 

@@ -28,8 +28,15 @@ interface Row {
 const rows: Row[] = []
 
 /** The first guard that fails if this server is changed slightly. */
-function row<P>(action: Action<P>, guard: string, given: P, node = 'n1', change: Partial<Server> = {}, world: Cluster = cluster): void {
-  const place = { cluster: world, server: { ...cluster.servers.get(node)!, ...change } }
+function row<P>(
+  action: Action<P>,
+  guard: string,
+  given: P,
+  node = 'n1',
+  change: Partial<Server> = {},
+  simulation: Cluster = cluster,
+): void {
+  const place = { cluster: simulation, server: { ...cluster.servers.get(node)!, ...change } }
   const failed = Object.keys(action.guards).find((name) => !action.guards[name]!(place, given)) ?? null
   rows.push({ action: action.name, guard, failed })
 }
@@ -133,9 +140,9 @@ function reads(): void {
   confirm('a majority of the voters in force vouches for it, itself only if it votes', asked('n9'))
   row(Q.hearReadIndexReply, 'a client asked it', { id: 9, index: 6 }, 'n2')
   const confirmed = new Set(['1 5'])
-  const world: Cluster = { ...cluster, reads: new Map([['n2 1', 6]]) }
+  const simulation: Cluster = { ...cluster, reads: new Map([['n2 1', 6]]) }
   const answer = (guard: string, index: number, change: Partial<Server>): void =>
-    row(Q.answerRead, guard, { id: 1, index }, 'n2', change, world)
+    row(Q.answerRead, guard, { id: 1, index }, 'n2', change, simulation)
   answer('a leader confirmed it', 6, { confirmed })
   answer('it is applied here', 5, { confirmed, machine: 4 })
   answer('Linearizability: whatever anybody knew committed when it was asked', 5, { confirmed, machine: 6 })

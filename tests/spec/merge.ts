@@ -15,7 +15,7 @@ interface Need {
 }
 
 interface Event extends Seen {
-  readonly life: string
+  readonly client: string
   readonly needs: readonly Need[]
   readonly gives: readonly string[]
 }
@@ -31,7 +31,7 @@ export function merge(streams: readonly (readonly Seen[])[]): readonly Observati
   const queues = streams.map((stream) => eventsOf(stream).toReversed())
   const ends = endsOf(streams)
   const open = new Map<string, number>()
-  for (const { life } of queues.flat()) open.set(life, (open.get(life) ?? 0) + 1)
+  for (const { client } of queues.flat()) open.set(client, (open.get(client) ?? 0) + 1)
   const given = new Set<string>()
   const isEnabled = ({ observation, needs }: Event): boolean =>
     needs.every(({ what }) => given.has(what)) &&
@@ -45,8 +45,8 @@ export function merge(streams: readonly (readonly Seen[])[]): readonly Observati
     const enabled = heads.filter(({ event }) => isEnabled(event))
     const cut = enabled.length > 0 ? [] : heads.filter(({ event }) => isBeyondItsEnd(event))
     for (const { queue, event } of cut) {
-      for (const { life, observation } of queue.splice(0)) {
-        open.set(life, open.get(life)! - 1)
+      for (const { client, observation } of queue.splice(0)) {
+        open.set(client, open.get(client)! - 1)
         ends.set(observation.node, event.at)
       }
     }
@@ -55,7 +55,7 @@ export function merge(streams: readonly (readonly Seen[])[]): readonly Observati
       (typeof heads)[number],
     ]
     queue.pop()
-    open.set(event.life, open.get(event.life)! - 1)
+    open.set(event.client, open.get(event.client)! - 1)
     for (const gift of event.gives) given.add(gift)
     merged.push(event.observation)
   }
@@ -70,8 +70,8 @@ function endsOf(streams: readonly (readonly Seen[])[]): Map<string, number> {
 
 /** True if something is left of an earlier life of that node. */
 function isAnyOpen(open: ReadonlyMap<string, number>, node: string, incarnation: number): boolean {
-  return [...open].some(([life, count]) => {
-    const [of, which] = life.split(' ')
+  return [...open].some(([client, count]) => {
+    const [of, which] = client.split(' ')
     return of === node && Number(which) < incarnation && count > 0
   })
 }
@@ -83,7 +83,7 @@ function eventsOf(stream: readonly Seen[]): readonly Event[] {
     if (observation.type === 'started') lives.set(observation.node, observation.incarnation)
     const own = new Set(givenBy(observation))
     const needs = neededBy(observation).filter(({ what }) => !own.has(what))
-    return { ...seen, life: `${observation.node} ${lives.get(observation.node)}`, needs, gives: [...own] }
+    return { ...seen, client: `${observation.node} ${lives.get(observation.node)}`, needs, gives: [...own] }
   })
 }
 

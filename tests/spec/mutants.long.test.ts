@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { scheduleOf } from '../sim/harness/run.ts'
 import { mutantNamed, plant } from '../mutants/inject.ts'
-import { checkWorld } from './sample.ts'
+import { checkSimulation } from './sample.ts'
 
 const SEEDS = 40
 
@@ -40,7 +40,7 @@ describe('the specification says which guard failed when', () => {
     for (let seed = 1; seed <= SEEDS && found === null; seed++) {
       // A profile that goes on in two places breaks rules whatever the core does (docs/evidence.md).
       const faults = scheduleOf(seed).faults.filter(({ kind }) => kind !== 'copy')
-      const { deviation } = (await checkWorld(runSeed, { seed, faults })).check
+      const { deviation } = (await checkSimulation(runSeed, { seed, faults })).check
       if (deviation !== null) found = `${deviation.action}: ${deviation.guard}`
     }
     expect(said).toContain(found)

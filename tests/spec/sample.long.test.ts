@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { Fault } from '../sim/harness/fault-schedule.ts'
 import type { RunOptions } from '../sim/harness/run.ts'
-import { plant, plantIn } from '../mutants/inject.ts'
+import { plant, buildWithMutant } from '../mutants/inject.ts'
 import { ACTIONS } from './action.ts'
 import { print } from './print.ts'
 import type * as Sample from './sample.ts'
@@ -24,11 +24,11 @@ function leaving(seed: number): RunOptions {
 
 test('every transition in a sample of the simulated worlds is a behaviour of the specification, and every action is seen', async () => {
   const { runSeed } = await plant(null)
-  const { checkWorld } = await plantIn<typeof Sample>('tests/spec/sample.ts')
+  const { checkSimulation } = await buildWithMutant<typeof Sample>('tests/spec/sample.ts')
   const done = new Map<string, number>()
   let steps = 0
   const see = async (options: RunOptions): Promise<void> => {
-    const { check, verdict } = await checkWorld(runSeed, options)
+    const { check, verdict } = await checkSimulation(runSeed, options)
     expect(print(check.deviation), JSON.stringify(options)).toBe('a behaviour of the specification')
     expect(verdict.violation).toBeNull()
     expect(check.steps).toBeGreaterThan(100)

@@ -6,7 +6,7 @@ import { Check } from './check.ts'
 import { observe } from './observe.ts'
 
 /** `run` may come from a copy of the simulator with a planted mistake. */
-export async function checkWorld(
+export async function checkSimulation(
   run: typeof runSeed,
   options: RunOptions,
 ): Promise<{ readonly check: Check; readonly verdict: WholeVerdict }> {

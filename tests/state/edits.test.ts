@@ -1,37 +1,37 @@
 import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 
 /** A tab that leads its list alone, and the edits of its user. */
 async function open() {
   const machine = await Machine.withList()
-  const life = await ListLives.open(machine.options('t1'), () => {})
+  const client = await ListClient.open(machine.options('t1'), () => {})
   await machine.clock.pass(3_000)
-  const edits = new Edits(life)
+  const edits = new Edits(client)
   const seen = async () => {
     const shown = edits.look().overlay.items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
     await machine.clock.pass(1_000)
-    const agreed = life.replica.agreed.view().items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
+    const agreed = client.replica.agreed.view().items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
     expect(agreed).toEqual(shown)
     return agreed.join(' ')
   }
-  return { edits, life, seen }
+  return { edits, client, seen }
 }
 const saw = ({ revision, text }: { revision: number; text: string }) => ({ revision, was: text })
 const items = (...texts: readonly string[]) => texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') }))
 
 test('an item that is added as done is one step for Undo, and for Redo', async () => {
-  const { edits, life, seen } = await open()
+  const { edits, client, seen } = await open()
   edits.add(null, items('Tent'))
   expect(await seen()).toBe('Tent')
-  const before = life.replica.agreed.view()
+  const before = client.replica.agreed.view()
   edits.add(null, items('Milk', '✓Salt', 'Eggs', '✓Soap'))
   expect(await seen()).toBe('Milk ✓Salt Eggs ✓Soap Tent')
   for (let round = 0; round < 2; round++) {
     edits.undo(null)
     expect(await seen()).toBe('Tent')
-    expect(life.replica.agreed.view()).toEqual(before)
+    expect(client.replica.agreed.view()).toEqual(before)
     edits.redo()
     expect(await seen()).toBe('Milk ✓Salt Eggs ✓Soap Tent')
   }

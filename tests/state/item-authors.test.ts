@@ -2,23 +2,23 @@ import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { People } from '../../client/state/people.ts'
 import { whoDidWhat } from '../../client/state/item-history.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 
 test('the list tells who made and who deleted its items, and deleted ones come back to their places', async () => {
   const machine = await Machine.withList()
-  const life = await ListLives.open(machine.options('t1'), () => {})
+  const client = await ListClient.open(machine.options('t1'), () => {})
   await machine.clock.pass(3_000)
-  const edits = new Edits(life)
+  const edits = new Edits(client)
   const people = new People()
-  const who = whoDidWhat(life, people)
-  const texts = () => life.replica.agreed.view().items.map(({ text }) => text)
+  const who = whoDidWhat(client, people)
+  const texts = () => client.replica.agreed.view().items.map(({ text }) => text)
   edits.add(
     null,
     ['Tent', 'Rope', 'Kite'].map((text) => ({ text, done: false })),
   )
   await machine.clock.pass(1_000)
-  const [tent, rope] = life.replica.agreed.view().items
+  const [tent, rope] = client.replica.agreed.view().items
   edits.delete(rope!.id)
   edits.delete(tent!.id)
   await machine.clock.pass(1_000)

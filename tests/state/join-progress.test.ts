@@ -1,7 +1,7 @@
 /** What a tab without a copy shows while nobody answers. */
 import { expect, test } from 'vitest'
-import { Arrival } from '../../client/state/join-progress.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { JoinProgress } from '../../client/state/join-progress.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
@@ -20,39 +20,39 @@ test.each([
     listen(listener)
     listener.signaling(signaling)
   }
-  const life = await ListLives.open(options, () => {})
-  const arrival = new Arrival({ life, reach: () => reach, hasMetOlder: () => hasMetOlder }, 0)
+  const client = await ListClient.open(options, () => {})
+  const arrival = new JoinProgress({ client, reach: () => reach, hasMetOlder: () => hasMetOlder }, 0)
   expect(arrival.look(1_000).at).toBe(reach === 'apart' || reach === 'impossible' ? 'waiting' : 'looking')
   expect(arrival.look(5_000).at).toBe(signaling === 'up' ? 'waiting' : 'looking')
   expect(arrival.look(8_000)).toEqual({ at: 'waiting', why })
-  life.leave()
+  client.leave()
 })
 
 test('while a link to somebody in the room is being made, nobody is said to be away, however long it takes', async () => {
-  const life = await ListLives.open(new Machine().options('t1'), () => {})
-  const arrival = new Arrival({ life, reach: () => 'trying', hasMetOlder: () => false }, 0)
+  const client = await ListClient.open(new Machine().options('t1'), () => {})
+  const arrival = new JoinProgress({ client, reach: () => 'trying', hasMetOlder: () => false }, 0)
   expect(arrival.look(60_000)).toEqual({ at: 'looking' })
-  life.leave()
+  client.leave()
 })
 
 test.each([300, 5_000])(
   'a tab that takes over from one that closed %i ms later has the list and the waiting edit, without a leader',
   async (later) => {
-    const scene = await Scene.open(5)
-    const laptop = await scene.tab(scene.laptop, 'a')
-    await scene.give(laptop, add('milk'))
-    const first = await scene.tab(scene.phone, 'b')
-    await scene.until(() => texts(first).length === 1 && first.status.voters.length === 2)
-    scene.laptop.net.crash('a')
+    const fixture = await Scene.open(5)
+    const laptop = await fixture.tab(fixture.laptop, 'a')
+    await fixture.give(laptop, add('milk'))
+    const first = await fixture.tab(fixture.phone, 'b')
+    await fixture.until(() => texts(first).length === 1 && first.status.voters.length === 2)
+    fixture.laptop.net.crash('a')
     void first.submit(packCommand(add('tea')))
-    await scene.pass(5_000)
-    const second = await scene.tab(scene.phone, 'c')
-    const arrival = new Arrival({ life: second, reach: () => 'linked', hasMetOlder: () => false }, scene.laptop.clock.now())
-    await scene.pass(later)
+    await fixture.pass(5_000)
+    const second = await fixture.tab(fixture.phone, 'c')
+    const arrival = new JoinProgress({ client: second, reach: () => 'linked', hasMetOlder: () => false }, fixture.laptop.clock.now())
+    await fixture.pass(later)
     const node = first.host.main!.id
     first.leave()
-    await scene.until(() => arrival.look(scene.laptop.clock.now()).at === 'here')
-    await scene.until(() => second.proposals.count === 1 && second.status.hosted.includes(node))
+    await fixture.until(() => arrival.look(fixture.laptop.clock.now()).at === 'here')
+    await fixture.until(() => second.proposals.count === 1 && second.status.hosted.includes(node))
     expect(texts(second)).toEqual(['milk'])
   },
 )

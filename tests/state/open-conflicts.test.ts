@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Edits } from '../../client/state/edits.ts'
 import { GoingOnState } from '../../client/state/recovery.ts'
-import type { ListLives } from '../../shared/list-client/list-client.ts'
+import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { unseen } from '../../shared/list-client/diff.ts'
 import { add, Copy } from '../supervisor/replicas.ts'
 
@@ -13,8 +13,8 @@ test('G9: words that met a deletion are still to be decided after somebody resto
   phone.give('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, text: 'soy milk' })
   laptop.give('t0_chi', 1, { type: 'delete', id: 't0_ada.1' })
   const conflicts = unseen(phone.replica, laptop.replica, 0).conflicts
-  const life = { conflicts, replica: laptop.replica, canGoOn: false, isMoving: false } as unknown as ListLives
-  const shown = () => new GoingOnState(life, {} as Edits, () => 0).view({ ...SCENE, status: { leader: 'a' } } as never)?.conflicts
+  const client = { conflicts, replica: laptop.replica, canGoOn: false, isMoving: false } as unknown as ListClient
+  const shown = () => new GoingOnState(client, {} as Edits, () => 0).view({ ...SCENE, status: { leader: 'a' } } as never)?.conflicts
   expect(shown()).toMatchObject([{ is: 'gone', had: 'soy milk' }])
   laptop.give('t0_chi', 2, { type: 'restore', id: 't0_ada.1' })
   expect(shown()).toMatchObject([{ is: 'text', had: 'soy milk' }])
@@ -26,12 +26,12 @@ test('G13: a notice points the author to a conflict that somebody else found, un
   const { replica } = new Copy()
   const stateOf = (isOwn: boolean): GoingOnState => {
     const conflicts = [{ id: 'name', what: 'name', use: [{ type: 'rename', name: 'Trip' }], isOwn }]
-    return new GoingOnState({ conflicts, replica } as unknown as ListLives, {} as Edits, () => 0)
+    return new GoingOnState({ conflicts, replica } as unknown as ListClient, {} as Edits, () => 0)
   }
   const noticeOf = (state: GoingOnState) => state.view({ ...SCENE, status: { leader: 'a' } } as never)?.back
   expect(noticeOf(stateOf(false))).toBe(null)
   const ofAuthor = stateOf(true)
   expect(noticeOf(ofAuthor)).toMatchObject({ me: true })
-  ofAuthor.wish({ do: 'seen-back' })
+  ofAuthor.action({ do: 'seen-back' })
   expect(noticeOf(ofAuthor)).toBe(null)
 })

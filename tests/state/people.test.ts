@@ -4,7 +4,7 @@ import { People, peopleElsewhere } from '../../client/state/people.ts'
 import { flagOf } from '../../client/flags.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { ownerFor, sessionName } from '../../shared/replica/session-name.ts'
-import { diceOf } from '../support/prng.ts'
+import { prngOf } from '../support/prng.ts'
 
 const BEN = { id: 'be00000000000000000000000000001a', name: 'Ben' }
 const CHI = { id: 'c0000000000000000000000000000002', name: 'Chi' }
@@ -73,16 +73,16 @@ describe('flags', () => {
 
   test('nobody is called otherwise when others come, go, come back, or are members in another order', () => {
     for (let seed = 1; seed <= 200; seed++) {
-      const dice = diceOf(seed)
+      const prng = prngOf(seed)
       const people = new People()
-      const crowd = Array.from({ length: 12 }, () => page(`node ${dice()}`, { id: `${dice()}`.padStart(32, '0'), name: '' }))
+      const crowd = Array.from({ length: 12 }, () => page(`node ${prng()}`, { id: `${prng()}`.padStart(32, '0'), name: '' }))
       const called = new Map<string, string>()
       let members: readonly (typeof crowd)[number][] = []
       for (let turn = 0; turn < 30; turn++) {
-        const one = crowd[Math.floor(dice() * crowd.length)]!
+        const one = crowd[Math.floor(prng() * crowd.length)]!
         const others = members.filter((member) => member !== one)
         // Members that vote come first, so whoever begins to vote overtakes others.
-        members = members.length === others.length ? [...others, one] : dice() < 0.5 ? others : [one, ...others]
+        members = members.length === others.length ? [...others, one] : prng() < 0.5 ? others : [one, ...others]
         const voters = members.map(({ id }) => ({ node: id, isHere: false, told: null }))
         const own = { device: null, votes: true, nodes: [], leads: false }
         people.look({ own, tabs: members }, voters, { id: 'f'.repeat(32), name: '' }, 0)
@@ -97,9 +97,9 @@ describe('flags', () => {
 
   test('a person without a name is called the same in every tab, whoever each tab met first, and after a reload', () => {
     for (let seed = 1; seed <= 200; seed++) {
-      const dice = diceOf(seed)
-      const shuffled = <T>(all: readonly T[]): readonly T[] => all.toSorted(() => dice() - 0.5)
-      const crowd = Array.from({ length: 6 }, () => page(`node ${dice()}`, { id: `${dice()}`.padStart(32, '0'), name: '' }))
+      const prng = prngOf(seed)
+      const shuffled = <T>(all: readonly T[]): readonly T[] => all.toSorted(() => prng() - 0.5)
+      const crowd = Array.from({ length: 6 }, () => page(`node ${prng()}`, { id: `${prng()}`.padStart(32, '0'), name: '' }))
       const tabs = new Map(crowd.map((one) => [one, new People()]))
       const look = (one: Page, linked: readonly Page[], members: readonly Page[]): void => {
         const own = { device: null, votes: true, nodes: one.nodes, leads: false }

@@ -1,33 +1,33 @@
 /** The notice that a device is back, for a tab that applies the log of another cluster. */
 import { expect, test } from 'vitest'
-import type { ListLives } from '../../shared/list-client/list-client.ts'
+import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
 test('G7: a tab that moves is not told again of a device that came back before, but of what it brings itself', async () => {
-  const scene = await Scene.open()
+  const fixture = await Scene.open()
   const told: string[] = []
-  const open = (machine: Machine, tab: string): Promise<ListLives> =>
-    scene.tab(machine, tab, () => {}, { united: ({ changes }) => void told.push(`${tab}: ${changes.length}`) })
-  const laptop = await open(scene.laptop, 'a')
-  await scene.give(laptop, add('milk'))
-  const [phone, tablet] = [await open(scene.phone, 'b'), await open(new Machine(), 'c')]
+  const open = (machine: Machine, tab: string): Promise<ListClient> =>
+    fixture.tab(machine, tab, () => {}, { united: ({ changes }) => void told.push(`${tab}: ${changes.length}`) })
+  const laptop = await open(fixture.laptop, 'a')
+  await fixture.give(laptop, add('milk'))
+  const [phone, tablet] = [await open(fixture.phone, 'b'), await open(new Machine(), 'c')]
   const all = [laptop, phone, tablet]
   const areTogether = (items: number): boolean =>
     all.every((list) => !list.isMoving && list.status.voters.length === 3 && texts(list).length === items)
-  const goesOnAndComesBack = async (list: ListLives, tab: string, ...items: readonly string[]): Promise<void> => {
-    const net = scene.laptop.net.get(tab)!
+  const goesOnAndComesBack = async (list: ListClient, tab: string, ...items: readonly string[]): Promise<void> => {
+    const net = fixture.laptop.net.get(tab)!
     net.cut(['a', 'b', 'c'].filter((other) => other !== tab))
-    await scene.until(() => list.canGoOn)
-    await list.goOn()
-    for (const text of items) await scene.give(list, add(text))
+    await fixture.until(() => list.canForceNewCluster)
+    await list.forceNewCluster()
+    for (const text of items) await fixture.give(list, add(text))
     net.heal()
-    await scene.until(() => areTogether(texts(list).length))
+    await fixture.until(() => areTogether(texts(list).length))
     // Until its new node votes.
-    await scene.pass(20_000)
+    await fixture.pass(20_000)
   }
-  await scene.until(() => areTogether(1))
+  await fixture.until(() => areTogether(1))
   await goesOnAndComesBack(phone, 'b', 'salt')
   expect(told.splice(0).toSorted()).toEqual(['a: 1', 'b: 1', 'c: 1'])
   await goesOnAndComesBack(tablet, 'c', 'tea', 'rice')

@@ -8,13 +8,13 @@ import { Scene } from '../supervisor/fixture.ts'
 const DAY = 24 * 60 * 60 * 1_000
 
 test('G2: the question can be asked at once; the notice offers it after a day, and at once in a tab without a copy', async () => {
-  const scene = await Scene.open(10)
-  const laptop = await scene.tab(scene.laptop, 'a')
-  await scene.give(laptop, add('milk'))
-  const phone = await scene.tab(scene.phone, 'b')
-  await scene.until(() => phone.status.voters.length === 2)
-  scene.laptop.net.get('a')!.cut(['b'])
-  await scene.until(() => phone.canGoOn)
+  const fixture = await Scene.open(10)
+  const laptop = await fixture.tab(fixture.laptop, 'a')
+  await fixture.give(laptop, add('milk'))
+  const phone = await fixture.tab(fixture.phone, 'b')
+  await fixture.until(() => phone.status.voters.length === 2)
+  fixture.laptop.net.get('a')!.cut(['b'])
+  await fixture.until(() => phone.canForceNewCluster)
   const offer = (away: number, hasList = true) => {
     const lost = { reach: 'lost', voter: true, lastHere: 0 }
     const seen = { status: phone.status, fleet: { tabs: [lost] }, missing: [lost], unledSince: 0, hasList, agreedAt: 0 }

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { Refusals } from '../../client/state/refused-edits.ts'
 import { forgetKey } from '../../client/storage/web-storage.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 
 /** As in a browser, the keys of the object are those of its values. */
@@ -21,8 +21,8 @@ afterEach(() => vi.unstubAllGlobals())
 const LONG = ['Tent ', 'Stove '].map((word) => word.repeat(50_000))
 
 async function pages() {
-  const life = await ListLives.open((await Machine.withList()).options('t1'), () => {})
-  const open = (room = 'room') => new Edits(life, () => null, new Refusals(room))
+  const client = await ListClient.open((await Machine.withList()).options('t1'), () => {})
+  const open = (room = 'room') => new Edits(client, () => null, new Refusals(room))
   return { open, shown: (edits: Edits) => edits.refused.map(({ item }) => item.text.slice(0, 5)) }
 }
 

@@ -1,6 +1,6 @@
 /** The moments at which a page draws. */
 import { describe, expect, test } from 'vitest'
-import { Pacer } from '../../client/state/render-scheduler.ts'
+import { RenderScheduler } from '../../client/state/render-scheduler.ts'
 import type { Frames } from '../../client/state/render-scheduler.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
@@ -19,7 +19,7 @@ function played({ cost = 0, isHidden = false } = {}) {
     later: (delay, run) => clock.wake(clock.now() + delay, run),
     atNextFrame: (run) => void clock.wake(isHidden ? clock.now() : (Math.floor(clock.now() / FRAME) + 1) * FRAME, run),
   }
-  const pacer = new Pacer(
+  const pacer = new RenderScheduler(
     frames,
     () => {
       drawn.push(now())
@@ -67,16 +67,16 @@ describe('a page draws', () => {
   })
 
   test.each([
-    ['that is new', (pacer: Pacer) => (pacer.hurry(), pacer.drawSoon())],
-    ['after something that waits', (pacer: Pacer) => (pacer.drawSoon(), pacer.hurry())],
-  ])('one’s own change is drawn at the next frame, whatever rest is left: %s', async (_, wish) => {
+    ['that is new', (pacer: RenderScheduler) => (pacer.hurry(), pacer.drawSoon())],
+    ['after something that waits', (pacer: RenderScheduler) => (pacer.drawSoon(), pacer.hurry())],
+  ])('one’s own change is drawn at the next frame, whatever rest is left: %s', async (_, action) => {
     const { clock, now, pacer, drawn } = played({ cost: 20 })
     pacer.drawSoon()
     await clock.pass(FRAME)
     await clock.pass(5)
     expect(drawn.length).toBe(1)
     const before = now()
-    wish(pacer)
+    action(pacer)
     await clock.pass(2 * FRAME)
     expect(drawn[1]! - before).toBeLessThanOrEqual(FRAME)
   })

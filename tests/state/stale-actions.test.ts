@@ -2,26 +2,26 @@
 import { describe, expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { CONDITION_LEVEL, REPLICA } from '../../shared/limits.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Scene } from '../supervisor/fixture.ts'
 
 /** `level`: the highest one that the laptop's build knows. A text that begins with ✓ is done. */
 async function open(level: number, ...texts: readonly string[]) {
-  const scene = await Scene.open(5)
+  const fixture = await Scene.open(5)
   const replication = { ...REPLICA, eagerLevel: level, levels: { min: 1, max: level } }
-  const opening = ListLives.open({ ...scene.options(scene.laptop, 'a'), replication, isSeen: () => true }, () => {})
-  await scene.pass(50)
+  const opening = ListClient.open({ ...fixture.options(fixture.laptop, 'a'), replication, isSeen: () => true }, () => {})
+  await fixture.pass(50)
   const laptop = await opening
-  await scene.until(() => laptop.replica.level === level)
+  await fixture.until(() => laptop.replica.level === level)
   const home = new Edits(laptop)
   home.add(
     null,
     texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') })),
   )
   let away: Edits | null = null
-  const openPhone = async (tab: string): Promise<ListLives> => {
-    const list = await scene.tab(scene.phone, tab, () => {}, { settled: (command, result) => away?.settled(command, result) })
+  const openPhone = async (tab: string): Promise<ListClient> => {
+    const list = await fixture.tab(fixture.phone, tab, () => {}, { settled: (command, result) => away?.settled(command, result) })
     away = new Edits(list)
     return list
   }
@@ -29,18 +29,18 @@ async function open(level: number, ...texts: readonly string[]) {
   const isIdle = (): boolean =>
     phone.proposals.count + laptop.proposals.count === 0 && phone.replica.lastApplied === laptop.replica.lastApplied
   const settle = async (): Promise<string> => {
-    await scene.until(isIdle)
+    await fixture.until(isIdle)
     expect(phone.replica.agreed.view()).toEqual(laptop.replica.agreed.view())
     return laptop.replica.agreed
       .view()
       .items.map(({ text, done }) => (done ? `✓${text}` : text))
       .join(', ')
   }
-  await scene.until(() => phone.status.voters.length === 2)
+  await fixture.until(() => phone.status.voters.length === 2)
   await settle()
   const item = (edits: Edits, text: string) => edits.look().overlay.items.find((one) => one.text === text)!
   const saw = (edits: Edits, text: string) => ({ revision: item(edits, text).revision, was: text })
-  const link = scene.laptop.net.get('b')!
+  const link = fixture.laptop.net.get('b')!
   return {
     remove: (text: string) => void laptop.submit(packCommand({ type: 'delete', id: item(home, text).id })),
     away: () => away!,
@@ -52,21 +52,21 @@ async function open(level: number, ...texts: readonly string[]) {
     /** The same, but the phone forces a new cluster, and the two are reconciled. Returns the conflicts of both, too. */
     reconciled: async (act: () => void) => {
       link.cut(['a'])
-      await scene.until(() => laptop.status.voters.length === 1 && phone.canGoOn)
+      await fixture.until(() => laptop.status.voters.length === 1 && phone.canForceNewCluster)
       act()
-      await phone.goOn()
-      await scene.until(() => phone.proposals.count + laptop.proposals.count === 0)
+      await phone.forceNewCluster()
+      await fixture.until(() => phone.proposals.count + laptop.proposals.count === 0)
       link.heal()
-      await scene.until(() => [phone, laptop].every((list) => list.status.voters.length === 2 && !list.isMoving))
-      await scene.until(() => phone.conflicts.length + laptop.conflicts.length > 0)
+      await fixture.until(() => [phone, laptop].every((list) => list.status.voters.length === 2 && !list.isMoving))
+      await fixture.until(() => phone.conflicts.length + laptop.conflicts.length > 0)
       return { agreed: await settle(), conflicts: [...phone.conflicts, ...laptop.conflicts] }
     },
     /** Runs the actions of both while they are disconnected, and returns the list that they then agree on. */
     apart: async (act: () => void, isReloaded = false): Promise<string> => {
       link.cut(['a'])
-      await scene.until(() => laptop.status.voters.length === 1)
+      await fixture.until(() => laptop.status.voters.length === 1)
       act()
-      await scene.until(() => laptop.proposals.count === 0)
+      await fixture.until(() => laptop.proposals.count === 0)
       if (isReloaded) {
         phone.leave()
         phone = await openPhone('c')

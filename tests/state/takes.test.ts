@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { Takes } from '../../client/state/takes.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
@@ -10,50 +10,56 @@ import { Machine } from '../supervisor/machine.ts'
 const BEN = { id: 'ben', name: 'Ben', flag: { hue: 'plum', pattern: 'disc' } } as const
 
 /** This user's page. Whatever it does not submit itself comes from Ben. */
-async function scene() {
+async function fixture() {
   const machine = await Machine.withList()
   const applied: AppliedCommand[] = []
   let takes: Takes | null = null
-  const life: ListLives = await ListLives.open(machine.options('t1'), () => {}, {
+  const client: ListClient = await ListClient.open(machine.options('t1'), () => {}, {
     settled: (command, result) => takes?.settled(command, result),
     applied: (one) => applied.push(one),
   })
-  const edits = new Edits(life)
+  const edits = new Edits(client)
   await machine.clock.pass(3_000)
   edits.add(null, [{ text: 'Tent', done: false }])
   await machine.clock.pass(500)
-  const item = life.replica.agreed.view().items[0]!.id
+  const item = client.replica.agreed.view().items[0]!.id
   const ownTakes = new Set<string>()
-  const shown = new Takes({ life, edits, personOf: () => BEN, isMine: (session) => ownTakes.has(session), now: () => machine.clock.wall() })
+  const shown = new Takes({
+    client,
+    edits,
+    personOf: () => BEN,
+    isMine: (session) => ownTakes.has(session),
+    now: () => machine.clock.wall(),
+  })
   takes = shown
   const holder = () => {
-    const take = life.replica.agreed.order.find(item)!.item.holder
+    const take = client.replica.agreed.order.find(item)!.item.holder
     return take === undefined ? null : shown.holderBy(take)
   }
-  return { machine, life, edits, takes: shown, item, holder, applied, isMine: () => ownTakes.add(life.proposals.session) }
+  return { machine, client, edits, takes: shown, item, holder, applied, isMine: () => ownTakes.add(client.proposals.session) }
 }
 
 test('somebody was first: their name is told until the user has seen it', async () => {
-  const { machine, life, edits, takes, item, holder } = await scene()
-  void life.submit(packCommand({ type: 'take', id: item, taken: true, from: null }))
-  takes.wish({ do: 'take', id: item, from: null })
+  const { machine, client, edits, takes, item, holder } = await fixture()
+  void client.submit(packCommand({ type: 'take', id: item, taken: true, from: null }))
+  takes.action({ do: 'take', id: item, from: null })
   const before = takes.version
   await machine.clock.pass(500)
   expect(holder()).toMatchObject({ by: BEN, me: false, wasFirst: true })
   expect(takes.version).not.toBe(before)
   expect(edits.toasts).toEqual([])
-  takes.wish({ do: 'seen-first', id: item })
+  takes.action({ do: 'seen-first', id: item })
   expect(holder()).toMatchObject({ wasFirst: false })
   expect(holder()).toBe(holder())
 })
 
 test('whoever came second is told when the item is given back, and nobody else is', async () => {
-  const { machine, life, edits, takes, item, holder, applied } = await scene()
+  const { machine, client, edits, takes, item, holder, applied } = await fixture()
   for (const isWanted of [false, true]) {
-    void life.submit(packCommand({ type: 'take', id: item, taken: true, from: null }))
-    if (isWanted) takes.wish({ do: 'take', id: item, from: null })
+    void client.submit(packCommand({ type: 'take', id: item, taken: true, from: null }))
+    if (isWanted) takes.action({ do: 'take', id: item, from: null })
     await machine.clock.pass(500)
-    void life.submit(packCommand({ type: 'take', id: item, taken: false, from: holder()!.take }))
+    void client.submit(packCommand({ type: 'take', id: item, taken: false, from: holder()!.take }))
     await machine.clock.pass(500)
     takes.heard(applied.at(-1)!)
     expect(edits.toasts).toMatchObject(isWanted ? [{ is: 'given-back', by: BEN, text: 'Tent' }] : [])
@@ -61,20 +67,20 @@ test('whoever came second is told when the item is given back, and nobody else i
 })
 
 test('an own take is no news, unless it took long, and another tab of the user was not somebody else', async () => {
-  const { machine, edits, takes, item, holder, isMine } = await scene()
+  const { machine, edits, takes, item, holder, isMine } = await fixture()
   isMine()
-  takes.wish({ do: 'take', id: item, from: null })
-  takes.wish({ do: 'take', id: item, from: null })
+  takes.action({ do: 'take', id: item, from: null })
+  takes.action({ do: 'take', id: item, from: null })
   await machine.clock.pass(500)
   expect([holder()!.me, holder()!.wasFirst, edits.toasts]).toEqual([true, false, []])
 })
 
 test('whoever waited for more than two seconds is told that they have the item', async () => {
-  const { machine, life, edits, takes, item, isMine } = await scene()
+  const { machine, client, edits, takes, item, isMine } = await fixture()
   isMine()
-  const given = life.proposals.nextSeq
-  takes.wish({ do: 'take', id: item, from: null })
-  const [command] = life.proposals.pending()
+  const given = client.proposals.nextSeq
+  takes.action({ do: 'take', id: item, from: null })
+  const [command] = client.proposals.pending()
   expect(command!.seq).toBe(given)
   await machine.clock.pass(500)
   expect(edits.toasts).toEqual([])

@@ -1,14 +1,14 @@
 /** One toast at a time, for as long as it is true. */
 import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
 
 async function open(...texts: readonly string[]) {
   const machine = await Machine.withList()
-  const life = await ListLives.open(machine.options('t1'), () => {})
-  const edits = new Edits(life)
+  const client = await ListClient.open(machine.options('t1'), () => {})
+  const edits = new Edits(client)
   await machine.clock.pass(3_000)
   edits.add(
     null,
@@ -17,7 +17,7 @@ async function open(...texts: readonly string[]) {
   await machine.clock.pass(500)
   const shown = () => edits.toasts.map((toast) => (toast.is === 'deleted' ? toast.text : toast.is))
   const idOf = (text: string) => edits.look().overlay.items.find((item) => item.text === text)!.id
-  return { machine, life, edits, shown, idOf }
+  return { machine, client, edits, shown, idOf }
 }
 
 test('a newer one takes the place of an older one for good', async () => {
@@ -32,12 +32,12 @@ test('a newer one takes the place of an older one for good', async () => {
 })
 
 test('it goes when what it says is no longer true', async () => {
-  const { machine, life, edits, shown, idOf } = await open('Milk')
+  const { machine, client, edits, shown, idOf } = await open('Milk')
   const id = idOf('Milk')
   edits.delete(id)
   await machine.clock.pass(500)
   expect(shown()).toEqual(['Milk'])
-  void life.submit(packCommand({ type: 'restore', id }))
+  void client.submit(packCommand({ type: 'restore', id }))
   await machine.clock.pass(500)
   expect(shown()).toEqual([])
   edits.undo(null)

@@ -1,7 +1,7 @@
 /** A list remembers only its newest deleted items. Undo and Redo bring back the others, too. */
 import { expect, test, vi } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
 
@@ -15,9 +15,9 @@ const LINES = ['✓A', '✓B', 'open', '✓C', '✓D', '✓E', 'last', '✓F']
 async function open() {
   const machine = await Machine.withList()
   const edit: { settled?: Edits['settled'] } = {}
-  const life = await ListLives.open(machine.options('t1'), () => {}, { settled: (...settled) => edit.settled?.(...settled) })
+  const client = await ListClient.open(machine.options('t1'), () => {}, { settled: (...settled) => edit.settled?.(...settled) })
   await machine.clock.pass(3_000)
-  const edits = new Edits(life)
+  const edits = new Edits(client)
   edit.settled = (...settled) => edits.settled(...settled)
   const add = (...texts: readonly string[]) =>
     edits.add(
@@ -28,10 +28,10 @@ async function open() {
   const seen = async () => {
     const before = shown()
     await machine.clock.pass(1_000)
-    expect(life.replica.agreed.view().items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)).toEqual(before)
+    expect(client.replica.agreed.view().items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)).toEqual(before)
     return before
   }
-  return { edits, life, machine, add, shown, seen }
+  return { edits, client, machine, add, shown, seen }
 }
 
 test('deleted items come back in their places, as they were, and can be deleted again', async () => {
@@ -78,14 +78,14 @@ test('earlier steps can be undone afterwards, and done again', async () => {
 })
 
 test('an undo that comes too late for the list offers the item to its user', async () => {
-  const { edits, life, machine, add, seen } = await open()
+  const { edits, client, machine, add, seen } = await open()
   add('Tent', '✓Milk', 'Stove', 'Kite', 'Oars')
   await seen()
   const [, milk, ...others] = edits.look().overlay.items
   edits.delete(milk!.id)
   await seen()
   const before = edits.look()
-  for (const { id } of others) void life.submit(packCommand({ type: 'delete', id }))
+  for (const { id } of others) void client.submit(packCommand({ type: 'delete', id }))
   // This page learns of the other deletions only after its undo.
   const look = vi.spyOn(edits, 'look').mockReturnValue(before)
   edits.undo(null)

@@ -1,7 +1,7 @@
 /** How long a tab waits before it looks for orphans, and when this is urgent. */
 import { expect, test } from 'vitest'
 import type { Host } from '../../shared/host/host.ts'
-import { patienceOf, Shortage } from '../../shared/supervisor/adoption.ts'
+import { patienceOf, AdoptionTimer } from '../../shared/supervisor/adoption.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 import { draw, member } from '../support/cluster.ts'
 
@@ -23,7 +23,7 @@ function hostOf({ voting, peers = [] }: Tab): Host {
 }
 
 test('K2: a tab without a majority looks for nodes after its patience ends, and not while a tab that left may come back', () => {
-  const shortage = new Shortage()
+  const shortage = new AdoptionTimer()
   expect(shortage.isDue(0, ALONE, 500, Infinity)).toBe(false)
   expect(shortage.isDue(600, ALONE, 500, 100)).toBe(false)
   expect(shortage.isDue(1_000, ALONE, 500, 500)).toBe(true)
@@ -32,7 +32,7 @@ test('K2: a tab without a majority looks for nodes after its patience ends, and 
 })
 
 test('K2: without a leader for three seconds it is urgent, whatever majorities look like', () => {
-  const shortage = new Shortage()
+  const shortage = new AdoptionTimer()
   const has = { majority: true, leader: null }
   expect(shortage.isUrgent).toBe(false)
   expect(shortage.isDue(0, has, 500, Infinity)).toBe(false)
@@ -48,7 +48,7 @@ test('K2: without a leader for three seconds it is urgent, whatever majorities l
 })
 
 test('K2: a tab that holds locks but has no link counts as frozen after eight looks', () => {
-  const shortage = new Shortage()
+  const shortage = new AdoptionTimer()
   for (let look = 0; look < 8; look++) {
     expect(shortage.trustsHeld).toBe(true)
     shortage.isDue(look * 1_000, ALONE, 500, Infinity)

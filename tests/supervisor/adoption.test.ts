@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Host } from '../../shared/host/host.ts'
 import { neededBy } from '../../shared/supervisor/orphans.ts'
-import { Shortage, candidates, isAllHere, nodesToAdopt, type AdoptionScene } from '../../shared/supervisor/adoption.ts'
+import { AdoptionTimer, candidates, isAllHere, nodesToAdopt, type AdoptionScene } from '../../shared/supervisor/adoption.ts'
 import { draw, member } from '../support/cluster.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import type { NodeRecord } from '../../shared/supervisor/ports.ts'
@@ -19,7 +19,7 @@ const voters = (...nodes: string[]): Configuration => ({
   voters: nodes.map((node) => ({ node, machine: node.startsWith('far') ? 'far' : 'here', levels: { min: 1, max: 1 }, votes: true })),
   learners: [],
 })
-const adopt = (scene: Partial<AdoptionScene>): readonly string[] =>
+const adopt = (fixture: Partial<AdoptionScene>): readonly string[] =>
   nodesToAdopt({
     configuration: voters(),
     hosted: [],
@@ -31,7 +31,7 @@ const adopt = (scene: Partial<AdoptionScene>): readonly string[] =>
     isUrgent: false,
     trustsHeld: true,
     stored: [],
-    ...scene,
+    ...fixture,
   })
 
 describe('K1: which orphan a tab takes', () => {
@@ -80,35 +80,41 @@ describe('K2: further orphans are taken only where a majority needs them', () =>
   })
 
   test('without a leader for long each browser gives the voters it has, one at a time (simulator, seed 1569)', () => {
-    const scene = { configuration: voters('b', 'far1', 'far2'), votersByAny: ['b', 'far1', 'far2'], hosted: ['a'], stored: all }
-    expect(adopt(scene)).toEqual([])
-    expect(adopt({ ...scene, isUrgent: true })).toEqual(['b'])
+    const fixture = { configuration: voters('b', 'far1', 'far2'), votersByAny: ['b', 'far1', 'far2'], hosted: ['a'], stored: all }
+    expect(adopt(fixture)).toEqual([])
+    expect(adopt({ ...fixture, isUrgent: true })).toEqual(['b'])
   })
 
   test('then a majority by an old configuration does not count, since others may know a newer one (simulator, seed 1349)', () => {
-    const scene = { configuration: voters('a', 'far'), hosted: ['a'], linked: ['far'], newest: { lastTerm: 2, lastIndex: 6 }, stored: all }
-    expect(adopt(scene)).toEqual([])
-    expect(adopt({ ...scene, isUrgent: true })).toEqual(['c'])
-    expect(adopt({ ...scene, isUrgent: true, newest: { lastTerm: 2, lastIndex: 7 } })).toEqual([])
+    const fixture = {
+      configuration: voters('a', 'far'),
+      hosted: ['a'],
+      linked: ['far'],
+      newest: { lastTerm: 2, lastIndex: 6 },
+      stored: all,
+    }
+    expect(adopt(fixture)).toEqual([])
+    expect(adopt({ ...fixture, isUrgent: true })).toEqual(['c'])
+    expect(adopt({ ...fixture, isUrgent: true, newest: { lastTerm: 2, lastIndex: 7 } })).toEqual([])
   })
 
   test('then a voter by any log here is needed, though the newest has removed it (simulator, seed 2049)', () => {
-    const scene = {
+    const fixture = {
       configuration: voters('c'),
       votersByAny: ['c', 'a', 'c'],
       hosted: ['b', 'c'],
       newest: { lastTerm: 2, lastIndex: 9 },
       stored: all,
     }
-    expect(adopt(scene)).toEqual([])
-    expect(adopt({ ...scene, isUrgent: true })).toEqual(['a'])
+    expect(adopt(fixture)).toEqual([])
+    expect(adopt({ ...fixture, isUrgent: true })).toEqual(['a'])
   })
 
   test('then a learner by any log here may vote by now, however old what is remembered of its log (simulator, seed 3155)', () => {
-    const scene = { configuration: voters('far'), hosted: ['b'], linked: ['far'], newest: { lastTerm: 2, lastIndex: 9 }, stored: all }
-    expect(adopt({ ...scene, isUrgent: true })).toEqual([])
-    expect(adopt({ ...scene, membersByAny: ['far', 'a', 'b'] })).toEqual([])
-    expect(adopt({ ...scene, membersByAny: ['far', 'a', 'b'], isUrgent: true })).toEqual(['a'])
+    const fixture = { configuration: voters('far'), hosted: ['b'], linked: ['far'], newest: { lastTerm: 2, lastIndex: 9 }, stored: all }
+    expect(adopt({ ...fixture, isUrgent: true })).toEqual([])
+    expect(adopt({ ...fixture, membersByAny: ['far', 'a', 'b'] })).toEqual([])
+    expect(adopt({ ...fixture, membersByAny: ['far', 'a', 'b'], isUrgent: true })).toEqual(['a'])
   })
 
   test('no voter is missing if all of them are of this machine', () => {
@@ -124,7 +130,7 @@ test('a node that an uncommitted change removes counts as a voter, because it ma
     ...node,
     configurations: [...node.configurations, { index: 2, configuration: { voters: [member('B')], learners: [] } }],
   }
-  const needed = neededBy({ hosted: [changed], routes: { tabOf: () => null } } as unknown as Host, new Shortage())
+  const needed = neededBy({ hosted: [changed], routes: { tabOf: () => null } } as unknown as Host, new AdoptionTimer())
   expect(needed.configuration.voters.map(({ node: voter }) => voter)).toEqual(['B'])
   expect(needed.votersByAny).toContain('A')
 })

@@ -1,7 +1,7 @@
 /** Which tabs a tab waits for, and until when. */
 import { expect, test } from 'vitest'
 import { tabLock } from '../../shared/supervisor/held-locks.ts'
-import { Deaths } from '../../shared/supervisor/closed-tab-watcher.ts'
+import { ClosedTabWatcher } from '../../shared/supervisor/closed-tab-watcher.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 import type { MemoryLocks } from '../../shared/adapters/memory-locks.ts'
@@ -13,7 +13,7 @@ class Scene {
   readonly machine = new MemoryMachine(new MemoryClock())
   readonly waitedFor: string[] = []
   readonly died: string[] = []
-  readonly deaths: Deaths
+  readonly deaths: ClosedTabWatcher
 
   constructor() {
     const locks = this.machine.open()
@@ -22,7 +22,7 @@ class Scene {
       this.waitedFor.push(name)
       return whenFree(name, callback)
     }
-    this.deaths = new Deaths(locks, (tab) => this.died.push(tab))
+    this.deaths = new ClosedTabWatcher(locks, (tab) => this.died.push(tab))
   }
 
   async tab(name: string): Promise<MemoryLocks> {
@@ -39,38 +39,38 @@ class Scene {
 }
 
 test('K6: a tab that is looked at again and again is waited for once, and reported once', async () => {
-  const scene = new Scene()
-  const [a, b] = [await scene.tab('a'), await scene.tab('b')]
-  scene.deaths.watch(['a'], 0)
-  scene.deaths.watch(['a', 'b'], 0)
-  scene.deaths.watch(['a', 'b'], 0)
-  expect(scene.waitedFor).toEqual([tabLock('a'), tabLock('b')])
-  expect(await scene.die(b, a)).toEqual(['b', 'a'])
+  const fixture = new Scene()
+  const [a, b] = [await fixture.tab('a'), await fixture.tab('b')]
+  fixture.deaths.watch(['a'], 0)
+  fixture.deaths.watch(['a', 'b'], 0)
+  fixture.deaths.watch(['a', 'b'], 0)
+  expect(fixture.waitedFor).toEqual([tabLock('a'), tabLock('b')])
+  expect(await fixture.die(b, a)).toEqual(['b', 'a'])
 })
 
 test('K6: a hidden tab is no longer waited for, and is again once it is visible', async () => {
-  const scene = new Scene()
-  const [a, b] = [await scene.tab('a'), await scene.tab('b')]
-  scene.deaths.watch(['a', 'b'], 0)
-  scene.deaths.watch(['b'], 0)
-  expect(await scene.die(a)).toEqual([])
-  scene.deaths.watch([], 0)
-  scene.deaths.watch(['b'], 0)
-  expect(await scene.die(b)).toEqual(['b'])
+  const fixture = new Scene()
+  const [a, b] = [await fixture.tab('a'), await fixture.tab('b')]
+  fixture.deaths.watch(['a', 'b'], 0)
+  fixture.deaths.watch(['b'], 0)
+  expect(await fixture.die(a)).toEqual([])
+  fixture.deaths.watch([], 0)
+  fixture.deaths.watch(['b'], 0)
+  expect(await fixture.die(b)).toEqual(['b'])
 })
 
 test('K6: a tab that has left gets no reports', async () => {
-  const scene = new Scene()
-  const a = await scene.tab('a')
-  scene.deaths.watch(['a'], 0)
-  scene.deaths.end()
-  expect(await scene.die(a)).toEqual([])
+  const fixture = new Scene()
+  const a = await fixture.tab('a')
+  fixture.deaths.watch(['a'], 0)
+  fixture.deaths.end()
+  expect(await fixture.die(a)).toEqual([])
 })
 
 test('K6: a guest, which can hold no lock, waits for nobody', async () => {
-  const scene = new Scene()
-  const guest = new Deaths(null, (tab) => scene.died.push(tab))
-  const a = await scene.tab('a')
+  const fixture = new Scene()
+  const guest = new ClosedTabWatcher(null, (tab) => fixture.died.push(tab))
+  const a = await fixture.tab('a')
   guest.watch(['a'], 0)
-  expect(await scene.die(a)).toEqual([])
+  expect(await fixture.die(a)).toEqual([])
 })

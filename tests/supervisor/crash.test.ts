@@ -5,22 +5,22 @@ import { add } from './replicas.ts'
 import { Scene, texts } from './fixture.ts'
 
 test('S11: an edit that was agreed a moment before the crash is on the page again, though nobody leads', async () => {
-  const scene = await Scene.open(5)
-  const laptop = await scene.tab(scene.laptop, 'a')
-  const phone = await scene.tab(scene.phone, 'b')
-  await scene.until(() => phone.status.voters.length === 2)
-  await scene.pass(2_000)
-  await scene.give(laptop, add('milk'))
-  await scene.until(() => texts(phone).join() === 'milk')
-  await scene.pass(100)
+  const fixture = await Scene.open(5)
+  const laptop = await fixture.tab(fixture.laptop, 'a')
+  const phone = await fixture.tab(fixture.phone, 'b')
+  await fixture.until(() => phone.status.voters.length === 2)
+  await fixture.pass(2_000)
+  await fixture.give(laptop, add('milk'))
+  await fixture.until(() => texts(phone).join() === 'milk')
+  await fixture.pass(100)
 
   // What is stored by now is all that the next page finds.
   const restarted = new Machine()
-  const { journals, nodes, machine } = scene.phone.storage
+  const { journals, nodes, machine } = fixture.phone.storage
   for (const [node, records] of journals) restarted.storage.journals.set(node, new Map(records))
   for (const [node, record] of nodes) restarted.storage.nodes.set(node, record)
   restarted.storage.machine = machine
-  for (const tab of ['a', 'b']) scene.laptop.net.crash(tab)
-  const again = await scene.tab(restarted, 'c')
+  for (const tab of ['a', 'b']) fixture.laptop.net.crash(tab)
+  const again = await fixture.tab(restarted, 'c')
   expect([texts(again), again.status.leader]).toEqual([['milk'], null])
 })

@@ -1,9 +1,9 @@
 /** A laptop that created the list, a phone, and others: each is a separate browser. They share time and links. */
 import { expect } from 'vitest'
 import { conflictsIn } from '../../shared/list-client/conflicts.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
-import type { ListLivesWatch } from '../../shared/list-client/list-client.ts'
-import type { LifeOptions } from '../../shared/supervisor/options.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
+import type { ListClientEvents } from '../../shared/list-client/list-client.ts'
+import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import type { Conflict } from '../../shared/list-client/diff.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
@@ -24,21 +24,21 @@ export class Scene {
     return new Scene(await Machine.withList(latency))
   }
 
-  options(machine: Machine, tab: string): LifeOptions {
+  options(machine: Machine, tab: string): SupervisorOptions {
     const { clock, net } = this.laptop
-    return { ...machine.options(tab), replication: REPLICA, clock, transport: net.open(tab), mintId: () => `${tab}-${++this.#ids}` }
+    return { ...machine.options(tab), replication: REPLICA, clock, transport: net.open(tab), randomId: () => `${tab}-${++this.#ids}` }
   }
   #ids = 0
 
-  async tab(machine: Machine, name: string, changed = () => {}, watch: ListLivesWatch = {}, locks?: null): Promise<ListLives> {
+  async tab(machine: Machine, name: string, changed = () => {}, watch: ListClientEvents = {}, locks?: null): Promise<ListClient> {
     const options = this.options(machine, name)
-    const opened = ListLives.open(locks === null ? { ...options, locks } : options, changed, watch)
+    const opened = ListClient.open(locks === null ? { ...options, locks } : options, changed, watch)
     await this.pass(50)
     return opened
   }
 
   /** A tab on each of the two, with one item. */
-  async twoVoters(): Promise<{ readonly laptop: ListLives; readonly phone: ListLives }> {
+  async twoVoters(): Promise<{ readonly laptop: ListClient; readonly phone: ListClient }> {
     const laptop = await this.tab(this.laptop, 'a')
     await this.give(laptop, add('milk'))
     const phone = await this.tab(this.phone, 'b')
@@ -59,7 +59,7 @@ export class Scene {
     return conflictsIn([...storage.nodes.values()])
   }
 
-  async give(list: ListLives, command: Command): Promise<CommandResult> {
+  async give(list: ListClient, command: Command): Promise<CommandResult> {
     const told: CommandResult[] = []
     void list.submit(packCommand(command)).then((result) => told.push(result))
     await this.until(() => told.length > 0)
@@ -67,4 +67,4 @@ export class Scene {
   }
 }
 
-export const texts = (list: ListLives): readonly string[] => list.replica.agreed.view().items.map(({ text }) => text)
+export const texts = (list: ListClient): readonly string[] => list.replica.agreed.view().items.map(({ text }) => text)

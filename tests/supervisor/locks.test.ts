@@ -4,7 +4,7 @@ import { MemoryDisk } from '../../shared/adapters/memory-storage.ts'
 import type { Transition } from '../../shared/host/transition.ts'
 import { found } from '../../shared/list-client/create-list.ts'
 import { HeldLocks } from '../../shared/supervisor/held-locks.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import type { Input } from '../../shared/raft/step.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
@@ -37,12 +37,12 @@ describe('K1: a reload', () => {
     machine.remembered = 'founder'
     const before = machine.locks.open()
     await before.take('node:founder', 0)
-    const opening = ListLives.open(machine.options('t1'), () => {})
+    const opening = ListClient.open(machine.options('t1'), () => {})
     await inSteps(machine, 100)
     machine.locks.die(before)
     await inSteps(machine, 100)
-    const life = await opening
-    expect(life.status.hosted).toEqual(['founder'])
+    const supervisor = await opening
+    expect(supervisor.status.hosted).toEqual(['founder'])
   })
 
   test('that is a duplicated tab does not wait: who hosts its node answers', async () => {
@@ -52,7 +52,7 @@ describe('K1: a reload', () => {
     await first.take('node:founder', 0)
     first.answerFor(['founder'])
     let isOpen = false
-    void ListLives.open(machine.options('t2'), () => {}).then(() => (isOpen = true))
+    void ListClient.open(machine.options('t2'), () => {}).then(() => (isOpen = true))
     await inSteps(machine, 500)
     expect(isOpen).toBe(true)
   })
@@ -62,10 +62,10 @@ describe('K5: a journal that cannot be used', () => {
   test('is retired if it is damaged, the page says so, and nothing runs in its place', async () => {
     const machine = await Machine.withList()
     machine.storage.journals.get('founder')!.get(1)![20]! ^= 1
-    const life = await ListLives.open(machine.options('t1'), () => {})
+    const supervisor = await ListClient.open(machine.options('t1'), () => {})
     await machine.clock.pass(5_000)
-    expect(life.phase).toMatchObject({ at: 'stopped', why: { why: 'damaged', node: 'founder' } })
-    expect(life.status.hosted).toEqual([])
+    expect(supervisor.phase).toMatchObject({ at: 'stopped', why: { why: 'damaged', node: 'founder' } })
+    expect(supervisor.status.hosted).toEqual([])
     expect(await machine.registry.nodes(ROOM)).toMatchObject([{ node: 'founder', retired: true }])
     expect(await isFree(machine)).toBe(true)
   })
@@ -74,18 +74,18 @@ describe('K5: a journal that cannot be used', () => {
     const machine = await Machine.withList()
     const why = { type: 'aborted', why: 'test' } as const
     machine.disk.open = () => Promise.resolve({ ok: false, error: why })
-    const life = await ListLives.open(machine.options('t1'), () => {})
-    expect(life.phase).toEqual({ at: 'stopped', why: { why: 'storage', error: why } })
+    const supervisor = await ListClient.open(machine.options('t1'), () => {})
+    expect(supervisor.phase).toEqual({ at: 'stopped', why: { why: 'storage', error: why } })
     expect(await machine.registry.nodes(ROOM)).toMatchObject([{ retired: false }])
   })
 
   test('K3: is retired, and its lock released, if it was copied', async () => {
     const machine = await Machine.withList()
-    const life = await ListLives.open(machine.options('t1'), () => {})
+    const supervisor = await ListClient.open(machine.options('t1'), () => {})
     machine.net.refuse('t2', 't1', 'copied')
     await new Promise((resolve) => setTimeout(resolve, 20))
     await turn()
-    expect(life.phase).toMatchObject({ at: 'stopped', why: { why: 'copied' } })
+    expect(supervisor.phase).toMatchObject({ at: 'stopped', why: { why: 'copied' } })
     expect(await machine.registry.nodes(ROOM)).toMatchObject([{ node: 'founder', retired: true }])
     expect(await isFree(machine)).toBe(true)
   })
@@ -96,12 +96,12 @@ describe('K5: a tab that leaves', () => {
     const machine = await Machine.withList()
     const seen: string[] = []
     const transition = ({ type }: Transition): void => void seen.push(type)
-    const life = await ListLives.open(machine.options('t1'), () => {}, { transition })
+    const supervisor = await ListClient.open(machine.options('t1'), () => {}, { transition })
     await machine.clock.pass(1_000)
     expect(await isFree(machine)).toBe(false)
-    life.leave()
+    supervisor.leave()
     expect(seen.slice(-2)).toEqual(['left', 'stopped'])
-    life.leave()
+    supervisor.leave()
     await machine.clock.pass(1_000)
     expect(seen.filter((type) => type === 'left' || type === 'stopped')).toEqual(['left', 'stopped'])
     expect(await isFree(machine)).toBe(true)
@@ -113,16 +113,16 @@ describe('K5: a tab that leaves', () => {
     const before = machine.locks.open()
     await before.take('node:founder', 0)
     const options = machine.options('t1')
-    const life = await ListLives.open(options, () => {})
+    const supervisor = await ListClient.open(options, () => {})
     const open = machine.disk.open.bind(machine.disk)
     machine.disk.open = async (node, begin) => {
       const opened = await open(node, begin)
-      life.leave()
+      supervisor.leave()
       return opened
     }
     machine.locks.die(before)
     await machine.clock.pass(5_000)
-    expect(life.status.hosted).toEqual([])
+    expect(supervisor.status.hosted).toEqual([])
     expect(machine.locks.held().size).toBe(0)
   })
 })
@@ -130,7 +130,7 @@ describe('K5: a tab that leaves', () => {
 describe('K1 C5: the memory of a list', () => {
   test('how new the log is', async () => {
     const machine = await Machine.withList()
-    await ListLives.open(machine.options('t1'), () => {})
+    await ListClient.open(machine.options('t1'), () => {})
     await machine.clock.pass(6_000)
     const [record] = await machine.registry.nodes(ROOM)
     expect(record!.lastIndex).toBeGreaterThan(3)
@@ -140,21 +140,21 @@ describe('K1 C5: the memory of a list', () => {
   test('edits, until they are agreed and no longer', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
-    const life = await ListLives.open(options, () => {})
-    void life.submit(add('milk'))
+    const supervisor = await ListClient.open(options, () => {})
+    void supervisor.submit(add('milk'))
     await machine.clock.pass(100)
     expect(await options.outbox.sessions(ROOM)).toMatchObject([{ settled: 0, commands: [{ seq: 1 }] }])
     await machine.clock.pass(3_000)
-    expect(life.replica.agreed.view().items).toMatchObject([{ text: 'milk' }])
+    expect(supervisor.replica.agreed.view().items).toMatchObject([{ text: 'milk' }])
     expect(await options.outbox.sessions(ROOM)).toMatchObject([{ settled: 1, commands: [] }])
   })
 
   test('C18: edits at once when the page goes away', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
-    const life = await ListLives.open(options, () => {})
-    void life.submit(add('milk'))
-    life.leave()
+    const supervisor = await ListClient.open(options, () => {})
+    void supervisor.submit(add('milk'))
+    supervisor.leave()
     expect(await options.outbox.sessions(ROOM)).toMatchObject([{ settled: 0, commands: [{ seq: 1 }] }])
   })
 
@@ -164,9 +164,9 @@ describe('K1 C5: the memory of a list', () => {
     await options.outbox.put(ROOM, 'gone', 1, add('of a tab that went'))
     await options.outbox.put(ROOM, 'going-on', 1, add('of a tab that goes on'))
     await machine.locks.open().take('session:going-on', 0)
-    const life = await ListLives.open(options, () => {})
+    const supervisor = await ListClient.open(options, () => {})
     await machine.clock.pass(4_000)
-    expect(life.replica.agreed.view().items.map(({ text }) => text)).toEqual(['of a tab that went'])
+    expect(supervisor.replica.agreed.view().items.map(({ text }) => text)).toEqual(['of a tab that went'])
   })
 
   test('edits of a tab that goes later come to an end, too', async () => {
@@ -175,19 +175,19 @@ describe('K1 C5: the memory of a list', () => {
     const other = machine.locks.open()
     await options.outbox.put(ROOM, 'other', 1, add('of a tab that went'))
     await other.take('session:other', 0)
-    const life = await ListLives.open(options, () => {})
+    const supervisor = await ListClient.open(options, () => {})
     await machine.clock.pass(4_000)
-    expect(life.replica.agreed.view().items).toEqual([])
+    expect(supervisor.replica.agreed.view().items).toEqual([])
     machine.locks.die(other)
     await machine.clock.pass(10_000)
-    expect(life.replica.agreed.view().items).toMatchObject([{ text: 'of a tab that went' }])
+    expect(supervisor.replica.agreed.view().items).toMatchObject([{ text: 'of a tab that went' }])
   })
 
   test('no edit that is longer than any entry may be', async () => {
     const machine = await Machine.withList()
-    const life = await ListLives.open(machine.options('t1'), () => {})
-    expect(await life.submit(new Uint8Array(LIMITS.entryBytes + 1))).toEqual({ ok: false, reason: 'too-long' })
-    expect(life.proposals.count).toBe(0)
+    const supervisor = await ListClient.open(machine.options('t1'), () => {})
+    expect(await supervisor.submit(new Uint8Array(LIMITS.entryBytes + 1))).toEqual({ ok: false, reason: 'too-long' })
+    expect(supervisor.proposals.count).toBe(0)
   })
 })
 
@@ -196,7 +196,7 @@ test('T6: a tab whose clock stood still tells its nodes', async () => {
   const told: boolean[] = []
   const transition = (seen: Transition): void =>
     void (seen.type === 'stepped' && told.push(seen.inputs.some(({ type }) => type === 'suspended')))
-  await ListLives.open(machine.options('t1'), () => {}, { transition })
+  await ListClient.open(machine.options('t1'), () => {}, { transition })
   await machine.clock.pass(5_000)
   expect(told).not.toContain(true)
   machine.clock.jump(60_000)
@@ -226,20 +226,20 @@ test('K5: a lock that is granted after the farewell is released at once', async 
 
 test('K4: a tab that lost its storage joins as a new node', async () => {
   const [machine, other] = [await Machine.withList(), new Machine()]
-  await ListLives.open(machine.options('t1'), () => {})
+  await ListClient.open(machine.options('t1'), () => {})
   other.remembered = 'lost'
-  const life = await ListLives.open({ ...other.options('t2'), transport: machine.net.open('t2') }, () => {})
-  for (let k = 0; k < 200 && life.status.hosted.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
-  expect(life.status.hosted.length).toBe(1)
-  const [node] = life.status.hosted
+  const supervisor = await ListClient.open({ ...other.options('t2'), transport: machine.net.open('t2') }, () => {})
+  for (let k = 0; k < 200 && supervisor.status.hosted.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+  expect(supervisor.status.hosted.length).toBe(1)
+  const [node] = supervisor.status.hosted
   expect(node).not.toBe('lost')
   expect(await other.registry.nodes(ROOM)).toMatchObject([{ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false }])
 })
 
 test('A4: a guest joins as well, and its browser remembers nothing of its node', async () => {
   const [machine, other] = [await Machine.withList(), new Machine()]
-  await ListLives.open(machine.options('t1'), () => {})
-  const guest = await ListLives.open({ ...other.options('t2'), locks: null, transport: machine.net.open('t2') }, () => {})
+  await ListClient.open(machine.options('t1'), () => {})
+  const guest = await ListClient.open({ ...other.options('t2'), locks: null, transport: machine.net.open('t2') }, () => {})
   for (let k = 0; k < 200 && guest.status.hosted.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
   expect([guest.status.hosted.length, guest.phase]).toEqual([1, { at: 'here' }])
   await other.clock.pass(5_000)
@@ -248,14 +248,14 @@ test('A4: a guest joins as well, and its browser remembers nothing of its node',
 
 test('K4: nor does a tab with a damaged journal join in its place, whoever is in touch', async () => {
   const [machine, other] = [await Machine.withList(), await Machine.withList()]
-  await ListLives.open(machine.options('t1'), () => {})
+  await ListClient.open(machine.options('t1'), () => {})
   other.storage.journals.get('founder')!.get(1)![20]! ^= 1
-  const life = await ListLives.open({ ...other.options('t2'), transport: machine.net.open('t2') }, () => {})
-  for (let k = 0; k < 200 && life.host.routes.peers.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+  const supervisor = await ListClient.open({ ...other.options('t2'), transport: machine.net.open('t2') }, () => {})
+  for (let k = 0; k < 200 && supervisor.host.routes.peers.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
   await turn()
-  expect(life.host.routes.peers.length).toBe(1)
-  expect(life.phase).toMatchObject({ at: 'stopped', why: { why: 'damaged' } })
-  expect(life.status.hosted).toEqual([])
+  expect(supervisor.host.routes.peers.length).toBe(1)
+  expect(supervisor.phase).toMatchObject({ at: 'stopped', why: { why: 'damaged' } })
+  expect(supervisor.status.hosted).toEqual([])
 })
 
 test('K6: a tab that dies is known to be gone to its neighbours at once', async () => {
@@ -264,9 +264,9 @@ test('K6: a tab that dies is known to be gone to its neighbours at once', async 
   const words: Input[] = []
   const transition = (seen: Transition): void =>
     void (seen.type === 'stepped' && words.push(...seen.inputs.filter(({ type }) => type === 'gone')))
-  await ListLives.open(dying, () => {})
-  const life = await ListLives.open(living, () => {}, { transition })
-  while (life.status.leader !== 'founder') await inSteps(machine, 10)
+  await ListClient.open(dying, () => {})
+  const supervisor = await ListClient.open(living, () => {}, { transition })
+  while (supervisor.status.leader !== 'founder') await inSteps(machine, 10)
   // By then it has looked for tabs of this browser.
   await inSteps(machine, 300)
   expect(words).toEqual([])
@@ -280,11 +280,11 @@ test('K6: locks here say nothing about a tab of another machine', async () => {
   const words: Input[] = []
   const transition = (seen: Transition): void =>
     void (seen.type === 'stepped' && words.push(...seen.inputs.filter(({ type }) => type === 'gone')))
-  await ListLives.open(machine.options('t1'), () => {})
+  await ListClient.open(machine.options('t1'), () => {})
   const options = { ...other.options('t2'), transport: machine.net.open('t2') }
-  const life = await ListLives.open(options, () => {}, { transition })
+  const supervisor = await ListClient.open(options, () => {}, { transition })
   const bothPass = (ms: number): Promise<unknown> => Promise.all([inSteps(machine, ms), inSteps(other, ms)])
-  while (life.status.leader !== 'founder') await bothPass(10)
+  while (supervisor.status.leader !== 'founder') await bothPass(10)
   await bothPass(1_000)
   expect(words).toEqual([])
 })

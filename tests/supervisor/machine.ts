@@ -3,7 +3,7 @@ import { MemoryDisk, MemoryOutbox, MemoryRegistry, MemoryStorage } from '../../s
 import type { Millis, NodeId } from '../../shared/host/ports.ts'
 import { mint } from '../../shared/host/node-start.ts'
 import { found } from '../../shared/list-client/create-list.ts'
-import type { LifeOptions } from '../../shared/supervisor/options.ts'
+import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
@@ -48,7 +48,7 @@ export class Machine {
     await this.registry.putNode({ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false })
   }
 
-  options(tab: string): LifeOptions {
+  options(tab: string): SupervisorOptions {
     const { clock, disk, registry } = this
     return {
       tab,
@@ -62,7 +62,7 @@ export class Machine {
       transport: this.net.open(tab),
       outbox: new MemoryOutbox(this.storage),
       locks: this.locks.open(),
-      mintId: () => `id-${++this.#ids}`,
+      randomId: () => `id-${++this.#ids}`,
       remembered: {
         get: () => this.remembered,
         set: (_, node) => {

@@ -77,10 +77,10 @@ export const grown = [voting('a'), voting('a', 'b'), voting('a', 'b', 'c')]
 
 /** Three voters of this machine. This tab hosted `a` before. */
 export async function three(): Promise<Scene> {
-  const scene = new Scene()
-  await scene.store('a', 4, ...grown)
-  await scene.store('b', 5, ...grown)
-  await scene.store('c', 6, ...grown)
-  scene.machine.remembered = 'a'
-  return scene
+  const fixture = new Scene()
+  await fixture.store('a', 4, ...grown)
+  await fixture.store('b', 5, ...grown)
+  await fixture.store('c', 6, ...grown)
+  fixture.machine.remembered = 'a'
+  return fixture
 }

@@ -1,7 +1,7 @@
 /** Which stored nodes a tab opens, and what happens to those that it cannot open. */
 import { describe, expect, test } from 'vitest'
 import { HeldLocks } from '../../shared/supervisor/held-locks.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Orphans } from '../../shared/supervisor/orphans.ts'
 import { encodeRecord } from '../../shared/wire/journal-record.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
@@ -10,84 +10,84 @@ import { grown, HERE, inWords, Scene, three, voting } from './orphan-fixture.ts'
 
 describe('K2: at the start', () => {
   test('as many are opened at once as a majority needs, where no machine but this one votes; the newest log comes first', async () => {
-    const scene = await three()
-    expect(await scene.open()).toBe('c a')
-    expect(['a', 'b', 'c'].map((node) => scene.held.has(`node:${node}`))).toEqual([true, false, true])
+    const fixture = await three()
+    expect(await fixture.open()).toBe('c a')
+    expect(['a', 'b', 'c'].map((node) => fixture.held.has(`node:${node}`))).toEqual([true, false, true])
   })
 
   test('the first is there before the others where none of them is known to be newer', async () => {
-    const scene = await three()
-    for (const node of ['b', 'c']) await scene.remember(node, 4)
-    expect(await scene.open()).toBe('a, then b')
-    expect(['a', 'b', 'c'].map((node) => scene.held.has(`node:${node}`))).toEqual([true, true, false])
+    const fixture = await three()
+    for (const node of ['b', 'c']) await fixture.remember(node, 4)
+    expect(await fixture.open()).toBe('a, then b')
+    expect(['a', 'b', 'c'].map((node) => fixture.held.has(`node:${node}`))).toEqual([true, true, false])
   })
 
   test('a retired node is no reason to wait, however new it is', async () => {
-    const scene = await three()
-    for (const node of ['b', 'c']) await scene.remember(node, 4)
-    await scene.machine.registry.putNode({ node: 'old', room: ROOM, lastTerm: 9, lastIndex: 9, incarnation: 1, retired: true })
-    expect(await scene.open()).toBe('a, then b')
+    const fixture = await three()
+    for (const node of ['b', 'c']) await fixture.remember(node, 4)
+    await fixture.machine.registry.putNode({ node: 'old', room: ROOM, lastTerm: 9, lastIndex: 9, incarnation: 1, retired: true })
+    expect(await fixture.open()).toBe('a, then b')
   })
 
   test('a node that cannot be opened is reported, even if another can be opened after it', async () => {
-    const scene = new Scene()
+    const fixture = new Scene()
     const five = voting('a', 'b', 'c', 'd', 'e')
-    await Promise.all(['a', 'b', 'c'].map((node, k) => scene.store(node, 4 + k, five)))
-    scene.machine.remembered = 'a'
-    scene.damage('c')
-    expect(await scene.open()).toBe('b a | damaged')
+    await Promise.all(['a', 'b', 'c'].map((node, k) => fixture.store(node, 4 + k, five)))
+    fixture.machine.remembered = 'a'
+    fixture.damage('c')
+    expect(await fixture.open()).toBe('b a | damaged')
   })
 
   test('one alone where others vote elsewhere, or where a majority runs in other tabs', async () => {
-    const scene = new Scene()
-    await scene.store('a', 4, voting('a', 'b', 'far'))
-    await scene.store('b', 5, voting('a', 'b', 'far'))
-    expect(await scene.open()).toBe('b')
+    const fixture = new Scene()
+    await fixture.store('a', 4, voting('a', 'b', 'far'))
+    await fixture.store('b', 5, voting('a', 'b', 'far'))
+    expect(await fixture.open()).toBe('b')
     expect(await (await (await three()).hostElsewhere('b')).open()).toBe('a')
   })
 
   test('one alone where its log knows no configuration yet', async () => {
-    const scene = new Scene()
-    await scene.store('z', 1)
-    await scene.store('a', 4, ...grown)
-    scene.machine.remembered = 'z'
-    expect(await scene.open()).toBe('z')
+    const fixture = new Scene()
+    await fixture.store('z', 1)
+    await fixture.store('a', 4, ...grown)
+    fixture.machine.remembered = 'z'
+    expect(await fixture.open()).toBe('z')
   })
 
   test('the newest log comes first also where another was taken for it', async () => {
-    const scene = new Scene()
-    await scene.store('a', 4, ...grown)
-    await scene.store('b', 0)
-    await scene.remember('b', 9)
-    scene.machine.remembered = 'a'
-    expect(await scene.open()).toBe('a b')
+    const fixture = new Scene()
+    await fixture.store('a', 4, ...grown)
+    await fixture.store('b', 0)
+    await fixture.remember('b', 9)
+    fixture.machine.remembered = 'a'
+    expect(await fixture.open()).toBe('a b')
   })
 
   test('a node that cannot be opened beside the first is reported', async () => {
-    const scene = await three()
-    scene.damage('c')
-    expect(await scene.open()).toBe('a | damaged')
-    expect(await scene.stored()).toEqual(['a', 'b', 'c retired'])
-    expect(scene.held.has('node:c')).toBe(false)
+    const fixture = await three()
+    fixture.damage('c')
+    expect(await fixture.open()).toBe('a | damaged')
+    expect(await fixture.stored()).toEqual(['a', 'b', 'c retired'])
+    expect(fixture.held.has('node:c')).toBe(false)
   })
 })
 
 describe('K2: a page that opens', () => {
-  async function opened(scene: Scene): Promise<ListLives> {
-    scene.machine.registry.machine = () => Promise.resolve(HERE)
-    return ListLives.open(scene.options, () => {})
+  async function opened(fixture: Scene): Promise<ListClient> {
+    fixture.machine.registry.machine = () => Promise.resolve(HERE)
+    return ListClient.open(fixture.options, () => {})
   }
 
   test('hosts them, and remembers the one with the newest log for its next start', async () => {
-    const scene = await three()
-    expect((await opened(scene)).status.hosted).toEqual(['c', 'a'])
-    expect(scene.machine.remembered).toBe('c')
+    const fixture = await three()
+    expect((await opened(fixture)).status.hosted).toEqual(['c', 'a'])
+    expect(fixture.machine.remembered).toBe('c')
   })
 
   test('is there with the first of them, and soon hosts the others', async () => {
-    const scene = await three()
-    for (const node of ['b', 'c']) await scene.remember(node, 4)
-    const { disk, clock } = scene.machine
+    const fixture = await three()
+    for (const node of ['b', 'c']) await fixture.remember(node, 4)
+    const { disk, clock } = fixture.machine
     const open = disk.open.bind(disk)
     let others = (): void => {}
     const asked = new Promise<void>((resolve) => (others = resolve))
@@ -95,147 +95,150 @@ describe('K2: a page that opens', () => {
       if (node !== 'a') await asked
       return open(node, begin)
     }
-    const life = await opened(scene)
-    expect([life.phase, life.status.hosted]).toEqual([{ at: 'here' }, ['a']])
+    const supervisor = await opened(fixture)
+    expect([supervisor.phase, supervisor.status.hosted]).toEqual([{ at: 'here' }, ['a']])
     await clock.pass(1_000)
     others()
     await clock.pass(1_000)
-    expect([life.status.hosted, life.status.role, life.phase]).toEqual([['a', 'b'], 'leader', { at: 'here' }])
+    expect([supervisor.status.hosted, supervisor.status.role, supervisor.phase]).toEqual([['a', 'b'], 'leader', { at: 'here' }])
   })
 
   test('goes on with what it has where another cannot be opened', async () => {
-    const scene = await (await three()).store('no-voter', 9, ...grown)
-    scene.damage('c')
-    const life = await opened(scene)
-    expect([life.phase, life.status.hosted]).toEqual([{ at: 'here' }, ['a']])
-    await scene.machine.clock.pass(5_000)
-    expect([life.phase, life.status.hosted]).toEqual([{ at: 'here' }, ['a', 'b']])
+    const fixture = await (await three()).store('no-voter', 9, ...grown)
+    fixture.damage('c')
+    const supervisor = await opened(fixture)
+    expect([supervisor.phase, supervisor.status.hosted]).toEqual([{ at: 'here' }, ['a']])
+    await fixture.machine.clock.pass(5_000)
+    expect([supervisor.phase, supervisor.status.hosted]).toEqual([{ at: 'here' }, ['a', 'b']])
   })
 
   test('takes another in the place of one that stops', async () => {
-    const scene = await three()
-    const life = await opened(scene)
-    await scene.collide('a')
-    expect([life.phase, life.status.hosted]).toEqual([{ at: 'here' }, ['c', 'b']])
-    expect(scene.held.has('node:a')).toBe(false)
+    const fixture = await three()
+    const supervisor = await opened(fixture)
+    await fixture.collide('a')
+    expect([supervisor.phase, supervisor.status.hosted]).toEqual([{ at: 'here' }, ['c', 'b']])
+    expect(fixture.held.has('node:a')).toBe(false)
   })
 
   test('says so where its only one stops, which may run again', async () => {
-    const scene = await new Scene().store('a', 4, voting('a'))
-    const life = await opened(scene)
-    await scene.collide('a')
-    expect([life.phase, life.status.hosted]).toEqual([{ at: 'stopped', why: { why: 'storage', error: { type: 'collision' } } }, []])
-    expect(await scene.stored()).toEqual(['a'])
+    const fixture = await new Scene().store('a', 4, voting('a'))
+    const supervisor = await opened(fixture)
+    await fixture.collide('a')
+    expect([supervisor.phase, supervisor.status.hosted]).toEqual([
+      { at: 'stopped', why: { why: 'storage', error: { type: 'collision' } } },
+      [],
+    ])
+    expect(await fixture.stored()).toEqual(['a'])
   })
 
   test('takes one that knows more where nobody leads for long, and one that knows less only after many looks in vain', async () => {
-    const scene = await new Scene().store('a', 4, voting('a', 'far'))
-    await scene.store('older', 3, voting('older'))
-    scene.machine.remembered = 'a'
-    const life = await opened(scene)
-    await scene.machine.clock.pass(4_000)
-    expect(life.status.hosted).toEqual(['a'])
-    await scene.store('newer', 9, voting('far', 'newer'))
-    await scene.machine.clock.pass(1_000)
-    expect(life.status.hosted).toEqual(['a', 'newer'])
-    await scene.machine.clock.pass(10_000)
-    expect(life.status.hosted).toContain('older')
+    const fixture = await new Scene().store('a', 4, voting('a', 'far'))
+    await fixture.store('older', 3, voting('older'))
+    fixture.machine.remembered = 'a'
+    const supervisor = await opened(fixture)
+    await fixture.machine.clock.pass(4_000)
+    expect(supervisor.status.hosted).toEqual(['a'])
+    await fixture.store('newer', 9, voting('far', 'newer'))
+    await fixture.machine.clock.pass(1_000)
+    expect(supervisor.status.hosted).toEqual(['a', 'newer'])
+    await fixture.machine.clock.pass(10_000)
+    expect(supervisor.status.hosted).toContain('older')
   })
 
   test('had nothing stored when it opened, though it takes something later', async () => {
-    const [scene, elsewhere] = [new Scene(), await Machine.withList()]
-    await ListLives.open(elsewhere.options('t0'), () => {})
-    const life = await ListLives.open({ ...scene.options, transport: elsewhere.net.open('t1') }, () => {})
-    for (let k = 0; k < 200 && life.status.hosted.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
-    await scene.store('stored', 9, voting('stored'))
+    const [fixture, elsewhere] = [new Scene(), await Machine.withList()]
+    await ListClient.open(elsewhere.options('t0'), () => {})
+    const supervisor = await ListClient.open({ ...fixture.options, transport: elsewhere.net.open('t1') }, () => {})
+    for (let k = 0; k < 200 && supervisor.status.hosted.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+    await fixture.store('stored', 9, voting('stored'))
     elsewhere.net.crash('t0')
-    for (let k = 0; k < 200 && life.host.routes.peers.length > 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
-    await scene.machine.clock.pass(10_000)
-    expect(life.status.hosted[0]).toBe('stored')
-    expect(life.hadStored).toBe(false)
+    for (let k = 0; k < 200 && supervisor.host.routes.peers.length > 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+    await fixture.machine.clock.pass(10_000)
+    expect(supervisor.status.hosted[0]).toBe('stored')
+    expect(supervisor.hadStored).toBe(false)
   })
 
   test('takes nothing in the place of one that is damaged, however long it waits', async () => {
-    const scene = new Scene()
-    await scene.store('a', 4, voting('a', 'b'))
-    await scene.store('b', 5, voting('a', 'b'))
-    scene.damage('b')
-    const life = await opened(scene)
-    await scene.machine.clock.pass(10_000)
-    expect([life.phase.at, life.status.hosted]).toEqual(['stopped', []])
+    const fixture = new Scene()
+    await fixture.store('a', 4, voting('a', 'b'))
+    await fixture.store('b', 5, voting('a', 'b'))
+    fixture.damage('b')
+    const supervisor = await opened(fixture)
+    await fixture.machine.clock.pass(10_000)
+    expect([supervisor.phase.at, supervisor.status.hosted]).toEqual(['stopped', []])
   })
 })
 
 describe('K1: which is opened', () => {
   test('the next best where the best runs elsewhere, and none where all do', async () => {
-    const scene = new Scene()
-    await scene.store('a', 4, voting('a', 'far'))
-    await scene.store('b', 5, voting('a', 'far'))
-    await scene.hostElsewhere('b')
-    expect(await scene.open()).toBe('a')
-    expect(await scene.open()).toBe('')
+    const fixture = new Scene()
+    await fixture.store('a', 4, voting('a', 'far'))
+    await fixture.store('b', 5, voting('a', 'far'))
+    await fixture.hostElsewhere('b')
+    expect(await fixture.open()).toBe('a')
+    expect(await fixture.open()).toBe('')
   })
 
   test('a newer one beside that of a tab that is opened again, so that the page does not show its old copy', async () => {
-    const scene = new Scene()
-    await scene.store('a', 4, voting('a', 'far'))
-    await scene.store('b', 5, voting('a', 'far'))
-    await scene.store('c', 6, voting('a', 'far'))
-    await scene.hostElsewhere('c')
-    scene.machine.remembered = 'a'
-    expect(await scene.open()).toBe('b a')
+    const fixture = new Scene()
+    await fixture.store('a', 4, voting('a', 'far'))
+    await fixture.store('b', 5, voting('a', 'far'))
+    await fixture.store('c', 6, voting('a', 'far'))
+    await fixture.hostElsewhere('c')
+    fixture.machine.remembered = 'a'
+    expect(await fixture.open()).toBe('b a')
   })
 
   test('the next best where its journal is gone, which is then forgotten', async () => {
-    const scene = new Scene()
-    await scene.store('a', 4, voting('a', 'far'))
-    await scene.remember('gone', 9)
-    expect(await scene.open()).toBe('a')
-    expect(await scene.stored()).toEqual(['a'])
-    expect(scene.held.has('node:gone')).toBe(false)
+    const fixture = new Scene()
+    await fixture.store('a', 4, voting('a', 'far'))
+    await fixture.remember('gone', 9)
+    expect(await fixture.open()).toBe('a')
+    expect(await fixture.stored()).toEqual(['a'])
+    expect(fixture.held.has('node:gone')).toBe(false)
   })
 
   test('none in the place of one that is damaged', async () => {
-    const scene = new Scene()
-    await scene.store('a', 4, voting('a', 'far'))
-    await scene.store('b', 5, voting('a', 'far'))
-    scene.damage('b')
-    expect(await scene.open()).toBe(' | damaged')
-    expect(await scene.stored()).toEqual(['a', 'b retired'])
-    expect(await scene.open()).toBe('a')
+    const fixture = new Scene()
+    await fixture.store('a', 4, voting('a', 'far'))
+    await fixture.store('b', 5, voting('a', 'far'))
+    fixture.damage('b')
+    expect(await fixture.open()).toBe(' | damaged')
+    expect(await fixture.stored()).toEqual(['a', 'b retired'])
+    expect(await fixture.open()).toBe('a')
   })
 
   test('none in the place of one that the disk does not give', async () => {
-    const scene = new Scene()
-    await scene.store('a', 4, voting('a', 'far'))
-    const open = scene.machine.disk.open.bind(scene.machine.disk)
+    const fixture = new Scene()
+    await fixture.store('a', 4, voting('a', 'far'))
+    const open = fixture.machine.disk.open.bind(fixture.machine.disk)
     for (const error of [{ type: 'full' }, { type: 'collision' }, { type: 'aborted', why: 'test' }] as const) {
-      scene.machine.disk.open = () => Promise.resolve({ ok: false, error })
-      const opened = await scene.orphans.openAtStart(HERE, await scene.machine.registry.nodes(ROOM))
+      fixture.machine.disk.open = () => Promise.resolve({ ok: false, error })
+      const opened = await fixture.orphans.openAtStart(HERE, await fixture.machine.registry.nodes(ROOM))
       expect(opened).toEqual({ first: { alive: [], trouble: { why: 'storage', error } }, more: null })
     }
-    scene.machine.disk.open = open
-    expect(await scene.open()).toBe('a')
+    fixture.machine.disk.open = open
+    expect(await fixture.open()).toBe('a')
   })
 
   test('the next best where the best was retired before, of which nothing is said again', async () => {
-    const scene = new Scene()
-    await scene.store('a', 4, voting('a', 'far'))
-    await scene.store('b', 5, voting('a', 'far'))
-    scene.machine.storage.journals.get('b')!.set(2, encodeRecord(2, { kind: 'retired', why: 'test' }))
-    expect(await scene.open()).toBe('a')
-    expect(await scene.stored()).toEqual(['a', 'b retired'])
+    const fixture = new Scene()
+    await fixture.store('a', 4, voting('a', 'far'))
+    await fixture.store('b', 5, voting('a', 'far'))
+    fixture.machine.storage.journals.get('b')!.set(2, encodeRecord(2, { kind: 'retired', why: 'test' }))
+    expect(await fixture.open()).toBe('a')
+    expect(await fixture.stored()).toEqual(['a', 'b retired'])
   })
 
   test('only a reload waits for the one it hosted, and not for longer than two seconds', async () => {
-    const scene = new Scene()
-    const { clock } = scene.machine
-    await scene.store('a', 4, voting('a', 'far'))
-    await scene.machine.locks.open().take('node:a', 0)
-    expect(await scene.open()).toBe('')
-    scene.machine.remembered = 'a'
+    const fixture = new Scene()
+    const { clock } = fixture.machine
+    await fixture.store('a', 4, voting('a', 'far'))
+    await fixture.machine.locks.open().take('node:a', 0)
+    expect(await fixture.open()).toBe('')
+    fixture.machine.remembered = 'a'
     let opened: string | null = null
-    void scene.open().then((words) => (opened = words))
+    void fixture.open().then((words) => (opened = words))
     await inSteps(clock, 1_990)
     expect(opened).toBe(null)
     await inSteps(clock, 20)

@@ -1,6 +1,6 @@
 /** What a tab checks regularly, and how often. */
 import { expect, test } from 'vitest'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { openLife } from '../../shared/sim/page.ts'
 import { Machine } from './machine.ts'
 
@@ -19,7 +19,7 @@ async function looksOf(machine: Machine, tab = 't1') {
     looks.nodes.push(clock.now() - openedAt)
     return nodes(room)
   }
-  return { life: await openLife(options, () => {}), looks }
+  return { supervisor: await openLife(options, () => {}), looks }
 }
 
 async function pass({ clock }: Machine, ms: number): Promise<void> {
@@ -39,22 +39,22 @@ test('C5 K2: a tab that hosts the list looks for abandoned sessions every five s
 test('C5 K2: a tab that hosts nothing looks only for nodes, and sooner while the page is young', async () => {
   const machine = new Machine()
   await machine.clock.pass(60_000)
-  const { life, looks } = await looksOf(machine)
+  const { supervisor, looks } = await looksOf(machine)
   await pass(machine, 6_000)
-  expect([life.phase, life.hadStored]).toEqual([{ at: 'looking' }, false])
+  expect([supervisor.phase, supervisor.hadStored]).toEqual([{ at: 'looking' }, false])
   expect(looks).toEqual({ sessions: [0], nodes: [0, 500, 1_000, 1_500, 2_500, 3_500, 4_500, 5_500] })
 })
 
 test('C5 K2: when another tab of this machine goes, it gives that two seconds to be back before it looks for what it left', async () => {
   const machine = await Machine.withList()
   const first = await openLife(machine.options('t1'), () => {})
-  const { life, looks } = await looksOf(machine, 't2')
+  const { supervisor, looks } = await looksOf(machine, 't2')
   const arrival = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1))
   const openedAt = machine.clock.now()
-  while (life.status.leader !== 'founder') await arrival().then(() => machine.clock.pass(1))
+  while (supervisor.status.leader !== 'founder') await arrival().then(() => machine.clock.pass(1))
   await machine.clock.pass(300)
   first.leave()
-  while (life.host.routes.peers.length > 0) await arrival()
+  while (supervisor.host.routes.peers.length > 0) await arrival()
   const goneAt = machine.clock.now() - openedAt
   await pass(machine, 3_000)
   const since = (times: readonly number[]): readonly number[] => times.filter((at) => at > goneAt).map((at) => at - goneAt)
@@ -73,7 +73,7 @@ test('a tab that rests does not look for copies of other clusters', async () => 
     looks++
     return nodes(room)
   }
-  const list = await ListLives.open({ ...machine.options('t1'), restAfter: 1_000 }, () => {})
+  const list = await ListClient.open({ ...machine.options('t1'), restAfter: 1_000 }, () => {})
   while (!list.host.resting.isResting) await pass(machine, 500)
   await pass(machine, 5_000)
   looks = 0

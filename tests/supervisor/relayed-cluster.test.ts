@@ -1,7 +1,7 @@
 /** A cluster whose tabs do not all reach each other, over the real mesh in virtual time. */
 import { expect, test } from 'vitest'
 import { packCommand } from '../../shared/wire/commands.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { MemoryAir } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { ROOMY } from '../support/settings.ts'
@@ -10,7 +10,7 @@ import { Machine } from './machine.ts'
 class Room {
   readonly machine: Machine
   readonly air: MemoryAir
-  readonly lives = new Map<string, ListLives>()
+  readonly lives = new Map<string, ListClient>()
 
   constructor(machine: Machine) {
     this.machine = machine
@@ -28,12 +28,12 @@ class Room {
   async open(tab: string): Promise<void> {
     const transport = this.air.place(tab).mesh
     const remembered = { get: () => null, set: () => {} }
-    const opened = ListLives.open({ ...this.machine.options(tab), settings: ROOMY, transport, remembered }, () => {})
+    const opened = ListClient.open({ ...this.machine.options(tab), settings: ROOMY, transport, remembered }, () => {})
     await this.machine.clock.pass(100)
     this.lives.set(tab, await opened)
   }
 
-  get(tab: string): ListLives {
+  get(tab: string): ListClient {
     return this.lives.get(tab)!
   }
 
@@ -74,25 +74,25 @@ test('N7: whichever pairs are kept apart, whoever shares a third tab with the le
   for (let seed = 1; seed <= 3; seed += 1) {
     const room = await Room.of('a', 'b', 'c', 'd', 'e')
     const { clock } = room.machine
-    const dice = new MemoryClock(seed)
-    const pick = (): string => [...room.lives.keys()][Math.floor(dice.random() * 5)]!
+    const prng = new MemoryClock(seed)
+    const pick = (): string => [...room.lives.keys()][Math.floor(prng.random() * 5)]!
     let count = 0
     for (let round = 0; round < 5; round += 1) {
       room.air.heal()
       // With at most two missing links, any two of five tabs still have a third one in common.
       for (const _ of 'xx') {
         const [one, other] = [pick(), pick()]
-        if (dice.random() < 0.5) room.air.part(one, other)
+        if (prng.random() < 0.5) room.air.part(one, other)
         else room.air.deafen(one, other)
       }
       await clock.pass(4_000)
       let agreed = 0
-      for (const life of room.lives.values()) {
-        void life.submit(packCommand({ type: 'add', after: null, text: `${(count += 1)}` })).then(() => (agreed += 1))
+      for (const supervisor of room.lives.values()) {
+        void supervisor.submit(packCommand({ type: 'add', after: null, text: `${(count += 1)}` })).then(() => (agreed += 1))
       }
       await clock.pass(2_000)
       expect(agreed, `seed ${seed}, round ${round}`).toBe(room.lives.size)
     }
-    for (const life of room.lives.values()) expect(life.replica.agreed.view().items.length, `seed ${seed}`).toBe(count)
+    for (const supervisor of room.lives.values()) expect(supervisor.replica.agreed.view().items.length, `seed ${seed}`).toBe(count)
   }
 })

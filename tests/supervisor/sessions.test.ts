@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { sessionLock } from '../../shared/supervisor/held-locks.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
 import { birthOf } from '../../shared/replica/session-name.ts'
@@ -18,34 +18,34 @@ const GONE = 't0_gone'
 class Scene {
   readonly told: (readonly [string, CommandResult])[] = []
   readonly machine: Machine
-  readonly life: ListLives
+  readonly supervisor: ListClient
   readonly edits: Edits
 
-  private constructor(machine: Machine, life: ListLives) {
+  private constructor(machine: Machine, supervisor: ListClient) {
     this.machine = machine
-    this.life = life
-    this.edits = new Edits(life)
+    this.supervisor = supervisor
+    this.edits = new Edits(supervisor)
   }
 
   static async open(sessions: SessionLimits = ONE, opened?: Machine): Promise<Scene> {
     const machine = opened ?? (await Machine.withList())
-    let scene: Scene | null = null
+    let fixture: Scene | null = null
     const settled = (command: PendingCommand, result: CommandResult): void => {
-      scene?.told.push([`${command.session}.${command.seq}`, result])
-      scene?.edits.settled(command, result)
+      fixture?.told.push([`${command.session}.${command.seq}`, result])
+      fixture?.edits.settled(command, result)
     }
-    const life = await ListLives.open({ ...machine.options('t1'), replication: { ...REPLICA, sessions } }, () => {}, { settled })
-    scene = new Scene(machine, life)
+    const supervisor = await ListClient.open({ ...machine.options('t1'), replication: { ...REPLICA, sessions } }, () => {}, { settled })
+    fixture = new Scene(machine, supervisor)
     await machine.clock.pass(3_000)
-    return scene
+    return fixture
   }
 
   get texts(): readonly string[] {
-    return this.life.replica.agreed.view().items.map(({ text }) => text)
+    return this.supervisor.replica.agreed.view().items.map(({ text }) => text)
   }
 
   async submit(command: Command): Promise<void> {
-    void this.life.submit(packCommand(command))
+    void this.supervisor.submit(packCommand(command))
     await this.machine.clock.pass(500)
   }
 
@@ -59,81 +59,81 @@ class Scene {
 
 describe('commands that a tab left behind in a session that expired meanwhile', () => {
   test('C16: is applied by nobody, stays with its words, and is added again once its writer wants it', async () => {
-    const scene = await Scene.open()
-    await scene.submit(add('milk'))
-    await scene.leave(GONE, add('bread'))
-    expect(scene.told.at(-1)).toEqual([`${GONE}.1`, { ok: false, reason: 'unknown' }])
-    expect([scene.texts, scene.life.proposals.count]).toEqual([['milk'], 0])
-    expect((await scene.machine.options('t3').outbox.sessions(ROOM)).map(({ session }) => session)).not.toContain(GONE)
-    expect(scene.edits.refused.map(({ item }) => [item.text, item.standing])).toEqual([
+    const fixture = await Scene.open()
+    await fixture.submit(add('milk'))
+    await fixture.leave(GONE, add('bread'))
+    expect(fixture.told.at(-1)).toEqual([`${GONE}.1`, { ok: false, reason: 'unknown' }])
+    expect([fixture.texts, fixture.supervisor.proposals.count]).toEqual([['milk'], 0])
+    expect((await fixture.machine.options('t3').outbox.sessions(ROOM)).map(({ session }) => session)).not.toContain(GONE)
+    expect(fixture.edits.refused.map(({ item }) => [item.text, item.standing])).toEqual([
       ['bread', { is: 'refused', why: 'unknown', by: null }],
     ])
-    scene.edits.again(`${GONE}.1`)
-    await scene.machine.clock.pass(500)
-    expect([scene.texts, scene.edits.refused]).toEqual([['bread', 'milk'], []])
+    fixture.edits.again(`${GONE}.1`)
+    await fixture.machine.clock.pass(500)
+    expect([fixture.texts, fixture.edits.refused]).toEqual([['bread', 'milk'], []])
   })
 
   test('C16: or dropped', async () => {
-    const scene = await Scene.open()
-    await scene.submit(add('milk'))
-    await scene.leave(GONE, add('bread'))
-    scene.edits.dismiss(`${GONE}.1`)
-    await scene.machine.clock.pass(5_000)
-    expect([scene.texts, scene.edits.refused]).toEqual([['milk'], []])
+    const fixture = await Scene.open()
+    await fixture.submit(add('milk'))
+    await fixture.leave(GONE, add('bread'))
+    fixture.edits.dismiss(`${GONE}.1`)
+    await fixture.machine.clock.pass(5_000)
+    expect([fixture.texts, fixture.edits.refused]).toEqual([['milk'], []])
   })
 
   test('C16: an edit that nobody knows of is made again on the item itself; other changes are asked about together', async () => {
-    const scene = await Scene.open()
-    await scene.submit(add('milk'))
-    const id = scene.life.replica.agreed.view().items[0]!.id
-    await scene.leave(
+    const fixture = await Scene.open()
+    await fixture.submit(add('milk'))
+    const id = fixture.supervisor.replica.agreed.view().items[0]!.id
+    await fixture.leave(
       GONE,
       { type: 'edit', id, revision: 1, text: 'oat milk' },
       { type: 'check', id, done: true },
       { type: 'rename', name: 'Alps' },
     )
-    expect(scene.edits.toasts).toMatchObject([{ is: 'unsure', count: 2 }])
-    scene.edits.again(id)
-    scene.edits.sendAgain(scene.edits.toasts[0]!.id)
-    await scene.machine.clock.pass(500)
-    expect(scene.life.replica.agreed.view()).toMatchObject({ name: 'Alps', items: [{ id, text: 'oat milk', done: true }] })
-    expect(scene.edits.toasts).toEqual([])
+    expect(fixture.edits.toasts).toMatchObject([{ is: 'unsure', count: 2 }])
+    fixture.edits.again(id)
+    fixture.edits.sendAgain(fixture.edits.toasts[0]!.id)
+    await fixture.machine.clock.pass(500)
+    expect(fixture.supervisor.replica.agreed.view()).toMatchObject({ name: 'Alps', items: [{ id, text: 'oat milk', done: true }] })
+    expect(fixture.edits.toasts).toEqual([])
   })
 
   test('C16: is seen in the list where it was applied, and then it is agreed', async () => {
     const before = await Scene.open()
-    const { session } = before.life.proposals
+    const { session } = before.supervisor.proposals
     await before.submit(add('bread'))
     await before.machine.clock.pass(1_000)
-    before.life.leave()
+    before.supervisor.leave()
     await before.machine.options('t2').outbox.drop(ROOM, session)
-    const scene = await Scene.open(ONE, before.machine)
-    await scene.submit(add('milk'))
-    expect([scene.texts, scene.life.replica.lastSeq(session)]).toEqual([['milk', 'bread'], 0])
-    await scene.leave(session, add('bread'))
-    expect(scene.told.at(-1)).toEqual([`${session}.1`, { ok: true, id: `${session}.1`, revision: 1, overwrote: false }])
-    expect([scene.texts, scene.edits.refused]).toEqual([['milk', 'bread'], []])
+    const fixture = await Scene.open(ONE, before.machine)
+    await fixture.submit(add('milk'))
+    expect([fixture.texts, fixture.supervisor.replica.lastSeq(session)]).toEqual([['milk', 'bread'], 0])
+    await fixture.leave(session, add('bread'))
+    expect(fixture.told.at(-1)).toEqual([`${session}.1`, { ok: true, id: `${session}.1`, revision: 1, overwrote: false }])
+    expect([fixture.texts, fixture.edits.refused]).toEqual([['milk', 'bread'], []])
   })
 })
 
 test('C5: if a page had begun another session, both are settled', async () => {
-  const scene = await Scene.open()
-  const { outbox } = scene.machine.options('t2')
+  const fixture = await Scene.open()
+  const { outbox } = fixture.machine.options('t2')
   await outbox.put(ROOM, 't0_gone', 1, packCommand(add('bread')))
   await outbox.put(ROOM, 't1_gone', 1, packCommand(add('butter')))
-  await scene.machine.clock.pass(10_000)
-  expect(scene.texts.toSorted()).toEqual(['bread', 'butter'])
+  await fixture.machine.clock.pass(10_000)
+  expect(fixture.texts.toSorted()).toEqual(['bread', 'butter'])
 })
 
 test('C17: a page begins another session when the log has moved on from the birth of its own', async () => {
-  const scene = await Scene.open({ from: 2, count: Infinity, idle: 8_000 })
-  const { proposals, replica } = scene.life
+  const fixture = await Scene.open({ from: 2, count: Infinity, idle: 8_000 })
+  const { proposals, replica } = fixture.supervisor
   expect(birthOf(proposals.session)).toBe(0)
-  await scene.leave(GONE, add('bread'))
+  await fixture.leave(GONE, add('bread'))
   expect(birthOf(proposals.session)).toBe(replica.time)
   expect(replica.time).toBeGreaterThan(4_000)
-  await scene.submit(add('milk'))
-  expect(scene.texts).toEqual(['milk', 'bread'])
+  await fixture.submit(add('milk'))
+  expect(fixture.texts).toEqual(['milk', 'bread'])
 })
 
 test.each([
@@ -145,7 +145,7 @@ test.each([
   const [left] = [{ session: 't0_gone', settled: 0, last: 1, commands: [] }]
   const looks = [() => Promise.resolve([left]), secondLook]
   options.outbox.sessions = () => (looks.shift() ?? (() => Promise.resolve([])))()
-  const { proposals } = await ListLives.open(options, () => {})
+  const { proposals } = await ListClient.open(options, () => {})
   expect(looks).toEqual([])
   expect([...machine.locks.held()].toSorted()).toEqual(['node:founder', sessionLock(proposals.session), 'tab:t1'])
 })
@@ -162,7 +162,7 @@ test('C5: commands that a page wrote until its lock was free are settled as well
     if (++looks === 1) await outbox.put(ROOM, 't0_gone', 2, packCommand(add('butter')))
     return seen
   }
-  const life = await ListLives.open(options, () => {})
+  const supervisor = await ListClient.open(options, () => {})
   await machine.clock.pass(3_000)
-  expect(life.replica.agreed.view().items.map(({ text }) => text)).toEqual(['butter', 'bread'])
+  expect(supervisor.replica.agreed.view().items.map(({ text }) => text)).toEqual(['butter', 'bread'])
 })

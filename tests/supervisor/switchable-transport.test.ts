@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Transport, TransportListener } from '../../shared/host/ports.ts'
-import { Links } from '../../shared/supervisor/switchable-transport.ts'
+import { SwitchableTransport } from '../../shared/supervisor/switchable-transport.ts'
 
 test('a new listener learns which links are up and what was said there last, and the old one hears nothing more', async () => {
   let heard!: TransportListener
@@ -26,7 +26,7 @@ test('a new listener learns which links are up and what was said there last, and
     signaling: (state) => told.push(`${name}: signaling ${state}`),
     left: (tab) => told.push(`${name}: ${tab} left`),
   })
-  const links = new Links(transport)
+  const links = new SwitchableTransport(transport)
   links.listen(listener('one'))
   for (const tab of ['a', 'b', 'c', 'd']) heard.up(tab, Uint8Array.of(1))
   heard.hello('a', Uint8Array.of(2))

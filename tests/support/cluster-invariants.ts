@@ -7,7 +7,7 @@ import { isQuorum, isVoter } from '../../shared/raft/quorum.ts'
 import type { Input } from '../../shared/raft/step.ts'
 import type { Entry, Index, NodeId, Term } from '../../shared/raft/types.ts'
 
-export class Laws {
+export class Invariants {
   /** For each index and term that was ever in a log, the entry and the term before it. If these agree everywhere, Log Matching holds. */
   readonly #entries = new Map<string, string>()
   readonly #committed = new Map<Index, { readonly term: Term; readonly print: string }>()

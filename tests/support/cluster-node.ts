@@ -47,9 +47,9 @@ export function lifeOf(id: NodeId, settings: Settings, initial: Configuration | 
 
 /** Everything that is drawn is also durable. */
 export function drawnLife(line: string, voters: readonly NodeId[]): Life {
-  const life = livedBy(draw(line, voters), configuration(voters))
-  if (parse(line).role === 'down') life.server.crash()
-  return life
+  const client = livedBy(draw(line, voters), configuration(voters))
+  if (parse(line).role === 'down') client.server.crash()
+  return client
 }
 
 /** A running server that has all of this node on its disk. */
@@ -65,23 +65,23 @@ export function serverOf(node: RaftNode): SceneServer {
 export const nodeOf = ({ server, stored }: Life): RaftNode => server.core ?? stored
 
 /** `landed`: the write under way reaches the disk. */
-export function crash(life: Life, landed: boolean, moment: Moment): void {
-  const { server, stored, initial } = life
+export function crash(client: Life, landed: boolean, moment: Moment): void {
+  const { server, stored, initial } = client
   if (landed && server.writing !== null) server.store(server.writing)
   server.crash()
-  life.stored = withInitial(start(server.id, server.durable, stored.settings, moment), initial)
+  client.stored = withInitial(start(server.id, server.durable, stored.settings, moment), initial)
 }
 
-export function restart(life: Life, moment: Moment): void {
-  life.server.core = withInitial(life.server.start(life.stored.settings, moment), life.initial)
-  life.refused = []
-  life.reads = new Map()
+export function restart(client: Life, moment: Moment): void {
+  client.server.core = withInitial(client.server.start(client.stored.settings, moment), client.initial)
+  client.refused = []
+  client.reads = new Map()
 }
 
 /** The farewells of a tab's nodes when it closes, as far as they fit into frames of this many characters. */
 export function farewellsOf(lives: readonly Life[], moment: Moment, bytes: number): readonly Farewell[] {
   const leavers = lives.map(({ server }) => ({ node: server.id, incarnation: server.starts }))
-  return lives.flatMap((life) => farewells(nodeOf(life), leavers, moment, (farewell) => JSON.stringify(farewell).length <= bytes))
+  return lives.flatMap((client) => farewells(nodeOf(client), leavers, moment, (farewell) => JSON.stringify(farewell).length <= bytes))
 }
 
 /** If the election timeout has passed by now, pretend that a longer one had been drawn. */

@@ -4,7 +4,7 @@ import { PACE_MAX } from '../../shared/raft/adaptive-timeout.ts'
 import { membersOf } from '../../shared/raft/quorum.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 import { Cluster } from './cluster.ts'
-import { diceOf } from './prng.ts'
+import { prngOf } from './prng.ts'
 
 export interface Walk {
   readonly voters: readonly NodeId[]
@@ -19,23 +19,23 @@ export interface Walk {
 type Act = readonly [weight: number, act: (cluster: Cluster, id: NodeId, count: number) => unknown]
 
 export function walk(seed: number, { voters, learners = [], steps, preVote = true, changes = false, farewells = false }: Walk): Cluster {
-  const dice = diceOf(seed)
-  const below = (limit: number): number => Math.floor(dice() * limit)
+  const prng = prngOf(seed)
+  const below = (limit: number): number => Math.floor(prng() * limit)
   const any = <T>(of: readonly T[]): T => of[below(of.length)]!
   const cluster = Cluster.with(voters, { learners, settings: { preVote }, seed })
   cluster.slow(...cluster.ids)
   const acts = [...ACTS, ...(changes ? CHANGES(any) : []), ...(farewells ? FAREWELLS : [])]
   const total = acts.reduce((sum, [weight]) => sum + weight, 0)
   for (let count = 0; count < steps; count++) {
-    if (dice() < 0.75 && cluster.network.queue.length > 0) {
-      const fate = dice()
+    if (prng() < 0.75 && cluster.network.queue.length > 0) {
+      const fate = prng()
       if (fate < 0.05) cluster.receive(any(cluster.network.queue))
       else if (fate < 0.1) cluster.network.take(below(cluster.network.queue.length))
       // Deliver mostly in order. Otherwise nothing would ever be agreed.
-      else cluster.receive(cluster.network.take(dice() < 0.85 ? 0 : below(cluster.network.queue.length)))
+      else cluster.receive(cluster.network.take(prng() < 0.85 ? 0 : below(cluster.network.queue.length)))
       continue
     }
-    let left = dice() * total
+    let left = prng() * total
     const [, act] = acts.find(([weight]) => (left -= weight) < 0) ?? acts[0]!
     act(cluster, any(cluster.ids), count)
   }

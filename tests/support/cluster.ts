@@ -8,13 +8,13 @@ import type { Save } from '../../shared/raft/persistence.ts'
 import type { Input } from '../../shared/raft/step.ts'
 import type { RefusedProposal } from '../../shared/raft/step-context.ts'
 import type { Command, Entry, Index, Millis, Moment, NodeId } from '../../shared/raft/types.ts'
-import { Laws } from './cluster-invariants.ts'
+import { Invariants } from './cluster-invariants.ts'
 import * as lives from './cluster-node.ts'
 import type { Leaving, Life, Options, SceneServer } from './cluster-node.ts'
 import { Network } from './cluster-network.ts'
 import type { Filter } from './cluster-network.ts'
 import { SETTINGS, configuration, parse, pictureOf } from './cluster-diagram.ts'
-import { diceOf } from './prng.ts'
+import { prngOf } from './prng.ts'
 import { NOTHING_DURABLE } from './settings.ts'
 
 export { SETTINGS, configuration, draw, lines, member } from './cluster-diagram.ts'
@@ -28,12 +28,12 @@ export class Cluster {
   /** All saves that were ever issued. */
   readonly saves: { readonly id: NodeId; readonly save: Save }[] = []
   readonly #lives = new Map<NodeId, Life>()
-  readonly #laws = new Laws()
+  readonly #invariants = new Invariants()
   readonly #seqs = new Map<NodeId, number>()
-  readonly #dice: () => number
+  readonly #prng: () => number
 
   private constructor(seed: number) {
-    this.#dice = diceOf(seed)
+    this.#prng = prngOf(seed)
   }
 
   /** Voters that have just started and have stored nothing. Their configuration precedes the log. */
@@ -55,9 +55,9 @@ export class Cluster {
   static draw(...drawn: readonly string[]): Cluster {
     const cluster = new Cluster(1)
     const voters = drawn.map((line) => parse(line).id)
-    for (const life of drawn.map((line) => lives.drawnLife(line, voters))) {
-      cluster.#lives.set(life.server.id, life)
-      cluster.#laws.seen(life.stored)
+    for (const client of drawn.map((line) => lives.drawnLife(line, voters))) {
+      cluster.#lives.set(client.server.id, client)
+      cluster.#invariants.seen(client.stored)
     }
     return cluster
   }
@@ -77,7 +77,7 @@ export class Cluster {
   }
 
   node(id: NodeId): RaftNode {
-    return lives.nodeOf(this.#life(id))
+    return lives.nodeOf(this.#client(id))
   }
 
   isDown(id: NodeId): boolean {
@@ -103,12 +103,12 @@ export class Cluster {
   }
 
   refused(id: NodeId): readonly RefusedProposal[] {
-    return this.#life(id).refused
+    return this.#client(id).refused
   }
 
   /** Own reads that were answered or refused: the index that had to be applied, or null if nobody could serve them. */
   reads(id: NodeId): ReadonlyMap<number, Index | null> {
-    return this.#life(id).reads
+    return this.#client(id).reads
   }
 
   messages(filter: Filter = {}): readonly Message[] {
@@ -116,7 +116,7 @@ export class Cluster {
   }
 
   act(id: NodeId, ...inputs: readonly Input[]): this {
-    const { server, refused, reads, isSlow } = this.#life(id)
+    const { server, refused, reads, isSlow } = this.#client(id)
     const { core: before, writing } = server
     if (before === null) throw new Error(`${id} is down`)
     const { output, leaving } = server.step(inputs, this.#moment())
@@ -128,8 +128,8 @@ export class Cluster {
     for (const answer of output.answer) reads.set(answer.id, answer.index)
     this.#send(leaving)
     const node = this.node(id)
-    this.#laws.read(id, inputs, output.answer)
-    this.#laws.stepped(before, node, server.starts, this.#living(), (of) => this.#lives.get(of)?.server.durable ?? NOTHING_DURABLE)
+    this.#invariants.read(id, inputs, output.answer)
+    this.#invariants.stepped(before, node, server.starts, this.#living(), (of) => this.#lives.get(of)?.server.durable ?? NOTHING_DURABLE)
     if (server.writing !== null && !isSlow) return this.saved(id)
     return node.lastApplied < node.handedOut ? this.act(id, { type: 'applied', index: node.handedOut }) : this
   }
@@ -139,7 +139,7 @@ export class Cluster {
     const { role } = this.node(id)
     if (role.name === 'leader') throw new Error(`${id} leads`)
     this.now = Math.max(this.now, role.deadline)
-    for (const life of this.#lives.values()) if (life.server.id !== id) lives.postpone(life, this.now)
+    for (const client of this.#lives.values()) if (client.server.id !== id) lives.postpone(client, this.now)
     return this.act(id, { type: 'wake' })
   }
 
@@ -235,12 +235,12 @@ export class Cluster {
 
   /** The saves of these nodes end only when `saved` is called. */
   slow(...ids: readonly NodeId[]): this {
-    for (const id of ids) this.#life(id).isSlow = true
+    for (const id of ids) this.#client(id).isSlow = true
     return this
   }
 
   fast(...ids: readonly NodeId[]): this {
-    for (const id of ids) this.#life(id).isSlow = false
+    for (const id of ids) this.#client(id).isSlow = false
     for (const id of ids) if (this.saving(id) !== null) this.saved(id)
     return this
   }
@@ -255,32 +255,32 @@ export class Cluster {
 
   /** Stops the node, which loses what was not saved. With `landed`, the save under way has reached the disk, but the node was not told. */
   crash(id: NodeId, { landed = false } = {}): this {
-    lives.crash(this.#life(id), landed, this.#moment())
+    lives.crash(this.#client(id), landed, this.#moment())
     return this
   }
 
   /** Closes the node's tab. It says farewell, saves nothing, and does not step again before a restart. */
   leave(id: NodeId, { with: mates = [], bytes = Infinity, landed = false }: Leaving = {}): this {
-    const all = [id, ...mates].map((node) => this.#life(node))
+    const all = [id, ...mates].map((node) => this.#client(node))
     for (const farewell of lives.farewellsOf(all, this.#moment(), bytes)) this.network.send(farewell)
     for (const { server } of all) this.crash(server.id, { landed })
     return this
   }
 
   restart(id: NodeId): this {
-    lives.restart(this.#life(id), this.#moment())
+    lives.restart(this.#client(id), this.#moment())
     return this
   }
 
   #send(messages: readonly Message[]): void {
     for (const message of messages) {
-      this.#laws.left(message)
+      this.#invariants.left(message)
       this.network.send(message)
     }
   }
 
   #moment(): Moment {
-    return { now: this.now, random: this.#dice() }
+    return { now: this.now, random: this.#prng() }
   }
 
   #living(): readonly RaftNode[] {
@@ -288,12 +288,12 @@ export class Cluster {
   }
 
   #server(id: NodeId): SceneServer {
-    return this.#life(id).server
+    return this.#client(id).server
   }
 
-  #life(id: NodeId): Life {
-    const life = this.#lives.get(id)
-    if (life === undefined) throw new Error(`nobody is called ${id}`)
-    return life
+  #client(id: NodeId): Life {
+    const client = this.#lives.get(id)
+    if (client === undefined) throw new Error(`nobody is called ${id}`)
+    return client
   }
 }

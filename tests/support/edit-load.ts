@@ -1,6 +1,6 @@
 /** Tabs that send edits without a pause, while others close or crash. */
 import { expect } from 'vitest'
-import type { Scene } from './environment.ts'
+import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
 /** Every edit that a tab saw as agreed is in the list, and none is there twice. */
@@ -11,15 +11,15 @@ export function expectNothingLost(texts: readonly string[], tabs: readonly Tab[]
   expect(agreed.filter((text) => !texts.includes(text))).toEqual([])
 }
 
-export async function pouring(scene: Scene, tabs: readonly Tab[]): Promise<void> {
+export async function pouring(scenario: Scenario, tabs: readonly Tab[]): Promise<void> {
   for (const tab of tabs) await tab.pour(tab.name)
-  await goOn(scene, tabs)
+  await goOn(scenario, tabs)
 }
 
 /** Each of these tabs sees further agreed edits. */
-export async function goOn(scene: Scene, tabs: readonly Tab[]): Promise<void> {
+export async function goOn(scenario: Scenario, tabs: readonly Tab[]): Promise<void> {
   const before = tabs.map((tab) => tab.agreed.length)
-  await scene.until(`edits of ${tabs.map((tab) => tab.name).join()} are agreed`, () =>
+  await scenario.until(`edits of ${tabs.map((tab) => tab.name).join()} are agreed`, () =>
     Promise.resolve(tabs.every((tab, i) => tab.agreed.length >= before[i]! + 5)),
   )
 }

@@ -25,7 +25,7 @@ const PICTURES = join(import.meta.dirname, '../../artefacts/failures')
 /** Only a stage whose machines are not started again may ignore the options. */
 type StartMachine = (name: string, options: ChromiumOptions) => Promise<Machine>
 
-export class Stage {
+export class TestEnvironment {
   readonly #serve: () => Promise<Site>
   readonly #start: StartMachine
   readonly #machines = new Map<string, Machine>()
@@ -58,17 +58,17 @@ export class Stage {
   }
 
   /** Runs one scene and checks two things that must hold in every scene: no errors in any page, and no requests to other servers. */
-  async play(work: (scene: Scene) => Promise<void>): Promise<void> {
+  async play(work: (scenario: Scenario) => Promise<void>): Promise<void> {
     const { url } = await this.site()
-    const scene = new Scene(this, url)
+    const scenario = new Scenario(this, url)
     try {
-      await work(scene)
-      scene.expectNoTrouble()
-      scene.expectNobodyOutside()
+      await work(scenario)
+      scenario.expectNoTrouble()
+      scenario.expectNobodyOutside()
     } catch (error) {
-      throw new Error(`${String(error)}\n${await scene.describe()}`, { cause: error })
+      throw new Error(`${String(error)}\n${await scenario.describe()}`, { cause: error })
     } finally {
-      await scene.end()
+      await scenario.end()
     }
   }
 
@@ -81,8 +81,8 @@ export class Stage {
   }
 }
 
-export class Scene {
-  readonly stage: Stage
+export class Scenario {
+  readonly environment: TestEnvironment
   readonly url: string
   readonly #tabs: WatchedTab[] = []
   readonly #pictures: string
@@ -90,8 +90,8 @@ export class Scene {
   readonly #homes: Set<string>
   #expected: RegExp | null = null
 
-  constructor(stage: Stage, url: string) {
-    this.stage = stage
+  constructor(environment: TestEnvironment, url: string) {
+    this.environment = environment
     this.url = url
     this.#homes = new Set([new URL(url).host])
     this.#pictures = join(PICTURES, (expect.getState().currentTestName ?? 'scene').replaceAll(/[^a-z0-9]+/gi, '-').slice(0, 80))
@@ -105,7 +105,7 @@ export class Scene {
   /** Opens a new tab at this address, by default the front page. */
   async open(machine: string, name: string, link: string = this.url): Promise<Tab> {
     this.#homes.add(new URL(link).host)
-    const { context } = await this.stage.machine(machine)
+    const { context } = await this.environment.machine(machine)
     const tab = this.take(new Tab(name, await context.newPage()))
     await tab.page.goto(link)
     return tab

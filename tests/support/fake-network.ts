@@ -118,7 +118,7 @@ export class AirTab {
     const introduce: Introduce = (events) => {
       this.#events = events
       air.later(() => air.hasSignaling && this.arrive())
-      return { signal: (to, bytes) => this.#signal(to, bytes), hurry: () => {}, close: () => this.leave() }
+      return { signal: (to, bytes) => this.#signal(to, bytes), retryNow: () => {}, close: () => this.leave() }
     }
     const knows = (other: string): boolean => secrecy === undefined || isProven(secrecy.signalKey, other)
     this.mesh = new Mesh({

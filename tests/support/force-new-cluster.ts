@@ -1,5 +1,5 @@
 /** Goes on without a device that is gone, as a person does. */
-import type { Scene } from './environment.ts'
+import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
 /** The button of the fleet shows the question from the first moment on. */
@@ -12,8 +12,8 @@ export async function goOn(tab: Tab): Promise<void> {
 }
 
 /** All edits of this tab are agreed, and these items are there. */
-export async function untilAgreed(scene: Scene, tab: Tab, ...texts: readonly string[]): Promise<void> {
-  await scene.until(`${texts.join(', ')} are agreed in ${tab.name}`, async () => {
+export async function untilAgreed(scenario: Scenario, tab: Tab, ...texts: readonly string[]): Promise<void> {
+  await scenario.until(`${texts.join(', ')} are agreed in ${tab.name}`, async () => {
     const agreed = (await tab.items()).map(({ text }) => text)
     return texts.every((text) => agreed.includes(text)) && (await tab.pendingCount()) === 0
   })

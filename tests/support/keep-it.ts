@@ -1,5 +1,5 @@
 /** A list that the server keeps, as people ask for it. */
-import type { Scene } from './environment.ts'
+import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
 /** Resolves when the sheet says this. */
@@ -11,8 +11,8 @@ export async function keepIt(tab: Tab, answer = 'This server keeps the list, too
   await tab.page.keyboard.press('Escape')
 }
 
-export function untilServerLeads(scene: Scene, tab: Tab): Promise<void> {
-  return scene.until(`the server leads ${tab.name}`, async () => {
+export function untilServerLeads(scenario: Scenario, tab: Tab): Promise<void> {
+  return scenario.until(`the server leads ${tab.name}`, async () => {
     const { leader, peers } = (await tab.status())!
     return leader !== null && peers.some(({ tab: id, nodes }) => id.startsWith('00000000') && nodes.includes(leader))
   })

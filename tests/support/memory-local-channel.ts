@@ -1,5 +1,5 @@
 /** The channel between the tabs of one browser, in memory. */
-import type { Near, NearEvents } from '../../shared/mesh/types.ts'
+import type { LocalChannel, NearEvents } from '../../shared/mesh/types.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 
 export class MemoryBrowser {
@@ -10,7 +10,7 @@ export class MemoryBrowser {
     this.#clock = clock
   }
 
-  open(tab: string, events: NearEvents): Near {
+  open(tab: string, events: NearEvents): LocalChannel {
     this.#tabs.set(tab, events)
     return {
       call: (to) => {

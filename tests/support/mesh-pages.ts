@@ -10,7 +10,7 @@ import { simplePeer } from '../../scripts/simple-peer.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { mintSecret } from '../../shared/wire/share-link.ts'
-import type { TransportTab, TransportWorld } from '../contract/watched.ts'
+import type { TransportTab, TransportEnvironment } from '../contract/watched.ts'
 import { startChromium, type Machine } from './browser.ts'
 import type { Probe } from './mesh-page/page.ts'
 import type { TransportEvent } from './recorder.ts'
@@ -68,7 +68,7 @@ export async function tabOn(page: DrivenPage, id: string, secret: string): Promi
 export const bytesOf = (text: string): string => Buffer.from(text).toString('base64')
 
 /** Tabs of one list, each a page with only a mesh. */
-export class PageWorld implements TransportWorld {
+export class PageEnvironment implements TransportEnvironment {
   readonly #site: MeshSite
   readonly secret = mintSecret(randomBytes(16))
   readonly keys = keysOf(this.secret)

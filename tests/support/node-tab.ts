@@ -7,15 +7,15 @@ import type { Mesh } from '../../shared/mesh/mesh.ts'
 import { neverOpens } from '../../shared/adapters/null-channel.ts'
 import type { OpenChannel } from '../../shared/mesh/types.ts'
 import { bytesOf } from '../../client/tab/encode-command.ts'
-import { foundList } from '../../client/tab/create-list.ts'
+import { createList } from '../../client/tab/create-list.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import { openLink, type OpenLink } from '../../shared/supervisor/connect.ts'
-import type { LifePorts } from '../../shared/supervisor/options.ts'
+import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { CommandResult } from '../../shared/list/commands.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import type { SignalingRefusal } from '../../shared/signaling.ts'
 
 interface Habits {
@@ -38,13 +38,13 @@ export class NodeBrowser {
     this.#habits = habits
   }
 
-  ports(): LifePorts {
+  ports(): SupervisorPorts {
     return { ...this.#stored, locks: this.#machine.open() }
   }
 
   /** Returns the secret of a new list. */
   async found(...items: readonly string[]): Promise<string> {
-    const founded = await foundList(
+    const founded = await createList(
       this.ports(),
       'Camping',
       false,
@@ -73,21 +73,21 @@ export class NodeBrowser {
         device: 'phone',
         isSeen: () => sight.isSeen,
       },
-      (options) => ListLives.open({ ...options, restAfter }, () => changes.forEach((changed) => changed())),
+      (options) => ListClient.open({ ...options, restAfter }, () => changes.forEach((changed) => changed())),
     )
     return new NodeTab(opened, secret, changes, sight)
   }
 }
 
 export class NodeTab {
-  readonly life: ListLives
+  readonly client: ListClient
   readonly #mesh: Mesh
   readonly #secret: string
   readonly #changes: Set<() => void>
   readonly #sight: { isSeen: boolean }
 
-  constructor({ life, mesh }: OpenLink<Mesh, ListLives>, secret: string, changes: Set<() => void>, sight: { isSeen: boolean }) {
-    this.life = life
+  constructor({ client, mesh }: OpenLink<Mesh, ListClient>, secret: string, changes: Set<() => void>, sight: { isSeen: boolean }) {
+    this.client = client
     this.#mesh = mesh
     this.#secret = secret
     this.#changes = changes
@@ -101,12 +101,12 @@ export class NodeTab {
 
   /** Its items, as the page would show them. */
   get items(): readonly string[] {
-    return this.life.replica.agreed.view().items.map(({ text }) => text)
+    return this.client.replica.agreed.view().items.map(({ text }) => text)
   }
 
   /** Resolves once it is agreed. */
   add(text: string): Promise<CommandResult> {
-    return this.life.submit(bytesOf({ type: 'add', after: null, text }, this.life.replica.level))
+    return this.client.submit(bytesOf({ type: 'add', after: null, text }, this.client.replica.level))
   }
 
   /** Resolves when this holds. Asked after each change. */
@@ -124,16 +124,16 @@ export class NodeTab {
 
   /** Asks the server to keep the list, or to forget it. Returns why it does not. */
   async keep(on: boolean, secret = this.#secret): Promise<SignalingRefusal | null> {
-    await this.until(({ life }) => life.status.signaling === 'up')
+    await this.until(({ client }) => client.status.signaling === 'up')
     return this.#mesh.keep({ secret, on })
   }
 
   hide(): void {
     this.#sight.isSeen = false
-    this.life.host.announce()
+    this.client.host.announce()
   }
 
   close(): void {
-    this.life.leave()
+    this.client.leave()
   }
 }

@@ -2,18 +2,18 @@
 import { startServer } from '../../server/server.ts'
 import { startChromium } from './browser.ts'
 import { builtPage } from './site.ts'
-import { Stage } from './environment.ts'
+import { TestEnvironment } from './environment.ts'
 import type { Tab } from './tab.ts'
 
 interface OfflineStage {
-  readonly stage: Stage
+  readonly environment: TestEnvironment
   /** The server is gone until this is called again with a build. */
   serve(this: void, dist: string | null): Promise<void>
 }
 
 export function offlineStage(): OfflineStage {
   let server: Awaited<ReturnType<typeof startServer>>
-  const stage = new Stage(
+  const environment = new TestEnvironment(
     async () => {
       server = await startServer({ port: 0, stun: 0, dist: await builtPage() })
       return { url: `http://localhost:${server.port}/`, close: () => server.close() }
@@ -25,7 +25,7 @@ export function offlineStage(): OfflineStage {
     if (dist === null) await server.close()
     else server = await startServer({ port, stun: 0, dist })
   }
-  return { stage, serve }
+  return { environment, serve }
 }
 
 /** What browsers log while the server is gone. */

@@ -1,5 +1,5 @@
 /** Random numbers in [0, 1) from a seed (mulberry32). */
-export function diceOf(seed: number): () => number {
+export function prngOf(seed: number): () => number {
   let state = seed | 0
   return () => {
     state = (state + 0x6d2b79f5) | 0

@@ -19,7 +19,7 @@ function pageWith(keepStatus: KeepStatus) {
       return server.refusal
     })
   const requests = { keep: request(true), stop: request(false), isRecovering: false }
-  const copy = new OnServer({ server, life: { status }, requests, changed() {} })
+  const copy = new OnServer({ server, client: { status }, requests, changed() {} })
   const shown = (...tabs: Parameters<OnServer['look']>[0]) => copy.look(tabs, true)?.is
   return { server, status, requests, copy, shown }
 }

@@ -134,14 +134,14 @@ test('a lab that ends them sends no more faults until it was silent', async () =
 })
 
 test('a host alone takes faults for what it cannot read, and goes on as before', async () => {
-  const scene = new Scene('n1')
-  scene.meet('t2', CLUSTER, first('n2'))
-  await scene.pass(400)
-  const term = scene.term!
-  scene.listener.message('t2', encodeFaults({ cluster: CLUSTER, by: 'Ana', cut: ['t2'], paused: true, slow: 1_000, lose: 100 }))
-  const before = scene.sent.length
-  await scene.pass(1_000)
-  expect(scene.sent.length).toBeGreaterThan(before)
-  expect(scene.term).toBeGreaterThanOrEqual(term)
-  expect(scene.host.traffic.counts).toMatchObject({ 'frame unknown': 1 })
+  const fixture = new Scene('n1')
+  fixture.meet('t2', CLUSTER, first('n2'))
+  await fixture.pass(400)
+  const term = fixture.term!
+  fixture.listener.message('t2', encodeFaults({ cluster: CLUSTER, by: 'Ana', cut: ['t2'], paused: true, slow: 1_000, lose: 100 }))
+  const before = fixture.sent.length
+  await fixture.pass(1_000)
+  expect(fixture.sent.length).toBeGreaterThan(before)
+  expect(fixture.term).toBeGreaterThanOrEqual(term)
+  expect(fixture.host.traffic.counts).toMatchObject({ 'frame unknown': 1 })
 })

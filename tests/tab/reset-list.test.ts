@@ -1,7 +1,7 @@
 /** "Get a fresh copy": the stored nodes never run again, and typed text is not lost. */
 import { expect, test } from 'vitest'
 import { retireStored } from '../../client/tab/reset-list.ts'
-import { ListLives } from '../../shared/list-client/list-client.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
 
@@ -11,9 +11,9 @@ test('G10: a fresh copy retires the nodes that no other tab runs, and keeps thei
   await machine.newcomer('elsewhere')
   const [options, other] = [machine.options('t1'), machine.options('t2')]
   await other.locks!.take('node:elsewhere', 0)
-  const life = await ListLives.open(options, () => {})
+  const client = await ListClient.open(options, () => {})
   await options.outbox.put(ROOM, 't0_gone', 1, packCommand({ type: 'add', after: null, text: 'bread' }))
-  const retiring = retireStored(options as never, { room: ROOM, life, leave: () => life.leave() } as never)
+  const retiring = retireStored(options as never, { room: ROOM, client, leave: () => client.leave() } as never)
   // What is stored is read first, and then a lock is waited for.
   await new Promise((resolve) => setImmediate(resolve))
   await machine.clock.pass(5_000)
@@ -21,7 +21,7 @@ test('G10: a fresh copy retires the nodes that no other tab runs, and keeps thei
   const retired = (await machine.registry.nodes(ROOM)).filter((record) => record.retired).map(({ node }) => node)
   expect(retired.toSorted()).toEqual(['founder', 'second'])
   expect((await options.outbox.sessions(ROOM)).flatMap(({ commands }) => commands)).toHaveLength(1)
-  const next = await ListLives.open(machine.options('t3'), () => {})
+  const next = await ListClient.open(machine.options('t3'), () => {})
   expect([next.phase.at, next.replica.agreed.name]).toEqual(['here', 'Camping'])
   expect(['founder', 'second']).not.toContain(next.host.main!.id)
 })
@@ -30,9 +30,9 @@ test('a copy from another cluster of the list stays: it may have edits that the 
   const machine = await Machine.withList()
   const before = { node: 'before', room: ROOM, lastTerm: 1, lastIndex: 9, incarnation: 1, retired: false, cluster: 'f'.repeat(32) }
   const options = machine.options('t1')
-  const life = await ListLives.open(options, () => {})
+  const client = await ListClient.open(options, () => {})
   await machine.registry.putNode(before)
-  const retiring = retireStored(options as never, { room: ROOM, life, leave: () => life.leave() } as never)
+  const retiring = retireStored(options as never, { room: ROOM, client, leave: () => client.leave() } as never)
   await machine.clock.pass(5_000)
   await retiring
   const nodes = await machine.registry.nodes(ROOM)

@@ -23,13 +23,13 @@ function letOthersEdit(page: Page, spared: string, mayMove = true): Promise<void
   return page.evaluate(
     ({ spared, mayMove, every }) => {
       let seed = 7
-      const dice = (sides: number): number => (seed = (seed * 48_271) % 2_147_483_647) % sides
+      const prng = (sides: number): number => (seed = (seed * 48_271) % 2_147_483_647) % sides
       window.edits = 0
       const change = (items: readonly Item[]): readonly Item[] => {
-        const at = dice(items.length)
+        const at = prng(items.length)
         const item = items[at]!
         const rest = items.filter((one) => one !== item)
-        const kind = items.length < 20 ? 0 : dice(5)
+        const kind = items.length < 20 ? 0 : prng(5)
         if (kind === 0)
           return [...items.slice(0, at), { ...item, id: `r.${window.edits}`, text: `Rope ${window.edits}` }, ...items.slice(at)]
         if (item.text === spared && !(kind === 4 && mayMove)) return items

@@ -18,7 +18,7 @@ async function open(query: string): Promise<void> {
 }
 
 const texts = () => page.locator('[data-item] .text').allInnerTexts()
-const wishes = () => page.evaluate(() => window.fake.wishes.map((wish) => wish.do))
+const actions = () => page.evaluate(() => window.fake.actions.map((action) => action.do))
 const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 const box = () => addBox(page)
 const typedIn = () => page.evaluate(() => (document.activeElement as HTMLTextAreaElement).value)
@@ -42,7 +42,7 @@ describe('what is composed', { timeout: TEST_MS }, () => {
     async ({ enter, key }) => {
       await open('state=list')
       await enter(page)
-      const before = await wishes()
+      const before = await actions()
       const passed = await page.evaluate((key) => {
         const field = document.activeElement!
         field.dispatchEvent(new CompositionEvent('compositionstart', { bubbles: true }))
@@ -54,7 +54,7 @@ describe('what is composed', { timeout: TEST_MS }, () => {
       await frames()
       expect(passed).toBe(true)
       expect(await typedIn()).toMatch(/牛乳$/)
-      expect(await wishes()).toEqual(before)
+      expect(await actions()).toEqual(before)
     },
   )
 

@@ -13,7 +13,7 @@ async function withHebrew(): Promise<Page> {
   await page.evaluate((text) => {
     const item: Item = { id: 'he', text, revision: 1, done: false, standing: { is: 'agreed' } }
     window.fake.remote((items) => [item, ...items])
-    window.fake.wish({ do: 'rename', name: 'רשימת קניות' })
+    window.fake.action({ do: 'rename', name: 'רשימת קניות' })
   }, HEBREW)
   await page.getByRole('heading', { name: 'רשימת קניות' }).waitFor()
   return page

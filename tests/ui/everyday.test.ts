@@ -162,7 +162,7 @@ describe('everyday work', { timeout: 60_000 }, () => {
     await page.keyboard.press('Alt+ArrowDown')
     await page.getByRole('checkbox', { name: 'Ferry tickets, Friday 17:40' }).press('Alt+Home')
     await expect.poll(order).toEqual(['1', '2', '9', '8', '10', '12', '5', '3', '4', '6', '7', '11'])
-    const moves = await page.evaluate(() => window.fake.wishes.filter((wish) => wish.do === 'move'))
+    const moves = await page.evaluate(() => window.fake.actions.filter((action) => action.do === 'move'))
     expect(moves).toEqual([
       { do: 'move', id: 's1.8', after: 's1.9' },
       { do: 'move', id: 's1.5', after: null },

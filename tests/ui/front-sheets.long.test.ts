@@ -42,6 +42,6 @@ test('a file without lists says so, and one with too many items in a list brings
   await choose('all.txt', `Long\r\n\r\n${'[ ] one\r\n'.repeat(5_001)}\r\nShort\r\n\r\n[x] one\r\n`)
   await sheet.getByRole('listitem').getByText('Leave out 1').waitFor()
   await sheet.getByRole('button', { name: 'Create 1 list', exact: true }).click()
-  const wishes = await page.evaluate(() => window.fake.wishes)
-  expect(wishes).toEqual([{ do: 'create-all', lists: [{ name: 'Short', items: [{ text: 'one', done: true }] }] }])
+  const actions = await page.evaluate(() => window.fake.actions)
+  expect(actions).toEqual([{ do: 'create-all', lists: [{ name: 'Short', items: [{ text: 'one', done: true }] }] }])
 })

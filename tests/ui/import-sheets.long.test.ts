@@ -149,12 +149,12 @@ test('on the front page, several files and a pasted text become new lists', asyn
   await page.getByRole('button', { name: 'Create 2 lists' }).click()
   await handOver(page, 'paste', 'Oil\nSalt')
   await page.getByRole('button', { name: 'Create 1 list' }).click()
-  const wishes = await page.evaluate(() => window.fake.wishes)
+  const actions = await page.evaluate(() => window.fake.actions)
   const list = (name: string, ...items: readonly (readonly [string, boolean])[]) => ({
     name,
     items: items.map(([text, done]) => ({ text, done })),
   })
-  expect(wishes).toEqual([
+  expect(actions).toEqual([
     { do: 'create-all', lists: [list('Trip', ['Kite', true], ['Sail', false]), list('Food', ['Rye', true], ['Oats', false])] },
     { do: 'create-all', lists: [list('List', ['Oil', false], ['Salt', false])] },
   ])

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { ItemDeed, Fleet, News, Notice, Person, Tab } from '../../client/view.ts'
+import type { ItemDeed, ClusterView, ActivityEntry, Notice, Person, Tab } from '../../client/view.ts'
 import { foremost } from '../../client/ui/list/notices.ts'
 import { sayNews } from '../../client/ui/list/announcements.svelte.ts'
 import * as cluster from '../../client/ui/messages/cluster.ts'
@@ -26,7 +26,7 @@ const noticeWords = (...given: Parameters<typeof notices.noticeWords>) => notice
 const person = (name: string): Person => ({ id: name, name, flag: { hue: 'plum', pattern: 'disc' } })
 const [BEN, CHI, DOV] = [person('Ben'), person('Chi'), person('Dov')]
 
-function fleet(inTouch: number, all: number, more: Partial<Fleet> = {}): Fleet {
+function fleet(inTouch: number, all: number, more: Partial<ClusterView> = {}): ClusterView {
   const tabs = Array.from({ length: all }, (_, i): Tab => {
     const reach = i < inTouch ? 'up' : 'lost'
     const role = i === 1 ? 'leader' : 'follower'
@@ -48,7 +48,7 @@ function fleet(inTouch: number, all: number, more: Partial<Fleet> = {}): Fleet {
   })
   return { tabs, inTouch, leader: 't1', sending: 0, mood: 'agree', ...more }
 }
-const said = (of: Fleet, sending = false, choosing = false) => fleetWords(of, { sending, choosing }).join('')
+const said = (of: ClusterView, sending = false, choosing = false) => fleetWords(of, { sending, choosing }).join('')
 
 test.each([
   [1, '1 item'],
@@ -216,8 +216,14 @@ describe('UI 8 what is spoken', () => {
 describe('UI 5 what others did meanwhile', () => {
   const at = new Date(2026, 10, 23, 9).getTime()
   const now = at + 24 * 60 * 60 * 1_000
-  const news = (by: Person | null, did: News['did'], item: string | null): News => ({ number: 1, by, did, item, what: '' })
-  const sum = (...all: readonly News[]) => unmarked(sumUp(all, at, now))
+  const news = (by: Person | null, did: ActivityEntry['did'], item: string | null): ActivityEntry => ({
+    number: 1,
+    by,
+    did,
+    item,
+    what: '',
+  })
+  const sum = (...all: readonly ActivityEntry[]) => unmarked(sumUp(all, at, now))
 
   test('one line sums it up, each item once', () => {
     const all = [news(BEN, 'added', '1'), news(BEN, 'added', '2'), news(BEN, 'finished', '1'), news(BEN, 'finished', '1')]

@@ -1,7 +1,7 @@
 /** The page in a real browser, with a list in memory: how it reacts to mouse, touch, keys and other people. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { Item, Standing } from '../../client/view.ts'
+import type { Item, ItemStatus } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const TEST_MS = 60_000
@@ -15,9 +15,9 @@ async function open(query: string, phone = false): Promise<void> {
 
 const texts = () => page.locator('[data-item] .text').allInnerTexts()
 const checkbox = (name: string) => page.getByRole('checkbox', { name, exact: true })
-const wishes = () => page.evaluate(() => window.fake.wishes.map((wish) => wish.do))
+const actions = () => page.evaluate(() => window.fake.actions.map((action) => action.do))
 /** Sets how far the cluster has got with the long item. */
-const becomes = async (standing: Standing) => {
+const becomes = async (standing: ItemStatus) => {
   await page.evaluate(
     (now) => window.fake.remote((items) => items.map((item) => (item.id === 's1.9' ? { ...item, standing: now } : item))),
     standing,
@@ -127,14 +127,14 @@ describe('UI 7 pointer and finger', { timeout: TEST_MS }, () => {
       await frames()
       expect((await texts())[0]).toBe(ending === 'drop' ? 'Water filter' : 'Tent, the big one')
     }
-    expect(await wishes()).toEqual(['move'])
+    expect(await actions()).toEqual(['move'])
   })
 
   test('on a phone the hand bar moves the item that is edited, and the field keeps the focus', async () => {
     await open('state=list', true)
     await page.getByText('Water filter').tap()
     await page.getByRole('toolbar', { name: 'Water filter' }).getByRole('button', { name: 'Move up' }).tap()
-    await expect.poll(async () => (await wishes()).includes('move')).toBe(true)
+    await expect.poll(async () => (await actions()).includes('move')).toBe(true)
     await frames()
     expect(await page.getByRole('textbox', { name: 'Edit Water filter' }).evaluate((area) => area === document.activeElement)).toBe(true)
     await page.getByRole('button', { name: 'OK' }).tap()
@@ -232,7 +232,7 @@ describe('UI 10 what must never happen', { timeout: TEST_MS }, () => {
       }).observe({ type: 'layout-shift' })
     })
     const rain = page.locator('[data-item]', { hasText: 'Rain jackets' })
-    await page.evaluate(() => window.fake.wish({ do: 'check', id: 's1.9', done: true }))
+    await page.evaluate(() => window.fake.action({ do: 'check', id: 's1.9', done: true }))
     await rain.getByRole('img', { name: 'Not yet agreed, stored in 1 of 5 tabs' }).waitFor()
     await rain.getByText('not yet agreed', { exact: true }).waitFor()
     await becomes({ is: 'agreed' })
@@ -255,7 +255,7 @@ describe('UI 6 what waited too long', { timeout: TEST_MS }, () => {
     await row.getByRole('button', { name: 'Send again' }).waitFor()
     await row.getByRole('button', { name: 'Fine' }).click()
     await row.waitFor({ state: 'detached' })
-    expect(await wishes()).toEqual(['send-again', 'dismiss-toast', 'dismiss'])
+    expect(await actions()).toEqual(['send-again', 'dismiss-toast', 'dismiss'])
   })
 })
 

@@ -56,7 +56,8 @@ test('whoever opens a link is told what the others call them, and can say their 
 test('nobody is asked for a name while typing, and whoever goes on with the list has answered', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=company', true)
   const question = page.getByRole('status').filter({ hasText: 'Ben is here, too' })
-  const answered = () => page.evaluate(() => window.fake.wishes.some((wish) => wish.do === 'dismiss-notice' && wish.notice === 'opened'))
+  const answered = () =>
+    page.evaluate(() => window.fake.actions.some((action) => action.do === 'dismiss-notice' && action.notice === 'opened'))
   const box = page.getByRole('textbox', { name: 'Add an item' })
   await box.fill('Matches')
   expect(await question.count()).toBe(0)

@@ -5,7 +5,7 @@ import type { ShownConflict } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
-const wishes = (page: Page) => page.evaluate(() => window.fake.wishes.filter(({ do: what }) => what !== 'panel'))
+const actions = (page: Page) => page.evaluate(() => window.fake.actions.filter(({ do: what }) => what !== 'panel'))
 const question = (page: Page) => page.getByRole('dialog', { name: 'Go on without Ben’s phone?' })
 const ask = (page: Page) => page.getByRole('button', { name: 'Go on without it…' })
 
@@ -40,19 +40,19 @@ describe('UI 6 going on without a device', { timeout: 60_000 }, () => {
     await wait.waitFor()
     await page.keyboard.press('Enter')
     await question(page).waitFor({ state: 'detached' })
-    expect(await wishes(page)).toEqual([])
+    expect(await actions(page)).toEqual([])
     await ask(page).press('Enter')
     await wait.waitFor()
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')
-    await expect.poll(() => wishes(page)).toEqual([{ do: 'go-on' }])
+    await expect.poll(() => actions(page)).toEqual([{ do: 'go-on' }])
   })
 
   test.each(['go-on', 'newcomer'])('state %s: the notice offers it, and a phone has room for it', async (state) => {
     const page = await openPage(`state=${state}`, true)
     await ask(page).tap()
     await question(page).getByRole('button', { name: 'Go on', exact: true }).tap()
-    await expect.poll(() => wishes(page)).toEqual([{ do: 'go-on' }])
+    await expect.poll(() => actions(page)).toEqual([{ do: 'go-on' }])
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   })
 
@@ -84,7 +84,7 @@ describe('UI 6 met again', { timeout: 60_000 }, () => {
     await expect.poll(() => row.getByRole('checkbox').evaluate((box) => box === document.activeElement)).toBe(true)
     await row.getByRole('button', { name: 'Use that' }).tap()
     await page.getByRole('checkbox', { name: 'Oat milk, barista', exact: true }).waitFor()
-    expect(await wishes(page)).toEqual([{ do: 'seen-back' }, { do: 'use-that', conflict: '1' }])
+    expect(await actions(page)).toEqual([{ do: 'seen-back' }, { do: 'use-that', conflict: '1' }])
   })
 
   test('every kind of conflict has its words, and Fine leaves the list as it is', async () => {

@@ -7,7 +7,7 @@ const openPage = galleryPages()
 let page: Page
 
 const texts = async () => (await page.locator('[data-item] .text').allInnerTexts()).slice(0, 4)
-const wishes = () => page.evaluate(() => window.fake.wishes.map((wish) => wish.do))
+const actions = () => page.evaluate(() => window.fake.actions.map((action) => action.do))
 const field = () =>
   page.evaluate(() => {
     const { value, selectionStart } = document.activeElement as HTMLTextAreaElement
@@ -33,7 +33,7 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
     expect(await field()).toBe('not |the big one')
     await page.keyboard.press('Escape')
     await expect.poll(texts).toEqual(['Tent,', 'not the big one', SECOND, 'Head torches, one each'])
-    expect(await wishes()).toEqual(['paste', 'edit'])
+    expect(await actions()).toEqual(['paste', 'edit'])
   })
 
   test('a second Enter before the new item is there adds nothing twice', async () => {
@@ -59,7 +59,7 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
     await page.keyboard.type('not ')
     await page.keyboard.press('Escape')
     await expect.poll(texts).toEqual(['Tent, not the big one', SECOND, 'Head torches, one each', 'Sleeping bags × 4'])
-    expect(await wishes()).toEqual(['paste', 'join', 'edit'])
+    expect(await actions()).toEqual(['paste', 'join', 'edit'])
   })
 
   test('a line that is no item yet is parted and joined, too', async () => {
@@ -86,7 +86,7 @@ test('a field in which nothing is typed yet shows what others write there, and t
   await expect.poll(field).toBe('Tent|s, both')
   await page.keyboard.type('!')
   await page.keyboard.press('Escape')
-  expect(await page.evaluate(() => window.fake.wishes)).toEqual([
+  expect(await page.evaluate(() => window.fake.actions)).toEqual([
     { do: 'edit', id: 's1.1', revision: 7, was: 'Tents, both', text: 'Tent!s, both' },
   ])
 })

@@ -5,7 +5,8 @@ import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const wishes = (page: Page) => page.evaluate(() => window.fake.wishes.filter((wish) => wish.do === 'take' || wish.do === 'give-back'))
+const actions = (page: Page) =>
+  page.evaluate(() => window.fake.actions.filter((action) => action.do === 'take' || action.do === 'give-back'))
 const take = (id: string, from: string | null = null) => ({ do: 'take', id, from })
 
 /** What a screen reader says about the item after its name. */
@@ -28,7 +29,7 @@ describe('UI 5 who has an item', { timeout: 60_000 }, () => {
     expect(await places()).toEqual(before)
     await button(page, 'Not me: Water filter').click()
     await expect.poll(() => described(page, 'Water filter')).not.toContain('You’re on it')
-    expect(await wishes(page)).toEqual([take('s1.6'), { do: 'give-back', id: 's1.6', from: 'Ana.1' }])
+    expect(await actions(page)).toEqual([take('s1.6'), { do: 'give-back', id: 's1.6', from: 'Ana.1' }])
   })
 
   test('T takes and gives back, and takes over only after it has said who has the item', async () => {
@@ -39,9 +40,9 @@ describe('UI 5 who has an item', { timeout: 60_000 }, () => {
     await page.getByRole('checkbox', { name: 'Tent, the big one' }).press('t')
     const asked = [take('s1.10'), { do: 'give-back', id: 's1.2', from: 'Ana.1' }]
     await page.getByText('Ben is on “Tent, the big one”').first().waitFor()
-    expect(await wishes(page)).toEqual(asked)
+    expect(await actions(page)).toEqual(asked)
     await button(page, 'Take it over').click()
-    expect(await wishes(page)).toEqual([...asked, take('s1.1', 'Ben.1')])
+    expect(await actions(page)).toEqual([...asked, take('s1.1', 'Ben.1')])
   })
 
   test('whoever came second reads and hears who was first, until “Fine”', async () => {
@@ -62,7 +63,7 @@ describe('UI 5 who has an item', { timeout: 60_000 }, () => {
       .getByText(/Ben. is on it$/)
       .waitFor()
     await page.getByRole('menuitem', { name: 'Take it over' }).click()
-    expect(await wishes(page)).toEqual([take('s1.1', 'Ben.1')])
+    expect(await actions(page)).toEqual([take('s1.1', 'Ben.1')])
   })
 
   test('on a phone the bar above the keyboard has it', async () => {
@@ -70,7 +71,7 @@ describe('UI 5 who has an item', { timeout: 60_000 }, () => {
     await page.locator('[data-item="s1.8"] .text').click()
     await page.getByRole('toolbar').getByRole('button', { name: 'I’m on it: Coffee, the good one' }).click()
     await page.getByRole('toolbar').getByRole('button', { name: 'Not me: Coffee, the good one' }).waitFor()
-    expect(await wishes(page)).toEqual([take('s1.8')])
+    expect(await actions(page)).toEqual([take('s1.8')])
   })
 
   test('while a tab of an older build is in the list, nothing offers to take', async () => {
@@ -84,6 +85,6 @@ describe('UI 5 who has an item', { timeout: 60_000 }, () => {
     await page.getByRole('checkbox', { name: 'Water filter' }).press('m')
     await page.getByRole('menuitem', { name: 'Delete' }).waitFor()
     expect(await page.getByRole('menuitem', { name: 'I’m on it' }).count()).toBe(0)
-    expect(await wishes(page)).toEqual([])
+    expect(await actions(page)).toEqual([])
   })
 })

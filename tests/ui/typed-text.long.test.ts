@@ -14,7 +14,7 @@ async function open(query: string, phone = false): Promise<void> {
 }
 
 const texts = () => page.locator('[data-item] .text').allInnerTexts()
-const wishes = () => page.evaluate(() => window.fake.wishes.map((wish) => wish.do))
+const actions = () => page.evaluate(() => window.fake.actions.map((action) => action.do))
 const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 const box = () => addBox(page)
 const typedIn = () => page.evaluate(() => (document.activeElement as HTMLTextAreaElement).value)
@@ -52,10 +52,10 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
       if (where === 'the add box') await page.keyboard.press('Enter')
       await frames()
       const sent = { 'the add box': 'add', 'an item': 'edit', 'an open line': 'add', 'the name': 'rename' }[where]
-      expect(await wishes()).toEqual([sent])
+      expect(await actions()).toEqual([sent])
       await reload()
       expect(await box().inputValue()).toBe('')
-      expect(await wishes()).toEqual([])
+      expect(await actions()).toEqual([])
     },
   )
 
@@ -119,7 +119,7 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
     await frames()
     expect(await typedIn()).toBe('Playing cards!')
     await page.keyboard.press('Escape')
-    expect(await page.evaluate(() => window.fake.wishes)).toEqual([
+    expect(await page.evaluate(() => window.fake.actions)).toEqual([
       { do: 'edit', id: 's1.10', revision: 1, was: 'Playing cards', text: 'Playing cards!' },
     ])
   })

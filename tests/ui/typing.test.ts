@@ -14,7 +14,7 @@ async function open(query: string, phone = false): Promise<void> {
 }
 
 const texts = () => page.locator('[data-item] .text').allInnerTexts()
-const wishes = () => page.evaluate(() => window.fake.wishes.map((wish) => wish.do))
+const actions = () => page.evaluate(() => window.fake.actions.map((action) => action.do))
 const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 const box = () => addBox(page)
 const typedIn = () => page.evaluate(() => (document.activeElement as HTMLTextAreaElement).value)
@@ -97,7 +97,7 @@ describe('on a phone', { timeout: TEST_MS }, () => {
         return caret.y + caret.height <= (await bar.boundingBox())!.y
       })
       .toBe(true)
-    await page.evaluate(() => window.fake.wish({ do: 'undo', of: null }))
+    await page.evaluate(() => window.fake.action({ do: 'undo', of: null }))
     await page.locator('.toast').waitFor()
     await expect
       .poll(async () => {
@@ -138,7 +138,7 @@ test.each([
     [key, 'n'],
   )
   await frames()
-  expect(await wishes()).toEqual([where === 'the name' ? 'rename' : 'add'])
+  expect(await actions()).toEqual([where === 'the name' ? 'rename' : 'add'])
   expect(await box().evaluate((field) => field === document.activeElement)).toBe(true)
 })
 
@@ -158,7 +158,7 @@ test('the sheet for one’s name opens with the name selected, and a flag’s is
   await page.keyboard.type('Cobalt')
   await page.keyboard.press('Enter')
   await frames()
-  expect(await page.evaluate(() => window.fake.wishes)).toEqual([
+  expect(await page.evaluate(() => window.fake.actions)).toEqual([
     { do: 'call-me', name: 'Umber' },
     { do: 'call-me', name: '' },
   ])

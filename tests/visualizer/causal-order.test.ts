@@ -1,14 +1,22 @@
 /** Events from several tabs, whose clocks differ slightly, are sorted so that causes come first. */
 import { expect, test } from 'vitest'
 import { inOrder } from '../../client/visualizer/live/causal-order.ts'
-import type { Event, Note } from '../../shared/trace/types.ts'
+import type { Event, MessageSummary } from '../../shared/trace/types.ts'
 
-const note = (from: string, to: string, type: Note['type']): Note => ({ type, from, to, term: 3, key: '3', entries: 0, yes: null })
+const note = (from: string, to: string, type: MessageSummary['type']): MessageSummary => ({
+  type,
+  from,
+  to,
+  term: 3,
+  key: '3',
+  entries: 0,
+  yes: null,
+})
 const ASKED = note('ana', 'ben', 'RequestVote')
 const VOTE = note('ben', 'ana', 'RequestVoteReply')
 const LEADS = note('ana', 'ben', 'AppendEntries')
 
-const turn = (node: string, at: number, heard: readonly Note[], said: readonly Note[]): Event => ({
+const turn = (node: string, at: number, heard: readonly MessageSummary[], said: readonly MessageSummary[]): Event => ({
   is: 'turn',
   at,
   node,

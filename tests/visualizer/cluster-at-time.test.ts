@@ -1,10 +1,10 @@
 /** The texts and the table beside the picture of real tabs. */
 import { expect, test } from 'vitest'
 import { fleetThen } from '../../client/visualizer/cluster-at-time.ts'
-import type { DrawnNode, Picture } from '../../shared/trace/types.ts'
+import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
 import { fleetAtHelm, standingOf } from '../../client/ui/messages/cluster.ts'
 import { unmarked } from '../../client/ui/messages/user-text.ts'
-import type { Fleet, Tab } from '../../client/view.ts'
+import type { ClusterView, Tab } from '../../client/view.ts'
 import { drawn, pictureOf } from './fixture.ts'
 
 const NAMES = ['ana', 'ben', 'chi', 'dov', 'eve']
@@ -16,7 +16,7 @@ function tab(id: string): Tab {
 }
 
 /** Now: Ben leads term 9. */
-const NOW: Fleet = {
+const NOW: ClusterView = {
   tabs: NAMES.map((id) => (id === 'ben' ? { ...tab(id), role: 'leader' } : tab(id))),
   inTouch: 5,
   leader: 'ben',
@@ -24,7 +24,7 @@ const NOW: Fleet = {
   mood: 'agree',
 }
 
-const then = (picture: Picture): Fleet => fleetThen(picture, NOW, ({ id }) => NOW.tabs.find((one) => one.id === id) ?? null)
+const then = (picture: ClusterFrame): ClusterView => fleetThen(picture, NOW, ({ id }) => NOW.tabs.find((one) => one.id === id) ?? null)
 const nodes = (of: (id: string) => Partial<DrawnNode>): readonly DrawnNode[] => NAMES.map((id) => drawn(id, of(id)))
 
 test('they tell of the moment that the picture shows, not of the present', () => {

@@ -1,15 +1,15 @@
 /** Edits on the timeline: a mark when a node stored one, filled from the moment at which the node knows that it is committed. */
 import { expect, test } from 'vitest'
 import { editMarks } from '../../client/visualizer/edit-marks.ts'
-import { Film } from '../../client/visualizer/playback/timeline.ts'
-import type { Portrait } from '../../shared/trace/types.ts'
+import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
+import type { NodeView } from '../../shared/trace/types.ts'
 import { drawn, entry, pictureOf } from './fixture.ts'
 
-function filmOf(...turns: readonly (readonly [at: number, node: string, now: Partial<Portrait>])[]): Film {
+function filmOf(...turns: readonly (readonly [at: number, node: string, now: Partial<NodeView>])[]): RecordingTimeline {
   const log = { first: 1, cells: [entry(1), entry(1, 'Tent')] }
   const nodes = [drawn('ana', { log, commitIndex: 2 }), drawn('ben', { log, commitIndex: 1 })]
   const events = turns.map(([at, node, now]) => ({ is: 'turn', at, node, heard: [], said: [], now }) as const)
-  return new Film({ crew: [], from: pictureOf({ nodes }), events })
+  return new RecordingTimeline({ crew: [], from: pictureOf({ nodes }), events })
 }
 
 test('each node has a mark of its own for an edit, and none for what it had before or nobody typed', () => {

@@ -1,5 +1,5 @@
 /** Pictures made by hand. */
-import type { Cell, DrawnNode, Picture } from '../../shared/trace/types.ts'
+import type { Cell, DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
 
 export function drawn(id: string, more: Partial<DrawnNode> = {}): DrawnNode {
   return {
@@ -19,7 +19,7 @@ export function drawn(id: string, more: Partial<DrawnNode> = {}): DrawnNode {
   }
 }
 
-export function pictureOf(more: Partial<Picture>): Picture {
+export function pictureOf(more: Partial<ClusterFrame>): ClusterFrame {
   return { at: 0, nodes: [], flights: [], edits: [], faults: [], ...more }
 }
 

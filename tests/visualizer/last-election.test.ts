@@ -7,7 +7,7 @@ import { en } from '../../client/visualizer/i18n/en.ts'
 import { es } from '../../client/visualizer/i18n/es.ts'
 import { fr } from '../../client/visualizer/i18n/fr.ts'
 import { ja } from '../../client/visualizer/i18n/ja.ts'
-import { Teller, type Sentence } from '../../client/visualizer/playback/narrator.ts'
+import { Narrator, type Sentence } from '../../client/visualizer/playback/narrator.ts'
 import { recordPractice } from '../../client/visualizer/practice/simulation.ts'
 
 const said = (at: number, kind: Sentence['kind'], text: string): Sentence => ({ at, kind, text, nodes: [] })
@@ -34,7 +34,7 @@ test('it begins with the loss of the leader, however long nobody led', () => {
 test('it is found in every language', async () => {
   const { crew, from, events } = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', deeds: [] }, 400)
   const found = [en, ar, de, es, fr, ja].map(({ says }) => {
-    const teller = new Teller(crew, from, says)
+    const teller = new Narrator(crew, from, says)
     for (const event of events) teller.hear(event)
     return lastElection(teller.sentences)
   })

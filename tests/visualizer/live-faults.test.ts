@@ -2,19 +2,19 @@ import { expect, test } from 'vitest'
 import { deedsToFree, faultsIn } from '../../client/visualizer/live/faults.ts'
 import { blankPicture } from '../../client/visualizer/playback/timeline.ts'
 import { pictureAfter } from '../../client/visualizer/playback/apply-event.ts'
-import type { PracticeDeed, Picture } from '../../shared/trace/types.ts'
+import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
 
 const NODES = ['a', 'b', 'c']
 
-function after(...deeds: readonly PracticeDeed[]): Picture {
-  const there = NODES.reduce<Picture>(
+function after(...deeds: readonly UserAction[]): ClusterFrame {
+  const there = NODES.reduce<ClusterFrame>(
     (picture, node) => pictureAfter(picture, { is: 'turn', at: 0, node, heard: [], said: [], now: {} }),
     blankPicture(0),
   )
   return deeds.reduce((picture, deed) => pictureAfter(picture, { is: 'deed', at: 1, deed }), there)
 }
 
-const faults = (...deeds: readonly PracticeDeed[]) =>
+const faults = (...deeds: readonly UserAction[]) =>
   Object.fromEntries(faultsIn(after(...deeds), (node) => (node === 'c' ? null : `tab-${node}`)))
 const NONE = { cut: [], paused: false, slow: 0, lose: 0 }
 
@@ -45,7 +45,7 @@ test('a node is freed of what holds it back: of a pause and of being slow alone,
     { do: 'pause', node: 'a' },
   ] as const
   const cut = { do: 'cut', some: ['a'], others: ['b'] } as const
-  const freed = (...deeds: readonly PracticeDeed[]) => faults(...deeds, ...deedsToFree(['a'], after(...deeds)))
+  const freed = (...deeds: readonly UserAction[]) => faults(...deeds, ...deedsToFree(['a'], after(...deeds)))
   expect(freed(slowA, slowB, pause)).toEqual({ 'tab-b': { ...NONE, slow: 100 } })
   expect(freed(pause, cut)).toEqual({})
   expect(freed({ do: 'lose', share: 0.5 })).toEqual({})

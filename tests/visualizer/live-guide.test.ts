@@ -1,10 +1,10 @@
 /** From practice to an election in one's own tabs: each page says what is next, and notices when it was done. */
 import { expect, test } from 'vitest'
 import { OwnTabs } from '../../client/state/practice-guide.ts'
-import type { Fleet, Tab } from '../../client/view.ts'
+import type { ClusterView, Tab } from '../../client/view.ts'
 
 /** This page is in tab `me`. */
-function fleetOf(ids: string, leader: string | null, me = 'a'): Fleet {
+function fleetOf(ids: string, leader: string | null, me = 'a'): ClusterView {
   const tabs = ids.split('').map((id) => ({ id, me: id === me, reach: 'up' }) as unknown as Tab)
   return { tabs, inTouch: ids.length, leader, sending: 0, mood: 'agree' }
 }

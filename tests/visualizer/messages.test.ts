@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { explained, kindOf } from '../../client/visualizer/messages.ts'
 import { messageWords, votesLegend } from '../../client/visualizer/messages-text.ts'
-import { Film } from '../../client/visualizer/playback/timeline.ts'
+import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { recordPractice } from '../../client/visualizer/practice/simulation.ts'
 
 test('every message that is drawn without a vote under way has its words, also an edit on its way to the leader', async () => {
@@ -10,7 +10,7 @@ test('every message that is drawn without a vote under way has its words, also a
     { at: 400, deed: { do: 'add', node: 'ben', text: 'Rope' } },
     { at: 600, deed: { do: 'leave', node: 'ana' } },
   ] as const
-  const film = new Film(await recordPractice({ seed: 1, nodes: 5, rules: 'ours', deeds }, 900))
+  const film = new RecordingTimeline(await recordPractice({ seed: 1, nodes: 5, rules: 'ours', deeds }, 900))
   const seen = new Set<string>()
   for (const { at } of film.events) {
     const picture = film.pictureAt(at)

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { Playhead } from '../../client/visualizer/playhead.svelte.ts'
 import type { Source, FilmStop } from '../../client/visualizer/source.ts'
-import { Film } from '../../client/visualizer/playback/timeline.ts'
+import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { pictureOf } from './fixture.ts'
 
 const stop = (at: number, sentence: number, chapter = 0): FilmStop => ({ at, sentence, chapter, halts: false })
@@ -19,7 +19,7 @@ afterAll(() => vi.unstubAllGlobals())
 let playhead: Playhead
 let source: { -readonly [part in keyof Source]: Source[part] }
 beforeEach(() => {
-  const film = new Film({ crew: [], from: pictureOf({}), events: [] })
+  const film = new RecordingTimeline({ crew: [], from: pictureOf({}), events: [] })
   const told = [0, 10, 130].map((at) => ({ at, text: `At ${at}`, nodes: [], kind: 'log' as const }))
   source = { film, until: 200, stops: STOPS, told, want: () => {} }
   playhead = new Playhead(source)

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { stripOf } from '../../client/visualizer/rows.ts'
 import { shapeOf } from '../../client/visualizer/shape.ts'
 import { briefStanding, sideWords, standing, votesLegend } from '../../client/visualizer/messages-text.ts'
-import { Film } from '../../client/visualizer/playback/timeline.ts'
+import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { tellAll } from '../support/told.ts'
-import type { Cell, DrawnNode, Event, Portrait } from '../../shared/trace/types.ts'
+import type { Cell, DrawnNode, Event, NodeView } from '../../shared/trace/types.ts'
 import { recordPractice } from '../../client/visualizer/practice/simulation.ts'
 import { drawn, entry, pictureOf } from './fixture.ts'
 
@@ -23,7 +23,7 @@ test('two leaders always show two terms, and the pennant of the older one is hol
       { at: 300, deed: { do: 'cut', some, others: others.slice(1) } },
       { at: 900, deed: { do: 'mend' } },
     ] as const
-    const film = new Film(await recordPractice({ seed, nodes: 5, rules: 'paper', deeds }, 1_200))
+    const film = new RecordingTimeline(await recordPractice({ seed, nodes: 5, rules: 'paper', deeds }, 1_200))
     for (const { at } of film.events) {
       const picture = film.pictureAt(at)
       const leaders = picture.nodes.filter(({ role, state }) => role === 'leader' && state === 'up').toSorted((a, b) => b.term - a.term)
@@ -41,14 +41,14 @@ test('two leaders always show two terms, and the pennant of the older one is hol
 /** Figure 8 of the Raft paper: an entry of an older term, stored by a majority, may still be lost. */
 test('an entry that a majority has stored is not shown as committed before its leader knows it', () => {
   const rope: Cell = { ...entry(2, 'Rope'), edit: 'session.1' }
-  const turn = (at: number, node: string, now: Partial<Portrait>): Event => ({ is: 'turn', at, node, heard: [], said: [], now })
+  const turn = (at: number, node: string, now: Partial<NodeView>): Event => ({ is: 'turn', at, node, heard: [], said: [], now })
   const nodes = ['ana', 'ben', 'chi', 'dov', 'eve'].map((id) =>
     drawn(id, { term: 4, leader: 'ana', role: id === 'ana' ? 'leader' : 'follower', log: { first: 1, cells: [entry(1)] }, commitIndex: 1 }),
   )
   const stored = ['ana', 'ben', 'chi'].map((node, nth) => turn(nth + 1, node, { log: { first: 2, cells: [rope] } }))
   const asked: Event = { is: 'asked', at: 0, node: 'ana', edit: rope.edit!, text: 'Rope' }
   const known = turn(20, 'ana', { log: { first: 3, cells: [entry(4)] }, commitIndex: 3 })
-  const film = new Film({ crew: [], from: pictureOf({ nodes }), events: [asked, ...stored, known] })
+  const film = new RecordingTimeline({ crew: [], from: pictureOf({ nodes }), events: [asked, ...stored, known] })
 
   const isOpen = (at: number): boolean[] =>
     film

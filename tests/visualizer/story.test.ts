@@ -1,24 +1,24 @@
 /** The texts of a recording, and when they appear. */
 import { describe, expect, test } from 'vitest'
 import { Story } from '../../client/visualizer/story.ts'
-import { Film } from '../../client/visualizer/playback/timeline.ts'
+import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { SCENARIOS } from '../../client/visualizer/practice/scenarios.ts'
 import { findSeed } from '../../client/visualizer/practice/find-seed.ts'
-import { PracticeWorld, withDeeds } from '../../client/visualizer/practice/simulation.ts'
+import { PracticeSimulation, withDeeds } from '../../client/visualizer/practice/simulation.ts'
 
 const [ELECTION] = SCENARIOS
 
 /** A film that grows in steps, as the Worker's does, with the texts after each step. */
 async function grown(steps: readonly number[]): Promise<readonly ReturnType<Story['until']>[]> {
   const { practice } = (await findSeed(ELECTION!, 'paper'))!
-  const world = await PracticeWorld.begin(withDeeds(practice, 300, [{ do: 'add', node: 'ben', text: 'Rope' }]))
-  const { crew, from } = world.film.recording
-  const film = new Film({ crew, from, events: [] })
+  const simulation = await PracticeSimulation.begin(withDeeds(practice, 300, [{ do: 'add', node: 'ben', text: 'Rope' }]))
+  const { crew, from } = simulation.film.recording
+  const film = new RecordingTimeline({ crew, from, events: [] })
   const story = new Story(film, ELECTION!)
   const read: ReturnType<Story['until']>[] = []
   for (const until of steps) {
-    await world.runTo(until)
-    film.add(world.film.events.slice(film.events.length))
+    await simulation.runTo(until)
+    film.add(simulation.film.events.slice(film.events.length))
     story.read()
     read.push(story.until(until))
   }

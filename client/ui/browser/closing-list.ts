@@ -8,6 +8,6 @@ export function beforeListCloses(handler: () => void): () => void {
 }
 
 /** Call while the list is still open. Teardown is too late, and Svelte shows it outdated state, so text would be submitted twice. */
-function submitTypedText(): void {
+export function submitTypedText(): void {
   for (const handler of handlers) handler()
 }

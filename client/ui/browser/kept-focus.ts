@@ -23,8 +23,8 @@ export function keepFocus(): () => void {
     pressed = null
     removals.disconnect()
   }
-  const life = new AbortController()
-  const { signal } = life
+  const client = new AbortController()
+  const { signal } = client
   window.addEventListener('pointerdown', forget, { capture: true, signal })
   window.addEventListener(
     'focusin',
@@ -40,7 +40,7 @@ export function keepFocus(): () => void {
   )
   return () => {
     forget()
-    life.abort()
+    client.abort()
   }
 }
 

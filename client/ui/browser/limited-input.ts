@@ -7,10 +7,10 @@ type Field = HTMLInputElement | HTMLTextAreaElement
 /** Attach this to a field. Removes whole characters that exceed `max` UTF-16 units, and lets the browser show the reason. */
 export function limited(max: number): (field: Field) => () => void {
   return (field) => {
-    const life = new AbortController()
+    const client = new AbortController()
     const on = (type: string, listener: (event: Event) => void): void =>
       // In the capture phase, before other listeners read the field.
-      field.addEventListener(type, listener, { capture: true, signal: life.signal })
+      field.addEventListener(type, listener, { capture: true, signal: client.signal })
     const settle = (): void => field.setCustomValidity('')
     on('input', (event) => {
       settle()
@@ -21,7 +21,7 @@ export function limited(max: number): (field: Field) => () => void {
     })
     // The message does not prevent the user from submitting the text that fits.
     for (const type of ['keydown', 'blur']) on(type, settle)
-    return () => life.abort()
+    return () => client.abort()
   }
 }
 

@@ -7,8 +7,8 @@ export function fitKeyboard(): (() => void) | undefined {
     // Zooming also changes the visible height, but covers nothing.
     document.documentElement.style.setProperty('--keyboard', keyboard.scale > 1.01 ? '0px' : `${covered}px`)
   }
-  const life = new AbortController()
-  keyboard.addEventListener('resize', fit, { signal: life.signal })
-  keyboard.addEventListener('scroll', fit, { signal: life.signal })
-  return () => life.abort()
+  const client = new AbortController()
+  keyboard.addEventListener('resize', fit, { signal: client.signal })
+  keyboard.addEventListener('scroll', fit, { signal: client.signal })
+  return () => client.abort()
 }

@@ -4,7 +4,7 @@
   import Boat from './Boat.svelte'
   import Flag from './Flag.svelte'
   import { byNumber, hueOf } from '../../flags.ts'
-  import type { Offer, Fleet, Tab, Wish } from '../../view.ts'
+  import type { Offer, ClusterView, Tab, Action } from '../../view.ts'
   import Icon from '../components/Icon.svelte'
   import type { Details, LaterParts } from '../components/lazy-parts.ts'
   import Later from '../components/Lazy.svelte'
@@ -15,17 +15,17 @@
   import { obstacleWords } from '../messages/ice-problems.ts'
 
   interface Props {
-    fleet: Fleet
+    fleet: ClusterView
     parts: LaterParts
     whole: boolean
     /** Set if there is no leader and the list can go on without the missing devices. */
     offer: Offer | null
-    onwish: (wish: Wish) => void
+    onaction: (action: Action) => void
     ongoon: () => void
     /** Opened by a key, so the focus goes to the panel. */
     byKey: boolean
   }
-  let { fleet, parts, whole, offer, onwish, ongoon, byKey }: Props = $props()
+  let { fleet, parts, whole, offer, onaction, ongoon, byKey }: Props = $props()
 
   /** When the panel closes, the focus returns to where it was. */
   function open(panel: HTMLElement): () => void {
@@ -39,7 +39,7 @@
   }
 
   /** What the picture shows: slightly earlier than `fleet`, or a moment that somebody went back to. Null without a picture. */
-  let drawn = $state.raw<(() => Fleet) | null>(null)
+  let drawn = $state.raw<(() => ClusterView) | null>(null)
   let shown = $derived(drawn?.() ?? fleet)
   let term = $derived(shown.tabs.find((tab) => tab.me)?.term ?? null)
   let tabs = $derived(shown.tabs.toSorted((a, b) => rank(a) - rank(b) || byNumber(a, b)))
@@ -104,16 +104,16 @@
         type="button"
         class="button square"
         aria-label={WORDS.wholeWindow}
-        onclick={() => onwish({ do: 'panel', open: true, whole: true })}
+        onclick={() => onaction({ do: 'panel', open: true, whole: true })}
       >
         <Icon name="expand" />
       </button>
-      <button type="button" class="button square" aria-label={WORDS.closeCluster} onclick={() => onwish({ do: 'panel', open: false })}
+      <button type="button" class="button square" aria-label={WORDS.closeCluster} onclick={() => onaction({ do: 'panel', open: false })}
         ><Icon name="close" /></button
       >
     </header>
     <p><Said words={fleetAtHelm(shown)} /></p>{/if}
-  <Later load={parts.cluster} props={{ fleet, ondrawn: (then: () => Fleet) => (drawn = then), table, whole, onwish }}>
+  <Later load={parts.cluster} props={{ fleet, ondrawn: (then: () => ClusterView) => (drawn = then), table, whole, onaction }}>
     <div class="room"></div>
     {@render table(null)}
   </Later>

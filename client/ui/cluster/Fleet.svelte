@@ -10,11 +10,11 @@
   import { calmMotion } from '../browser/clipboard-and-files.ts'
   import Said from '../components/UserText.svelte'
   import { byNumber, hueOf } from '../../flags.ts'
-  import type { Fleet, Tab } from '../../view.ts'
+  import type { ClusterView, Tab } from '../../view.ts'
   import { CLUSTER, fleetAtHelm, fleetWords } from '../messages/cluster.ts'
 
   interface Props {
-    fleet: Fleet
+    fleet: ClusterView
     /** Replaces the usual words while joining, or if nobody is connected. */
     words?: readonly [string, string] | null
     open: boolean
@@ -50,7 +50,7 @@
 
   const isSame = (a: SmallBoat, b: SmallBoat): boolean => a.id === b.id && a.is === b.is && a.hue === b.hue
 
-  function lineUp({ tabs, leader }: Fleet): readonly Tab[] {
+  function lineUp({ tabs, leader }: ClusterView): readonly Tab[] {
     const own = tabs.filter((tab) => tab.me)
     const others = tabs.filter((tab) => !tab.me).sort((a, b) => Number(a.reach === 'lost') - Number(b.reach === 'lost') || byNumber(a, b))
     const line = [...own, ...others]

@@ -4,11 +4,11 @@
   import Icon from '../components/Icon.svelte'
   import { linksHere } from '../list/phone-links.ts'
   import OnServer from '../list/KeeperOffer.svelte'
-  import type { Alone, View, Wish } from '../../view.ts'
+  import type { Alone, View, Action } from '../../view.ts'
   import { sentences, WORDS } from '../messages/general.ts'
   import { obstacleWords } from '../messages/ice-problems.ts'
 
-  let { view, onremind, onwish }: { view: View; onremind: () => void; onwish: (wish: Wish) => void } = $props()
+  let { view, onremind, onaction }: { view: View; onremind: () => void; onaction: (action: Action) => void } = $props()
 
   /** Null while the page is still looking. */
   let why = $derived(view.list.at === 'waiting' ? view.list.why : null)
@@ -58,7 +58,7 @@
       <a class="button text" href="./">{WORDS.goToMyLists}</a>
     </div>
     {#if why === 'nobody' && onServer !== null}<div class="server">
-        <OnServer copy={onServer} isWaiting onkeep={(on) => onwish({ do: 'keep-on-server', on })} />
+        <OnServer copy={onServer} isWaiting onkeep={(on) => onaction({ do: 'keep-on-server', on })} />
       </div>{/if}
   {/if}
 </div>

@@ -2,7 +2,7 @@
 import type { Component, Snippet } from 'svelte'
 import type { Controls } from '../list/controls.svelte.ts'
 import type {
-  Fleet,
+  ClusterView,
   FrontScreen,
   ListSummary,
   Item,
@@ -14,7 +14,7 @@ import type {
   ServerCopy,
   Tab,
   View,
-  Wish,
+  Action,
 } from '../../view.ts'
 
 /** What the table of the cluster panel has beside the state of each tab. */
@@ -26,13 +26,13 @@ export interface Details {
 }
 
 export interface ClusterProps extends Record<string, unknown> {
-  readonly fleet: Fleet
+  readonly fleet: ClusterView
   /** Called once. From then on, the panel's texts and its table show the fleet of the same moment as the picture. */
-  readonly ondrawn: (then: () => Fleet) => void
+  readonly ondrawn: (then: () => ClusterView) => void
   readonly table: Snippet<[Details]>
   /** The panel fills the whole window. */
   readonly whole: boolean
-  readonly onwish: (wish: Wish) => void
+  readonly onaction: (action: Action) => void
 }
 
 export interface SheetsProps extends Record<string, unknown> {
@@ -41,7 +41,7 @@ export interface SheetsProps extends Record<string, unknown> {
   readonly name: string
   readonly link: string
   readonly parts: LaterParts
-  readonly onwish: (wish: Wish) => void
+  readonly onaction: (action: Action) => void
 }
 
 export interface ShareProps extends Record<string, unknown> {
@@ -96,14 +96,14 @@ export interface NewListsProps extends Record<string, unknown> {
 export interface ListProps extends Record<string, unknown> {
   readonly screen: ListScreen
   /** `link`: of the list on whose page the user acted. */
-  readonly onwish: (wish: Wish, link: string) => void
+  readonly onaction: (action: Action, link: string) => void
   readonly parts: LaterParts
 }
 
 export interface PracticeProps extends Record<string, unknown> {
   /** The name in the address. */
   readonly scenario: string
-  readonly onwish: (wish: Wish) => void
+  readonly onaction: (action: Action) => void
 }
 
 export interface LaterParts {

@@ -55,7 +55,7 @@ function takeEntries({ id, done, holder }: Item, controls: Controls): readonly M
   if (!controls.canTake || (done && holder?.me !== true)) return []
   const label = holder === undefined ? TAKING.take : holder.me ? TAKING.giveBack : TAKING.takeOver
   const from = holder?.take ?? null
-  return [{ is: 'act', label, keys: 'T', act: () => controls.wish({ do: holder?.me === true ? 'give-back' : 'take', id, from }) }]
+  return [{ is: 'act', label, keys: 'T', act: () => controls.action({ do: holder?.me === true ? 'give-back' : 'take', id, from }) }]
 }
 
 function openEntry({ text, href }: WebLink, isOneOfMany: boolean): MenuEntry {
@@ -66,8 +66,8 @@ function openEntry({ text, href }: WebLink, isOneOfMany: boolean): MenuEntry {
 /** The entries for the second line of an item. */
 function otherEntries(id: ItemId, text: string, controls: Controls): readonly MenuEntry[] {
   return [
-    { is: 'act', label: ITEM.useMineOf(theirs(short(text))), act: () => controls.wish({ do: 'use-other', id }) },
-    { is: 'act', label: WORDS.fine, act: () => controls.wish({ do: 'keep-this', id }) },
+    { is: 'act', label: ITEM.useMineOf(theirs(short(text))), act: () => controls.action({ do: 'use-other', id }) },
+    { is: 'act', label: WORDS.fine, act: () => controls.action({ do: 'keep-this', id }) },
     { is: 'line' },
   ]
 }
@@ -78,7 +78,7 @@ function conflictEntries(conflict: ShownConflict, controls: Controls): readonly 
   const entry = (label: string, act: 'use-that' | 'fine'): MenuEntry => ({
     is: 'act',
     label,
-    act: () => controls.wish({ do: act, conflict: conflict.id }),
+    act: () => controls.action({ do: act, conflict: conflict.id }),
   })
   if (use === null) return [entry(`${WORDS.fine}: ${words}`, 'fine'), { is: 'line' }]
   return [entry(`${use}: ${words}`, 'use-that'), entry(WORDS.fine, 'fine'), { is: 'line' }]
@@ -97,8 +97,8 @@ export function listMenu(view: View, controls: Controls, acts: ListActs): readon
   return [
     // Elsewhere it has a button of its own.
     ...(narrow.matches ? [{ is: 'act', label: WORDS.search, keys: '/', act: acts.search } as const] : []),
-    { is: 'act', label: WORDS.undo, keys: 'Ctrl Z', off: view.can.undo === null, act: () => controls.wish({ do: 'undo', of: null }) },
-    ...(view.can.redo === null ? [] : [{ is: 'act', label: WORDS.redo, act: () => controls.wish({ do: 'redo' }) } as const]),
+    { is: 'act', label: WORDS.undo, keys: 'Ctrl Z', off: view.can.undo === null, act: () => controls.action({ do: 'undo', of: null }) },
+    ...(view.can.redo === null ? [] : [{ is: 'act', label: WORDS.redo, act: () => controls.action({ do: 'redo' }) } as const]),
     { is: 'line' },
     controls.folded > 0
       ? { is: 'act', label: ALL_DONE.showSo(controls.folded), act: () => controls.unfold() }
@@ -136,8 +136,8 @@ export function settingsMenu(me: Person, controls: Controls): readonly MenuEntry
 
 function allDoneEntries(done: number, controls: Controls): readonly MenuEntry[] {
   return [
-    { is: 'act', label: ALL_DONE.untickSo(done), act: () => controls.wish({ do: 'untick-done' }) },
-    { is: 'act', label: ALL_DONE.deleteSo(done), act: () => controls.wish({ do: 'delete-done' }) },
+    { is: 'act', label: ALL_DONE.untickSo(done), act: () => controls.action({ do: 'untick-done' }) },
+    { is: 'act', label: ALL_DONE.deleteSo(done), act: () => controls.action({ do: 'delete-done' }) },
   ]
 }
 

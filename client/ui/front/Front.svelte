@@ -14,14 +14,14 @@
   import { forgetKey, keyOf } from '../../storage/web-storage.ts'
   import { cleanLine } from '../../text/clean.ts'
   import { limited } from '../browser/limited-input.ts'
-  import type { FrontScreen, ListSummary, Wish } from '../../view.ts'
+  import type { FrontScreen, ListSummary, Action } from '../../view.ts'
   import { ownName } from '../../i18n/default-names.ts'
   import { forgetTitle, forgetWords, PROBLEMS } from '../messages/front.ts'
   import { WORDS, youAre } from '../messages/general.ts'
   import { EVERYTHING, IN_AND_OUT } from '../messages/import-export.ts'
   import { theirs } from '../messages/user-text.ts'
 
-  let { screen, parts, onwish }: { screen: FrontScreen; parts: LaterParts; onwish: (wish: Wish) => void } = $props()
+  let { screen, parts, onaction }: { screen: FrontScreen; parts: LaterParts; onaction: (action: Action) => void } = $props()
 
   const NAME_MAX = 200
   let name = $state('')
@@ -42,13 +42,13 @@
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault()
-    if (cleanLine(name) !== '') onwish({ do: 'create', name: cleanLine(name) })
+    if (cleanLine(name) !== '') onaction({ do: 'create', name: cleanLine(name) })
   }
 
   /** What was dropped on the page, or pasted outside its fields: files with lists, the lines of a list, or a link. */
   function take(what: readonly File[] | string): void {
     const isList = typeof what === 'string' && what.trim().includes('\n') && !/https?:|#\S{16}/.test(what)
-    if (typeof what === 'string' && !isList) onwish({ do: 'open', link: what })
+    if (typeof what === 'string' && !isList) onaction({ do: 'open', link: what })
     else sheet = { is: 'bring-in', what }
   }
 
@@ -64,7 +64,7 @@
     }
     return [
       // A name is agreed as any edit is, which takes the list's own page.
-      { is: 'act', label: `${WORDS.rename}…`, act: () => onwish({ do: 'open', link: of.link, toRename: true }) },
+      { is: 'act', label: `${WORDS.rename}…`, act: () => onaction({ do: 'open', link: of.link, toRename: true }) },
       { is: 'act', label: WORDS.share, act: () => (sheet = { is: 'share', list: of }) },
       { is: 'act', label: `${WORDS.saveACopy}…`, act: () => (sheet = { is: 'save', list: of }) },
       { is: 'act', label: `${WORDS.forget}…`, tone: 'trouble', act: () => (sheet = { is: 'forget', list: of }) },
@@ -160,7 +160,7 @@
       const { id, link } = list
       onclose()
       forgetKey(keyOf(link))
-      onwish({ do: 'forget', list: id })
+      onaction({ do: 'forget', list: id })
     }}
     {onclose}
   />
@@ -170,7 +170,7 @@
     label={WORDS.pasteTheLink}
     act={WORDS.open}
     problem={screen.problem === 'not-a-link' || screen.problem === 'half-a-link' ? PROBLEMS[screen.problem] : null}
-    onkeep={(link) => onwish({ do: 'open', link })}
+    onkeep={(link) => onaction({ do: 'open', link })}
     {onclose}
   />
 {:else if sheet?.is === 'save-all'}
@@ -182,7 +182,7 @@
       what: sheet.what,
       onadd: (lists) => {
         onclose()
-        onwish({ do: 'create-all', lists })
+        onaction({ do: 'create-all', lists })
       },
       onclose,
     }}
@@ -198,7 +198,7 @@
     max={40}
     onkeep={(called) => {
       onclose()
-      onwish({ do: 'call-me', name: ownName(called, screen.me.flag) })
+      onaction({ do: 'call-me', name: ownName(called, screen.me.flag) })
     }}
     {onclose}
   />

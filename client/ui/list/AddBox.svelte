@@ -103,7 +103,7 @@
       const act = undoing(event)
       if (act === null) return
       event.preventDefault()
-      controls.wish(act === 'redo' ? { do: 'redo' } : { do: 'undo', of: null })
+      controls.action(act === 'redo' ? { do: 'redo' } : { do: 'undo', of: null })
     }
   }
 </script>

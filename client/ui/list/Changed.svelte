@@ -2,11 +2,11 @@
   /** Marks an item that somebody else changed in the meantime: a coloured edge, and in the margin who did what. */
   import type { Controls } from './controls.svelte.ts'
   import { SEEN_MS } from './missed-changes.svelte.ts'
-  import type { News, ItemId } from '../../view.ts'
+  import type { ActivityEntry, ItemId } from '../../view.ts'
   import Said from '../components/UserText.svelte'
   import { didThis } from '../messages/missed-changes.ts'
 
-  let { item, news, controls, quiet }: { item: ItemId; news: News; controls: Controls; quiet: boolean } = $props()
+  let { item, news, controls, quiet }: { item: ItemId; news: ActivityEntry; controls: Controls; quiet: boolean } = $props()
 
   function look(edge: HTMLElement): () => void {
     let timer: ReturnType<typeof setTimeout> | undefined

@@ -13,7 +13,7 @@
   <Decide
     {words}
     {use}
-    onuse={() => controls.wish({ do: 'use-that', conflict: conflict.id })}
-    onkeep={() => controls.wish({ do: 'fine', conflict: conflict.id })}
+    onuse={() => controls.action({ do: 'use-that', conflict: conflict.id })}
+    onkeep={() => controls.action({ do: 'fine', conflict: conflict.id })}
   />
 {/each}

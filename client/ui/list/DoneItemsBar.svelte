@@ -10,8 +10,8 @@
     controls.folded > 0
       ? { label: ALL_DONE.show, name: ALL_DONE.showSo(controls.folded), act: () => controls.unfold() }
       : { label: ALL_DONE.hide, name: ALL_DONE.hideSo(done), act: () => controls.fold() },
-    { label: ALL_DONE.untick, name: ALL_DONE.untickSo(done), act: () => controls.wish({ do: 'untick-done' }) },
-    { label: ALL_DONE.delete, name: ALL_DONE.deleteSo(done), act: () => controls.wish({ do: 'delete-done' }) },
+    { label: ALL_DONE.untick, name: ALL_DONE.untickSo(done), act: () => controls.action({ do: 'untick-done' }) },
+    { label: ALL_DONE.delete, name: ALL_DONE.deleteSo(done), act: () => controls.action({ do: 'delete-done' }) },
   ])
 </script>
 

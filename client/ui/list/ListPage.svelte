@@ -1,5 +1,7 @@
 <script lang="ts" module>
-  export { submitTypedText } from '../browser/closing-list.ts'
+  import { submitTypedText } from '../browser/closing-list.ts'
+
+  export { submitTypedText }
 </script>
 
 <script lang="ts">
@@ -40,19 +42,19 @@
   import Title from './Title.svelte'
   import Toast from '../components/Toast.svelte'
   import { obeyToast, toastLabel } from './toast-actions.ts'
-  import type { Item, Screen, Wish } from '../../view.ts'
+  import type { Item, Screen, Action } from '../../view.ts'
   import Waiting from '../cluster/Waiting.svelte'
   import { whoIsInSight } from '../messages/cluster.ts'
   import { copying, othersCopy, WORDS } from '../messages/general.ts'
   import { outOfStep, ownCopy } from '../messages/recovery.ts'
   import { toastWords } from '../messages/items.ts'
 
-  let { screen: newest, onwish: send, parts }: ListProps = $props()
+  let { screen: newest, onaction: send, parts }: ListProps = $props()
 
   // Timers, blur handlers and teardown can run after the address has changed. They still see this list, and their actions name it.
   let ownScreen = untrack(() => newest)
   const { link } = ownScreen
-  const onwish = (wish: Wish): void => send(wish, link)
+  const onaction = (action: Action): void => send(action, link)
   let screen = $derived.by(() => {
     const shown = newest as Screen | null
     if (shown?.at === 'list' && shown.link === link) ownScreen = shown
@@ -62,7 +64,7 @@
   // Anything typed must be sent before the list says farewell.
   $effect(() => beforeLeaving(() => controls.leave()))
   $effect(() => beforeListCloses(() => controls.submitBeforeClose()))
-  const controls = new Controls(link, (wish) => edit(wish, notice, onwish))
+  const controls = new Controls(link, (action) => edit(action, notice, onaction))
   onDestroy(() => controls.end())
   const seek = new Seek(controls)
   const endSearch = () => void seek.close()
@@ -109,7 +111,7 @@
     // The page's own toast replaces an older one, except for one about lost edits.
     if (controls.toast === null) return
     const older = untrack(() => toast)
-    if (older !== null && older.is !== 'unsure') untrack(() => onwish({ do: 'dismiss-toast', toast: older.id }))
+    if (older !== null && older.is !== 'unsure') untrack(() => onaction({ do: 'dismiss-toast', toast: older.id }))
   })
   $effect(() => {
     const words = copy
@@ -151,19 +153,19 @@
   /** What Escape closes, unless a field, menu or sheet has the key. */
   function closing(): (() => void) | null {
     if (controls.search !== null) return endSearch
-    return screen.panel && rowOf(document.activeElement) === null ? () => onwish({ do: 'panel', open: false }) : null
+    return screen.panel && rowOf(document.activeElement) === null ? () => onaction({ do: 'panel', open: false }) : null
   }
 
   let isPanelByKey = $state(false)
   const ACTS: { readonly [act in PageAct]: () => void } = {
     add: () => document.querySelector<HTMLElement>('[data-add]')?.focus(),
     search: () => seek.open(),
-    undo: () => controls.wish({ do: 'undo', of: null }),
-    redo: () => controls.wish({ do: 'redo' }),
+    undo: () => controls.action({ do: 'undo', of: null }),
+    redo: () => controls.action({ do: 'redo' }),
     share: () => (controls.sheet = 'share'),
     cluster: () => {
       isPanelByKey = !screen.panel
-      onwish({ do: 'panel', open: !screen.panel })
+      onaction({ do: 'panel', open: !screen.panel })
     },
     keys: () => (controls.sheet = 'keys'),
   }
@@ -201,7 +203,7 @@
         open={screen.panel}
         onclick={() => {
           isPanelByKey = false
-          onwish({ do: 'panel', open: !screen.panel })
+          onaction({ do: 'panel', open: !screen.panel })
         }}
       />
     {/if}
@@ -226,11 +228,11 @@
       {#if notice !== null}
         {@const shown = notice}
         {#key notice.is}
-          <NoticeSlip {notice} aboveDock={list.at === 'here' && view.can.edit} onact={(act) => answer(shown, act, controls, onwish)} />
+          <NoticeSlip {notice} aboveDock={list.at === 'here' && view.can.edit} onact={(act) => answer(shown, act, controls, onaction)} />
         {/key}
       {/if}
       {#if list.at === 'looking' || list.at === 'waiting'}
-        <Waiting {view} onremind={remind} {onwish} />
+        <Waiting {view} onremind={remind} {onaction} />
       {:else}
         <Title
           {name}
@@ -242,7 +244,7 @@
           {locked}
           {controls}
           bind:editing={renaming}
-          onrename={(to) => onwish({ do: 'rename', name: to })}
+          onrename={(to) => onaction({ do: 'rename', name: to })}
         />
         <Rows {controls} {locked} arriving={list.at === 'copying'} onmenu={(item, opener) => (menu = { of: item, opener })} />
         {#if !locked && gone.length > 0}<div class="conflict"><Conflicts conflicts={gone} {controls} /></div>{/if}
@@ -263,7 +265,7 @@
         {parts}
         whole={screen.whole === true}
         offer={view.goingOn?.offer ?? null}
-        {onwish}
+        {onaction}
         byKey={isPanelByKey}
         ongoon={() => (controls.sheet = 'go-on')}
       />
@@ -280,8 +282,8 @@
       <Toast
         words={toastWords(toast)}
         label={toastLabel(toast)}
-        onact={() => obeyToast(toast, controls, onwish)}
-        onend={() => onwish({ do: 'dismiss-toast', toast: id })}
+        onact={() => obeyToast(toast, controls, onaction)}
+        onend={() => onaction({ do: 'dismiss-toast', toast: id })}
       />
     {/key}
   {/if}
@@ -300,7 +302,7 @@
     {/key}
   {/if}
   {#if controls.sheet !== null}
-    <Later load={parts.sheets} props={{ controls, view, name, link: screen.link, parts, onwish }} />
+    <Later load={parts.sheets} props={{ controls, view, name, link: screen.link, parts, onaction }} />
   {/if}
 
   {#if list.at === 'here' && view.can.edit}<DropZone ontake={(what) => controls.bringIn(what)} />{/if}

@@ -15,7 +15,7 @@
   import { WORDS } from '../messages/general.ts'
   import { GO_ON, goOnQuestion } from '../messages/recovery.ts'
 
-  let { controls, view, name, link, parts, onwish }: SheetsProps = $props()
+  let { controls, view, name, link, parts, onaction }: SheetsProps = $props()
 
   let items = $derived('items' in view.list ? view.list.items : [])
 
@@ -45,7 +45,7 @@
       void copyAll(view, controls)
     }}
     onServer={view.onServer}
-    onkeep={(on) => onwish({ do: 'keep-on-server', on })}
+    onkeep={(on) => onaction({ do: 'keep-on-server', on })}
     {onclose}
   />
 {:else if controls.sheet === 'keys'}
@@ -59,7 +59,7 @@
     onyes={() => {
       controls.sheet = null
       controls.drafts.forget()
-      onwish({ do: 'forget', list: null })
+      onaction({ do: 'forget', list: null })
     }}
     {onclose}
   />
@@ -100,7 +100,7 @@
     isSafe
     onyes={() => {
       controls.sheet = null
-      onwish({ do: 'go-on' })
+      onaction({ do: 'go-on' })
     }}
     {onclose}
   />
@@ -113,7 +113,7 @@
     max={40}
     onkeep={(called) => {
       controls.sheet = null
-      onwish({ do: 'call-me', name: ownName(called, view.me.flag) })
+      onaction({ do: 'call-me', name: ownName(called, view.me.flag) })
     }}
     {onclose}
   />

@@ -35,14 +35,14 @@
   }
 
   $effect(() => {
-    const life = new AbortController()
-    const { signal } = life
+    const client = new AbortController()
+    const { signal } = client
     // The focus may also move while the page is being drawn. Nothing may change the page then, so wait for the next frame.
     const soon = () => requestAnimationFrame(() => signal.aborted || giveWay())
     for (const type of ['focusin', 'focusout', 'input', 'scroll']) document.addEventListener(type, soon, { signal, passive: true })
     window.addEventListener('resize', soon, { signal })
     soon()
-    return () => life.abort()
+    return () => client.abort()
   })
 </script>
 

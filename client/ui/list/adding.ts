@@ -1,7 +1,7 @@
 /** Items that were submitted but are not in the view yet. The focus and an open line follow them once they have a place. */
 import type { SteadyOrder } from '../rows/steady-order.svelte.ts'
 import { arrivedAfter } from '../rows/order.ts'
-import type { Item, ItemId, NewItem, Wish } from '../../view.ts'
+import type { Item, ItemId, NewItem, Action } from '../../view.ts'
 
 /** An item that has not appeared in the view after this time is not waited for any longer. */
 const WAIT_MAX_MS = 1_000
@@ -9,11 +9,11 @@ const WAIT_MAX_MS = 1_000
 export class Adding {
   #under: { readonly after: ItemId | null; readonly before: ReadonlySet<ItemId>; readonly at: number } | null = null
   readonly #calm: SteadyOrder
-  readonly #wish: (wish: Wish) => void
+  readonly #action: (action: Action) => void
 
-  constructor(calm: SteadyOrder, wish: (wish: Wish) => void) {
+  constructor(calm: SteadyOrder, action: (action: Action) => void) {
     this.#calm = calm
-    this.#wish = wish
+    this.#action = action
   }
 
   get isUnderWay(): boolean {
@@ -33,7 +33,7 @@ export class Adding {
     const follows = this.#isWaiting && this.#under?.after === after
     if (this.#isWaiting) this.#calm.expectOwn()
     else this.#await(after)
-    this.#wish({ do: 'add', after, items, ...(follows && { follows }), ...(stood !== null && { stood }) })
+    this.#action({ do: 'add', after, items, ...(follows && { follows }), ...(stood !== null && { stood }) })
   }
 
   get #isWaiting(): boolean {

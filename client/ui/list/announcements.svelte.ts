@@ -4,7 +4,7 @@
  */
 import { isAlone } from './offline-status.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
-import type { Holder, Item, News, PersonId, View } from '../../view.ts'
+import type { Holder, Item, ActivityEntry, PersonId, View } from '../../view.ts'
 import { fleetWords } from '../messages/cluster.ts'
 import { count, nameOf, short, WORDS } from '../messages/general.ts'
 import { wasFirst } from '../messages/taking.ts'
@@ -17,8 +17,8 @@ const CLUSTER = textsOf('cluster')
 const DEEDS = textsOf('deeds')
 
 /** "Ben added Rope. Chi finished 2 items." Changes that `me` made in another tab are included. */
-export function sayNews(news: readonly News[], me: PersonId): string {
-  const groups = new Map<string, News[]>()
+export function sayNews(news: readonly ActivityEntry[], me: PersonId): string {
+  const groups = new Map<string, ActivityEntry[]>()
   for (const one of news) {
     const key = JSON.stringify([one.by?.id ?? null, one.did])
     groups.set(key, [...(groups.get(key) ?? []), one])
@@ -36,7 +36,7 @@ export class Speech {
   polite = $state('')
   assertive = $state('')
   #heard: number | null = null
-  #gathered: News[] = []
+  #gathered: ActivityEntry[] = []
   #timer: ReturnType<typeof setTimeout> | null = null
   #tooFew = false
   #late = new Map<string, Item>()

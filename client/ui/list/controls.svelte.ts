@@ -13,7 +13,7 @@ import { isFound, searchKey } from './search-key.ts'
 import { Speech } from './announcements.svelte.ts'
 import { Typists } from '../rows/typists.svelte.ts'
 import { keyOf } from '../../storage/web-storage.ts'
-import type { Item, ItemId, NewItem, View, Wish } from '../../view.ts'
+import type { Item, ItemId, NewItem, View, Action } from '../../view.ts'
 import { short, WORDS } from '../messages/general.ts'
 import { ALL_DONE, ITEM } from '../messages/items.ts'
 import { hasIt, TAKING } from '../messages/taking.ts'
@@ -61,19 +61,19 @@ export class Controls extends RowTyping {
   /** Those that are hidden, except while a search finds them. */
   readonly folded = $derived(this.calm.shown.filter((item) => this.done.hides(item)).length)
 
-  constructor(link: string, wish: (wish: Wish) => void) {
+  constructor(link: string, action: (action: Action) => void) {
     super(link, (given) => {
       if (this.#hides(given)) this.search = null
-      wish(given)
+      action(given)
     })
     this.apart = new Apart(keyOf(link))
     this.done = new DoneItems(keyOf(link), () => this.#rearrange())
   }
 
   /** Whether the search would hide what this wish adds. */
-  #hides(wish: Wish): boolean {
+  #hides(action: Action): boolean {
     const sought = soughtIn(this.search)
-    return sought.length > 0 && (wish.do === 'add' || wish.do === 'paste') && !wish.items.every((item) => isFound(item, sought))
+    return sought.length > 0 && (action.do === 'add' || action.do === 'paste') && !action.items.every((item) => isFound(item, sought))
   }
 
   override get visible(): readonly Item[] {
@@ -96,9 +96,9 @@ export class Controls extends RowTyping {
     this.#putBack(view.returned)
   }
 
-  wish(wish: Wish): void {
-    if (wish.do === 'undo' || wish.do === 'redo' || wish.do === 'again' || wish.do === 'send-again') this.calm.expectOwn()
-    this.give(wish)
+  action(action: Action): void {
+    if (action.do === 'undo' || action.do === 'redo' || action.do === 'again' || action.do === 'send-again') this.calm.expectOwn()
+    this.give(action)
   }
 
   /** Undo took back lists that were pasted into these texts. They return to the open line, or else to the field for new items. */
@@ -197,7 +197,7 @@ export class Controls extends RowTyping {
 
   again(id: ItemId): void {
     const ghost = this.ghost.item
-    if (ghost?.id !== id) return this.wish({ do: 'again', id })
+    if (ghost?.id !== id) return this.action({ do: 'again', id })
     const after = predecessor(this.calm.shown, id)
     this.ghost.drop()
     this.add(after, [{ text: ghost.text, done: false }])

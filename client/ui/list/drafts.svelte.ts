@@ -32,7 +32,7 @@ export class Drafts {
   #typed: Typed
   #box = $state('')
   #channel: BroadcastChannel | null = null
-  readonly #life = new AbortController()
+  readonly #client = new AbortController()
 
   /** `oncopy` is called if the text belongs to another tab that is still open. It then stays there. */
   constructor(list: string, oncopy: () => void) {
@@ -53,7 +53,7 @@ export class Drafts {
       if (takeBack(list, typedFrom(read('sessionStorage', TYPED + list))) === null) drop()
       else this.#store()
     }
-    window.addEventListener('pageshow', comeBack, { signal: this.#life.signal })
+    window.addEventListener('pageshow', comeBack, { signal: this.#client.signal })
   }
 
   get box(): string {
@@ -93,7 +93,7 @@ export class Drafts {
 
   end(): void {
     this.#channel?.close()
-    this.#life.abort()
+    this.#client.abort()
   }
 
   get #isEmpty(): boolean {

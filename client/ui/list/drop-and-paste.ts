@@ -4,8 +4,8 @@ const FIELDS = 'input:not([type=checkbox]), textarea, [contenteditable]'
 
 /** For a window or document. `take` is given the files, or the text. Call the result to stop. */
 export function fromOutside(take: (what: readonly File[] | string) => void, dragging: (isOver: boolean) => void): () => void {
-  const life = new AbortController()
-  const { signal } = life
+  const client = new AbortController()
+  const { signal } = client
   const isElsewhere = ({ target }: Event): boolean =>
     document.querySelector('dialog[open]') === null && !(target instanceof Element && target.closest(FIELDS) !== null)
   /** Something of this page is dragged. */
@@ -47,7 +47,7 @@ export function fromOutside(take: (what: readonly File[] | string) => void, drag
     },
     { signal },
   )
-  return () => life.abort()
+  return () => client.abort()
 }
 
 function takeFrom(data: DataTransfer | null, take: (what: readonly File[] | string) => void): void {

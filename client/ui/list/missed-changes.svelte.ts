@@ -2,7 +2,7 @@
  * What others did while nobody looked at this tab, or while it was disconnected, for more than a minute. Each such item is marked until
  * it has been visible for a while. One line sums the changes up.
  */
-import type { News, ItemId, Millis, PersonId, View } from '../../view.ts'
+import type { ActivityEntry, ItemId, Millis, PersonId, View } from '../../view.ts'
 import { read, write } from '../../storage/web-storage.ts'
 
 const AWAY_MS = 60_000
@@ -14,9 +14,9 @@ export const SEEN_MS = 10_000
 
 export class Meanwhile {
   /** The last change of each item. */
-  changed = $state.raw<ReadonlyMap<ItemId, News>>(new Map())
+  changed = $state.raw<ReadonlyMap<ItemId, ActivityEntry>>(new Map())
   /** All changes since `since`, oldest first. */
-  news = $state.raw<readonly News[]>([])
+  news = $state.raw<readonly ActivityEntry[]>([])
   since: Millis = 0
   readonly #key: string
   /** The number of the newest change that was processed. Null before the first. */
@@ -69,7 +69,7 @@ export class Meanwhile {
     if (there.length < this.changed.size) this.#keep(new Map(there))
   }
 
-  #keep(changed: ReadonlyMap<ItemId, News>): void {
+  #keep(changed: ReadonlyMap<ItemId, ActivityEntry>): void {
     this.changed = changed
     if (changed.size === 0) this.news = []
   }
@@ -82,7 +82,7 @@ export class Meanwhile {
     this.#backAt = null
   }
 
-  #take(all: readonly News[], left: Millis): void {
+  #take(all: readonly ActivityEntry[], left: Millis): void {
     const news = all.filter(({ by }) => by?.id !== this.#me)
     if (news.length === 0) return
     if (this.news.length === 0) this.since = left

@@ -1,15 +1,15 @@
 /** What the buttons of the notices do. */
 import type { Controls } from './controls.svelte.ts'
 import type { NoticeAct, ShownNotice } from './notices.ts'
-import type { Wish } from '../../view.ts'
+import type { Action } from '../../view.ts'
 
 /** `onwish` is for wishes that are no edits of the list. */
-export function answer(notice: ShownNotice, act: NoticeAct, controls: Controls, onwish: (wish: Wish) => void): void {
+export function answer(notice: ShownNotice, act: NoticeAct, controls: Controls, onaction: (action: Action) => void): void {
   if (notice.is === 'go-on' || notice.is === 'newcomer') controls.sheet = 'go-on'
   else if (notice.is === 'back') {
-    onwish({ do: 'seen-back' })
+    onaction({ do: 'seen-back' })
     if (act === 'look') lookAtConflict(controls)
-  } else if (act === 'who' || act === 'look') onwish({ do: 'panel', open: true })
+  } else if (act === 'who' || act === 'look') onaction({ do: 'panel', open: true })
   else if (act === 'another-tab') open(location.href.replace(/\/\w+$/, ''), '_blank', 'noopener')
   else if (act === 'save') controls.sheet = 'save'
   else if (act === 'by-https') {
@@ -17,16 +17,16 @@ export function answer(notice: ShownNotice, act: NoticeAct, controls: Controls, 
     // Perhaps only this tab still has the list, so it stays open.
     if (notice.is === 'too-few') open(notice.byHttps, '_blank', 'noopener')
   } else if (act === 'use-my-name') {
-    onwish({ do: 'dismiss-notice', notice: notice.is })
+    onaction({ do: 'dismiss-notice', notice: notice.is })
     controls.sheet = 'name'
-  } else if (act === 'got-it' || act === 'fine' || act === 'later') onwish({ do: 'dismiss-notice', notice: notice.is })
-  else if (act === 'reload' || act === 'fresh-copy' || act === 'end-lab') onwish({ do: act })
+  } else if (act === 'got-it' || act === 'fine' || act === 'later') onaction({ do: 'dismiss-notice', notice: notice.is })
+  else if (act === 'reload' || act === 'fresh-copy' || act === 'end-lab') onaction({ do: act })
 }
 
 /** Sends an edit of the list. Whoever goes on with the list has read the question for a name, or does not want to answer. */
-export function edit(wish: Wish, notice: ShownNotice | null, onwish: (wish: Wish) => void): void {
-  if (notice?.is === 'opened' && wish.do !== 'caret') onwish({ do: 'dismiss-notice', notice: 'opened' })
-  onwish(wish)
+export function edit(action: Action, notice: ShownNotice | null, onaction: (action: Action) => void): void {
+  if (notice?.is === 'opened' && action.do !== 'caret') onaction({ do: 'dismiss-notice', notice: 'opened' })
+  onaction(action)
 }
 
 /** Goes to the first item of which this browser had another version. */

@@ -8,7 +8,7 @@ import { linesOf, predecessor } from '../rows/order.ts'
 import { RowStates } from '../rows/row-states.svelte.ts'
 import { SteadyOrder, focusOn, rowOf } from '../rows/steady-order.svelte.ts'
 import { clean } from '../../text/clean.ts'
-import type { Item, ItemId, NewItem, Wish } from '../../view.ts'
+import type { Item, ItemId, NewItem, Action } from '../../view.ts'
 import { TEXT_MAX } from '../messages/items.ts'
 
 export abstract class RowTyping {
@@ -18,7 +18,7 @@ export abstract class RowTyping {
   current = $state.raw<ItemId | null>(null)
   protected readonly ghost = new Ghost(this.calm)
   protected readonly adding: Adding
-  protected readonly give: (wish: Wish) => void
+  protected readonly give: (action: Action) => void
   /** The items in the order of the list, which may differ from the order on the screen. */
   protected items: readonly Item[] = []
   #editing = $state.raw<Editing | null>(null)
@@ -29,7 +29,7 @@ export abstract class RowTyping {
   /** The item that got the focus when a new line was closed. The focus moves on to the added item, unless the user has moved it. */
   #leftAt: ItemId | null = null
 
-  constructor(link: string, give: (wish: Wish) => void) {
+  constructor(link: string, give: (action: Action) => void) {
     this.give = give
     this.drafts = new Drafts(keyOf(link), () => this.#edit(null))
     this.adding = new Adding(this.calm, give)

@@ -1,6 +1,6 @@
 /** What the button of a toast says and does. */
 import type { Controls } from './controls.svelte.ts'
-import type { Toast, Wish } from '../../view.ts'
+import type { Toast, Action } from '../../view.ts'
 import { WORDS } from '../messages/general.ts'
 import { ITEM } from '../messages/items.ts'
 
@@ -12,8 +12,8 @@ export function toastLabel({ is }: Toast): string | null {
 }
 
 /** `onwish` is for wishes that are no edits of the list. */
-export function obeyToast(toast: Toast, controls: Controls, onwish: (wish: Wish) => void): void {
-  if (toast.is === 'renamed') controls.wish({ do: 'rename', name: toast.mine })
-  else controls.wish(toast.is === 'unsure' ? { do: 'send-again', toast: toast.id } : { do: 'undo', of: toast.id })
-  onwish({ do: 'dismiss-toast', toast: toast.id })
+export function obeyToast(toast: Toast, controls: Controls, onaction: (action: Action) => void): void {
+  if (toast.is === 'renamed') controls.action({ do: 'rename', name: toast.mine })
+  else controls.action(toast.is === 'unsure' ? { do: 'send-again', toast: toast.id } : { do: 'undo', of: toast.id })
+  onaction({ do: 'dismiss-toast', toast: toast.id })
 }

@@ -1,5 +1,5 @@
 /** The page's texts about the cluster and its tabs. */
-import type { BoatLook, Fleet, Millis, Person, Tab, View } from '../../view.ts'
+import type { BoatLook, ClusterView, Millis, Person, Tab, View } from '../../view.ts'
 import { isAlone } from '../list/offline-status.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { named, sentences, when } from './general.ts'
@@ -9,7 +9,7 @@ import { theirs } from './user-text.ts'
 export const CLUSTER = textsOf('cluster')
 
 /** The text of the cluster button: the bold part, then the rest. */
-export function fleetWords(fleet: Fleet, says: { readonly sending: boolean; readonly choosing: boolean }): readonly [string, string] {
+export function fleetWords(fleet: ClusterView, says: { readonly sending: boolean; readonly choosing: boolean }): readonly [string, string] {
   const all = fleet.tabs.length
   if (isAlone(fleet)) return CLUSTER.onlyYou
   if (fleet.mood === 'too-few' && fleet.tabs.some(({ voter }) => voter)) return votingWords(fleet)
@@ -31,18 +31,18 @@ export function whoIsInSight({ list, fleet, goingOn }: View): readonly [string, 
 }
 
 /** Only voting tabs count, as in the notice beside it. */
-function votingWords({ tabs }: Fleet): readonly [string, string] {
+function votingWords({ tabs }: ClusterView): readonly [string, string] {
   const voting = tabs.filter(({ voter }) => voter)
   const there = voting.filter(({ reach }) => reach === 'up').length
   return voting.length < tabs.length ? CLUSTER.votersInTouch(there, voting.length) : CLUSTER.inTouch(there, voting.length)
 }
 
 /** Role, term and leader in words, for the description of the cluster button and the first line of the panel. */
-export function fleetAtHelm(fleet: Fleet): string {
+export function fleetAtHelm(fleet: ClusterView): string {
   return sentences(helmOf(fleet), fleet.rests === true && fleet.leader !== null ? CLUSTER.rests : '')
 }
 
-function helmOf(fleet: Fleet): string {
+function helmOf(fleet: ClusterView): string {
   const me = fleet.tabs.find((tab) => tab.me)
   if (me === undefined || me.term === 0) return CLUSTER.notInYet
   const isCutOff = fleet.mood === 'too-few'
@@ -65,7 +65,7 @@ export function roleOf(tab: Tab): 'leader' | 'candidate' | 'follower' | 'learner
 }
 
 /** The state of a tab, for its row. */
-export function standingOf(tab: Tab, { leader, tabs }: Fleet, now: Millis): string {
+export function standingOf(tab: Tab, { leader, tabs }: ClusterView, now: Millis): string {
   if (tab.reach === 'lost') return tab.lastHere === null ? CLUSTER.outOfTouch : CLUSTER.lastHere(when(tab.lastHere, now))
   return withWay(CLUSTER.roles[tab.role === 'leader' && tab.id !== leader ? 'stranded' : roleOf(tab)], tab, tabs)
 }

@@ -1,10 +1,10 @@
 /** The page's texts about why no direct connection comes up. */
 import { textsOf } from '../../i18n/language.svelte.ts'
-import type { Obstacle } from '../../view.ts'
+import type { IceProblem } from '../../view.ts'
 
 const OBSTACLES = textsOf('obstacles')
 
-export function obstacleWords(obstacle: Obstacle): string {
+export function obstacleWords(obstacle: IceProblem): string {
   switch (obstacle.is) {
     case 'off':
     case 'hidden':

@@ -1,6 +1,6 @@
 /** The page's texts about what others did since the user last looked. */
 import { textsOf } from '../../i18n/language.svelte.ts'
-import type { Did, News, Millis, Person } from '../../view.ts'
+import type { Did, ActivityEntry, Millis, Person } from '../../view.ts'
 import { named, nameOf, since, whoWas } from './general.ts'
 
 const DEEDS = textsOf('deeds')
@@ -8,7 +8,7 @@ const DEEDS = textsOf('deeds')
 const PARTS_MAX = 3
 
 /** "Ben added this" */
-export function didThis({ by, did }: News): string {
+export function didThis({ by, did }: ActivityEntry): string {
   return DEEDS.didThis(whoWas(by), did)
 }
 
@@ -19,10 +19,13 @@ export function madeBy(parts: readonly Did[], me: Person): string | null {
 }
 
 /** "Since yesterday: Ben added 3 and finished 2", or "Since Monday: 17 changes by Ben and Chi" */
-export function sumUp(news: readonly News[], from: Millis, now: Millis): string {
-  const people = new Map<string | null, { readonly by: Person | null; readonly did: Map<News['did'], Set<string | null | number>> }>()
+export function sumUp(news: readonly ActivityEntry[], from: Millis, now: Millis): string {
+  const people = new Map<
+    string | null,
+    { readonly by: Person | null; readonly did: Map<ActivityEntry['did'], Set<string | null | number>> }
+  >()
   for (const { by, did, item, number } of news) {
-    const person = people.get(by?.id ?? null) ?? { by, did: new Map<News['did'], Set<string | null | number>>() }
+    const person = people.get(by?.id ?? null) ?? { by, did: new Map<ActivityEntry['did'], Set<string | null | number>>() }
     people.set(by?.id ?? null, person)
     person.did.set(did, (person.did.get(did) ?? new Set()).add(item ?? number))
   }

@@ -4,10 +4,10 @@
    * there. If the user had to wait, the ring turns green and disappears. An agreed item shows nothing.
    */
   import { past } from '../components/delayed.svelte.ts'
-  import type { Millis, Standing } from '../../view.ts'
+  import type { Millis, ItemStatus } from '../../view.ts'
   import { pendingWords } from '../messages/items.ts'
 
-  let { standing, id }: { standing: Standing; id: string } = $props()
+  let { standing, id }: { standing: ItemStatus; id: string } = $props()
 
   const QUIET_MS = 150
   const LATE_MS = 2_000

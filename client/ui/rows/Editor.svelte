@@ -34,11 +34,11 @@
       isToLook = true
     })
     growth.observe(field)
-    const life = new AbortController()
-    window.visualViewport?.addEventListener('resize', () => requestAnimationFrame(look), { signal: life.signal })
+    const client = new AbortController()
+    window.visualViewport?.addEventListener('resize', () => requestAnimationFrame(look), { signal: client.signal })
     return () => {
       growth.disconnect()
-      life.abort()
+      client.abort()
     }
   }
 
@@ -55,18 +55,18 @@
 
   /** Lets the others see where the user types. */
   function tellCaret(field: HTMLTextAreaElement): () => void {
-    const life = new AbortController()
+    const client = new AbortController()
     const tell = (): void => {
       // A line break ends editing while its event is still on the way.
       const now = controls.editing
       const item = now?.what === 'item' ? controls.item(now.id) : undefined
       if (item === undefined || document.activeElement !== field) return
-      controls.wish({ do: 'caret', at: { item: item.id, at: samePlace(field.value, item.text, field.selectionStart) } })
+      controls.action({ do: 'caret', at: { item: item.id, at: samePlace(field.value, item.text, field.selectionStart) } })
     }
-    for (const type of ['selectionchange', 'input']) document.addEventListener(type, tell, { signal: life.signal })
+    for (const type of ['selectionchange', 'input']) document.addEventListener(type, tell, { signal: client.signal })
     return () => {
-      life.abort()
-      controls.wish({ do: 'caret', at: null })
+      client.abort()
+      controls.action({ do: 'caret', at: null })
     }
   }
 
@@ -86,11 +86,11 @@
 
   /** While a word is being composed, the row must stay in its place. Other rows move around it. */
   function watchWords(field: HTMLTextAreaElement): () => void {
-    const life = new AbortController()
-    field.addEventListener('compositionstart', () => (controls.calm.composing = true), { signal: life.signal })
-    field.addEventListener('compositionend', () => (controls.calm.composing = false), { signal: life.signal })
+    const client = new AbortController()
+    field.addEventListener('compositionstart', () => (controls.calm.composing = true), { signal: client.signal })
+    field.addEventListener('compositionend', () => (controls.calm.composing = false), { signal: client.signal })
     return () => {
-      life.abort()
+      client.abort()
       controls.calm.composing = false
     }
   }
@@ -147,7 +147,7 @@
         return leaveEmpty(id)
       case 'undo':
       case 'redo':
-        return controls.wish(act.do === 'undo' ? { do: 'undo', of: null } : { do: 'redo' })
+        return controls.action(act.do === 'undo' ? { do: 'undo', of: null } : { do: 'redo' })
       case 'move':
         return id === null ? undefined : controls.step(id, act.to)
       case 'go':

@@ -2,11 +2,11 @@
   /** The second line of a refused item: the reason, and what can be done. */
   import type { Controls } from '../list/controls.svelte.ts'
   import Said from '../components/UserText.svelte'
-  import type { Item, Standing } from '../../view.ts'
+  import type { Item, ItemStatus } from '../../view.ts'
   import { WORDS } from '../messages/general.ts'
   import { refusalWords } from '../messages/items.ts'
 
-  let { item, standing, controls }: { item: Item; standing: Extract<Standing, { is: 'refused' }>; controls: Controls } = $props()
+  let { item, standing, controls }: { item: Item; standing: Extract<ItemStatus, { is: 'refused' }>; controls: Controls } = $props()
 
   let way = $derived.by((): { readonly label: string; readonly act: () => void } | null => {
     if (standing.why === 'too-long') return { label: WORDS.edit, act: () => controls.edit(item.id) }

@@ -146,12 +146,12 @@
           <Decide
             words={otherWords(item.other)}
             use={ITEM.useMine}
-            onuse={() => controls.wish({ do: 'use-other', id: item.id })}
-            onkeep={() => controls.wish({ do: 'keep-this', id: item.id })}
+            onuse={() => controls.action({ do: 'use-other', id: item.id })}
+            onkeep={() => controls.action({ do: 'keep-this', id: item.id })}
           />
         {/if}
         {#if item.holder?.wasFirst === true}
-          <Decide words={wasFirst(item.holder, item.text)} onkeep={() => controls.wish({ do: 'seen-first', id: item.id })} />
+          <Decide words={wasFirst(item.holder, item.text)} onkeep={() => controls.action({ do: 'seen-first', id: item.id })} />
         {/if}
         {#if conflicts !== undefined}<Conflicts {conflicts} {controls} />{/if}
       {/if}

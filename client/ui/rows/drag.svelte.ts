@@ -42,8 +42,8 @@ export class Drag {
   /** Adds the listeners to the list element. Returns a function that removes them. */
   on(rows: HTMLElement): () => void {
     this.#rows = rows
-    const life = new AbortController()
-    const { signal } = life
+    const client = new AbortController()
+    const { signal } = client
     rows.addEventListener('pointerdown', (event) => this.#down(event), { signal })
     window.addEventListener('pointermove', (event) => this.#move(event), { signal })
     window.addEventListener('pointerup', (event) => this.#up(event), { signal })
@@ -59,7 +59,7 @@ export class Drag {
     rows.addEventListener('click', (event) => this.#click(event), { capture: true, signal })
     window.addEventListener('keydown', (event) => this.#escape(event), { capture: true, signal })
     return () => {
-      life.abort()
+      client.abort()
       this.cancel()
       this.#rows = null
     }

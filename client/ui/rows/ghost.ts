@@ -1,9 +1,9 @@
 /** An item that somebody deleted while it is being edited here. It stays visible with the typed text. */
 import type { SteadyOrder } from './steady-order.svelte.ts'
 import { predecessor } from './order.ts'
-import type { Item, ItemId, Person, Standing } from '../../view.ts'
+import type { Item, ItemId, Person, ItemStatus } from '../../view.ts'
 
-const deleted = (by: Person | null): Standing => ({ is: 'refused', why: 'deleted', by })
+const deleted = (by: Person | null): ItemStatus => ({ is: 'refused', why: 'deleted', by })
 
 export class Ghost {
   item: Item | null = null

@@ -46,8 +46,8 @@ export function listen(field: HTMLTextAreaElement, { text, typed, enter, lines }
     // The page does not know of the line break, so it may see no reason to update the field.
     if (field.value !== text()) field.value = text()
   }
-  const life = new AbortController()
-  field.addEventListener('input', look, { signal: life.signal })
-  field.addEventListener('compositionend', look, { signal: life.signal })
-  return () => life.abort()
+  const client = new AbortController()
+  field.addEventListener('input', look, { signal: client.signal })
+  field.addEventListener('compositionend', look, { signal: client.signal })
+  return () => client.abort()
 }

@@ -81,12 +81,12 @@ export class SteadyOrder {
   /** Calls back after the pointer is released and the click was handled, or immediately if it is not pressed. */
   afterPress(act: () => void): void {
     if (!this.#pointer.down) return act()
-    const life = new AbortController()
+    const client = new AbortController()
     const end = (): void => {
-      life.abort()
+      client.abort()
       setTimeout(act)
     }
-    for (const type of ['pointerup', 'pointercancel']) window.addEventListener(type, end, { capture: true, signal: life.signal })
+    for (const type of ['pointerup', 'pointercancel']) window.addEventListener(type, end, { capture: true, signal: client.signal })
   }
 
   /** The item that a press was meant for, if rows have just moved; else null. Whoever scrolled since has looked again. */

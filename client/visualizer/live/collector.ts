@@ -3,7 +3,7 @@ import type { Host } from '../../../shared/host/host.ts'
 import type { Clock, TabId } from '../../../shared/host/ports.ts'
 import type { PeerTab } from '../../../shared/host/routes.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
-import type { PracticeDeed, Sailor } from '../../../shared/trace/types.ts'
+import type { UserAction, Participant } from '../../../shared/trace/types.ts'
 import type { ClusterId } from '../../../shared/wire/envelope.ts'
 import { encodeWatch } from '../../../shared/wire/trace-frames.ts'
 import { RealFilm } from './merged-timeline.ts'
@@ -37,7 +37,7 @@ export class RealTabs {
   #looksRarely = false
 
   /** `changed` is called when the film has grown or was replaced. */
-  constructor(host: Host, clock: Clock, sailor: (node: NodeId) => Sailor, changed: (film: RealFilm) => void) {
+  constructor(host: Host, clock: Clock, sailor: (node: NodeId) => Participant, changed: (film: RealFilm) => void) {
     this.#host = host
     this.#clock = clock
     this.#changed = changed
@@ -56,7 +56,7 @@ export class RealTabs {
   }
 
   /** The deeds happen now and are shown at once. */
-  do(deeds: readonly PracticeDeed[]): void {
+  do(deeds: readonly UserAction[]): void {
     this.film.do(deeds, this.#clock.now())
     this.#changed(this.film)
   }

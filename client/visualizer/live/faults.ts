@@ -1,7 +1,7 @@
 /** Causes faults in the real tabs of a practice list. It repeats them for each tab, and sends empty ones at the end. */
 import type { TabId } from '../../../shared/host/ports.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
-import type { PracticeDeed, Picture } from '../../../shared/trace/types.ts'
+import type { UserAction, ClusterFrame } from '../../../shared/trace/types.ts'
 import { encodeFaults, type TabFaults } from '../../../shared/wire/trace-frames.ts'
 import type { OpenList } from '../../tab/open-list.ts'
 
@@ -22,10 +22,10 @@ export class RealFaults {
   }
 
   /** Takes the current faults from the picture. */
-  set(picture: Picture): void {
+  set(picture: ClusterFrame): void {
     this.#cancel()
-    const { life, clock } = this.#list
-    const { routes, hosted, options } = life.host
+    const { client, clock } = this.#list
+    const { routes, hosted, options } = client.host
     const tabOf = (node: NodeId): TabId | null => (hosted.some(({ id }) => id === node) ? options.tab : routes.tabOf(node))
     const faults = faultsIn(picture, tabOf)
     for (const tab of new Set([...this.#told, ...faults.keys()])) this.#tell(tab, faults.get(tab) ?? NONE)
@@ -40,12 +40,12 @@ export class RealFaults {
   }
 
   #nodesOf(tab: TabId): readonly NodeId[] {
-    return this.#list.life.host.routes.peer(tab)?.hello.hosted.map(({ node }) => node) ?? []
+    return this.#list.client.host.routes.peer(tab)?.hello.hosted.map(({ node }) => node) ?? []
   }
 
   #tell(tab: TabId, faults: TabFaults): void {
-    const { life, mesh, faults: own } = this.#list
-    const { cluster, options } = life.host
+    const { client, mesh, faults: own } = this.#list
+    const { cluster, options } = client.host
     const by = this.#by()
     if (tab === options.tab) own?.obey(faults, { tab, name: by })
     else if (cluster !== null) mesh.send(tab, encodeFaults({ cluster, by, ...faults }))
@@ -55,21 +55,21 @@ export class RealFaults {
 const NONE: TabFaults = { cut: [], paused: false, slow: 0, lose: 0 }
 
 /** The deeds that end all faults of these nodes. Partitions and losses also concern other nodes, so they end for all. */
-export function deedsToFree(nodes: readonly NodeId[], picture: Picture): readonly PracticeDeed[] {
+export function deedsToFree(nodes: readonly NodeId[], picture: ClusterFrame): readonly UserAction[] {
   const paused = picture.nodes.filter(({ id, state }) => state === 'paused' && nodes.includes(id))
-  const resumed = paused.map(({ id }): PracticeDeed => ({ do: 'resume', node: id }))
+  const resumed = paused.map(({ id }): UserAction => ({ do: 'resume', node: id }))
   const isShared = picture.faults.some((fault) => fault.do === 'lose' || (fault.do === 'cut' && nodes.some((id) => concerns(fault, id))))
   if (isShared) return [...resumed, { do: 'mend' }]
   const slow = nodes.filter((node) => picture.faults.some((fault) => fault.do === 'slow' && fault.node === node))
-  return [...resumed, ...slow.map((node): PracticeDeed => ({ do: 'slow', node, by: 0 }))]
+  return [...resumed, ...slow.map((node): UserAction => ({ do: 'slow', node, by: 0 }))]
 }
 
-function concerns({ some, others }: Extract<PracticeDeed, { do: 'cut' }>, node: NodeId): boolean {
+function concerns({ some, others }: Extract<UserAction, { do: 'cut' }>, node: NodeId): boolean {
   return some.includes(node) || others.includes(node)
 }
 
 /** The faults of each tab. Tabs without faults are left out. Both sides of a partition have it. */
-export function faultsIn({ nodes, faults }: Picture, tabOf: (node: NodeId) => TabId | null): ReadonlyMap<TabId, TabFaults> {
+export function faultsIn({ nodes, faults }: ClusterFrame, tabOf: (node: NodeId) => TabId | null): ReadonlyMap<TabId, TabFaults> {
   const all = new Map<TabId, TabFaults>()
   const add = (node: NodeId, more: (had: TabFaults) => Partial<TabFaults>): void => {
     const tab = tabOf(node)

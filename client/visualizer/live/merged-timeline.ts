@@ -6,9 +6,9 @@ import { shifted } from '../../../shared/host/trace-recorder.ts'
 import type { TabId } from '../../../shared/host/ports.ts'
 import type { PeerTab } from '../../../shared/host/routes.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
-import { Film, blankPicture } from '../playback/timeline.ts'
+import { RecordingTimeline, blankPicture } from '../playback/timeline.ts'
 import { pictureAfter } from '../playback/apply-event.ts'
-import type { PracticeDeed, Event, Picture, Sailor } from '../../../shared/trace/types.ts'
+import type { UserAction, Event, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 import type { SeenEvents } from '../../../shared/wire/trace-frames.ts'
 import { electionsOf, type Present, type TabEvents } from './past-elections.ts'
 import { inOrder } from './causal-order.ts'
@@ -56,11 +56,11 @@ interface Teller {
 }
 
 export class RealFilm {
-  readonly #sailor: (node: NodeId) => Sailor
+  readonly #sailor: (node: NodeId) => Participant
   readonly #tellers = new Map<TabId, Teller>()
   /** When each tab was first connected while the panel was open. */
   readonly #metAt = new Map<TabId, Millis>()
-  readonly #crew = new Map<NodeId, Sailor>()
+  readonly #crew = new Map<NodeId, Participant>()
   readonly #pasts: Pick<TabEvents, 'tab' | 'events'>[] = []
   /** What is assumed of tabs that are not connected, until it is final. */
   readonly #assumed = new Map<TabId, readonly Heard[]>()
@@ -69,18 +69,18 @@ export class RealFilm {
   #fresh: Heard[] = []
   /** How far each clock is ahead of ours in this film. */
   readonly #ahead = new Map<TabId, Millis>()
-  #film = new Film({ crew: [], from: blankPicture(0), events: [] })
+  #film = new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] })
   #isAnew = true
   /** The nodes of connected tabs. */
   #present: Present = { there: new Set(), awaited: new Set() }
   #until: Millis = 0
 
-  constructor(sailor: (node: NodeId) => Sailor) {
+  constructor(sailor: (node: NodeId) => Participant) {
     this.#sailor = sailor
   }
 
   /** A new object whenever something earlier becomes known. */
-  get film(): Film {
+  get film(): RecordingTimeline {
     return this.#film
   }
 
@@ -162,7 +162,7 @@ export class RealFilm {
   }
 
   /** What a person does to the tabs. Everything up to then counts as complete. */
-  do(deeds: readonly PracticeDeed[], at: Millis): void {
+  do(deeds: readonly UserAction[], at: Millis): void {
     this.#setClocks()
     this.#fresh.push(...deeds.map((deed): Heard => ({ tab: null, told: { is: 'deed', at, deed } })))
     this.#completeTo(at)
@@ -248,7 +248,7 @@ export class RealFilm {
     const crew = [...this.#crew.values()].toSorted(
       (one, other) => IN_ORDER.compare(one.name, other.name) || (one.node < other.node ? -1 : 1),
     )
-    this.#film = new Film({ crew, from: openingOf(events), events: [] })
+    this.#film = new RecordingTimeline({ crew, from: openingOf(events), events: [] })
     this.#grow(events)
   }
 
@@ -280,7 +280,7 @@ function isTurnOf(node: NodeId, event: Event): boolean {
   return event.is === 'turn' && event.node === node
 }
 
-function openingOf(events: readonly Event[]): Picture {
+function openingOf(events: readonly Event[]): ClusterFrame {
   const begins = events[0]?.at ?? 0
   const first = new Map<NodeId, Event>()
   for (const event of events) {

@@ -1,7 +1,7 @@
 /** A tab that is asked again reports its whole state. For a known node, that is an event only if something differs. */
-import type { Cell, DrawnNode, Event, Portrait } from '../../../shared/trace/types.ts'
+import type { Cell, DrawnNode, Event, NodeView } from '../../../shared/trace/types.ts'
 
-type Now = Partial<Portrait>
+type Now = Partial<NodeView>
 
 /** A whole log is preceded by an event that the old one is gone. Merges the two. */
 export function withWholeLogs(events: readonly Event[]): readonly Event[] {
@@ -19,7 +19,7 @@ export function withWholeLogs(events: readonly Event[]): readonly Event[] {
 export function newsIn(event: Event, known: DrawnNode | undefined): Event | null {
   if (event.is !== 'turn' || !isWhole(event.now) || known === undefined || known.state === 'gone') return event
   const { log, ...rest } = event.now
-  const isKnown = Object.entries(rest).every(([part, value]) => isSame(value, known[part as keyof Portrait]))
+  const isKnown = Object.entries(rest).every(([part, value]) => isSame(value, known[part as keyof NodeView]))
   return isKnown && hasLog(known, log) && event.heard.length + event.said.length === 0 ? null : event
 }
 
@@ -27,7 +27,7 @@ function isEmptied({ now, heard, said }: Extract<Event, { is: 'turn' }>): boolea
   return now.log?.first === 1 && now.log.cells.length === 0 && heard.length + said.length === 0
 }
 
-export function isWhole(now: Now): now is Portrait {
+export function isWhole(now: Now): now is NodeView {
   return now.voters !== undefined && now.role !== undefined && now.log !== undefined
 }
 
@@ -35,7 +35,7 @@ function isSame(one: unknown, other: unknown): boolean {
   return one === other || (Array.isArray(one) && Array.isArray(other) && one.join() === other.join())
 }
 
-function hasLog({ log: { first, cells } }: DrawnNode, log: Portrait['log']): boolean {
+function hasLog({ log: { first, cells } }: DrawnNode, log: NodeView['log']): boolean {
   const start = log.first - first
   const isSameCell = ({ term, edit }: Cell, nth: number): boolean => cells[start + nth]?.term === term && cells[start + nth]?.edit === edit
   return start >= 0 && start + log.cells.length === cells.length && log.cells.every(isSameCell)

@@ -1,7 +1,7 @@
 /** What the others know of nodes that could not report for themselves: a leader whose tab was closed, or a voter that is away. */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { UNKNOWN_LOG } from '../../../shared/trace/node-view.ts'
-import type { Event, TurnEvent, Note, Portrait } from '../../../shared/trace/types.ts'
+import type { Event, TurnEvent, MessageSummary, NodeView } from '../../../shared/trace/types.ts'
 import { isWhole } from './node-views.ts'
 
 /** Between the end of a node and what others do after it. */
@@ -51,7 +51,7 @@ export function nodesIn(events: readonly Event[]): ReadonlySet<NodeId> {
   return new Set(turns.flatMap(({ now, heard }) => [...(now.voters ?? []), ...heard.map(({ from }) => from)]))
 }
 
-const isFarewell = ({ type }: Pick<Note, 'type'>): boolean => type === 'Farewell'
+const isFarewell = ({ type }: Pick<MessageSummary, 'type'>): boolean => type === 'Farewell'
 
 /** True if the node led, others chose another leader, and nobody heard the node afterwards. */
 function hasFallen(node: NodeId, turns: readonly TurnEvent[]): boolean {
@@ -70,14 +70,14 @@ export function endOf(node: NodeId, since: Millis, events: readonly Event[]): Ev
 }
 
 /** What others received from the node, and when. */
-function heardOf(node: NodeId, events: readonly Event[]): readonly { readonly type: Note['type']; readonly at: Millis }[] {
+function heardOf(node: NodeId, events: readonly Event[]): readonly { readonly type: MessageSummary['type']; readonly at: Millis }[] {
   return events.flatMap((event) =>
     event.is === 'turn' ? event.heard.filter(({ from }) => from === node).map(({ type }) => ({ type, at: event.at })) : [],
   )
 }
 
 /** A leader has at least the log that its followers have. A node that is there follows the leader that the others follow. */
-function portraitBy(node: NodeId, turns: readonly TurnEvent[], isThere: boolean): Portrait {
+function portraitBy(node: NodeId, turns: readonly TurnEvent[], isThere: boolean): NodeView {
   const drawn = turns.map(({ now }) => now).filter(isWhole)
   const led = drawn.filter(({ leader }) => leader === node)
   const [longest] = (led.length > 0 ? led : drawn).toSorted((a, b) => lastOf(b) - lastOf(a))
@@ -89,4 +89,4 @@ function portraitBy(node: NodeId, turns: readonly TurnEvent[], isThere: boolean)
   return { ...known, role: 'follower', votedFor: null, leader, log: UNKNOWN_LOG, commitIndex: 0 }
 }
 
-const lastOf = ({ log }: Portrait): number => log.first + log.cells.length
+const lastOf = ({ log }: NodeView): number => log.first + log.cells.length

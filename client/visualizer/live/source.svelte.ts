@@ -2,22 +2,22 @@
 import type { Clock } from '../../../shared/host/ports.ts'
 import type { Host } from '../../../shared/host/host.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
-import type { Film } from '../playback/timeline.ts'
+import type { RecordingTimeline } from '../playback/timeline.ts'
 import type { Sentence } from '../playback/narrator.ts'
-import type { PracticeDeed, Sailor } from '../../../shared/trace/types.ts'
+import type { UserAction, Participant } from '../../../shared/trace/types.ts'
 import { RealTabs } from './collector.ts'
 import type { Source, FilmStop } from '../source.ts'
 import { Story } from '../story.ts'
 
 export class RealSource implements Source {
   readonly #tabs: RealTabs
-  #film = $state.raw<Film>()!
+  #film = $state.raw<RecordingTimeline>()!
   #story = $state.raw<Story>()!
   #until = $state<Millis>(0)
   #isBegun = false
 
   /** `changed`: the film has grown. `isAnew`: something earlier changed too, so it is another film. */
-  constructor(host: Host, clock: Clock, sailor: (node: NodeId) => Sailor, changed: (isAnew: boolean) => void) {
+  constructor(host: Host, clock: Clock, sailor: (node: NodeId) => Participant, changed: (isAnew: boolean) => void) {
     this.#tabs = new RealTabs(host, clock, sailor, ({ film, until }) => {
       const isAnew = this.#film !== film
       if (isAnew) {
@@ -31,7 +31,7 @@ export class RealSource implements Source {
     this.#isBegun = true
   }
 
-  get film(): Film {
+  get film(): RecordingTimeline {
     return this.#film
   }
 
@@ -54,7 +54,7 @@ export class RealSource implements Source {
   want(): void {}
 
   /** What a person does. It happens now. */
-  do(deeds: readonly PracticeDeed[]): void {
+  do(deeds: readonly UserAction[]): void {
     this.#tabs.do(deeds)
   }
 

@@ -1,12 +1,12 @@
 /** Applies events to a picture. Messages under way are handled in film.ts, because they end later. */
 import { doesVoteCount } from './queries.ts'
 import { CELLS_MAX, UNKNOWN_LOG } from '../../../shared/trace/node-view.ts'
-import type { Cell, PracticeDeed, DrawnNode, Edit, Event, TurnEvent, Picture, Portrait } from '../../../shared/trace/types.ts'
+import type { Cell, UserAction, DrawnNode, Edit, Event, TurnEvent, ClusterFrame, NodeView } from '../../../shared/trace/types.ts'
 
 /** How many of the newest edits a picture has. */
 const EDITS_MAX = 50
 
-export function pictureAfter(picture: Picture, event: Event): Picture {
+export function pictureAfter(picture: ClusterFrame, event: Event): ClusterFrame {
   const { at } = event
   switch (event.is) {
     case 'turn':
@@ -23,7 +23,7 @@ export function pictureAfter(picture: Picture, event: Event): Picture {
   }
 }
 
-const UNSEEN: Portrait = {
+const UNSEEN: NodeView = {
   role: 'follower',
   term: 0,
   votedFor: null,
@@ -35,7 +35,7 @@ const UNSEEN: Portrait = {
   voters: [],
 }
 
-function afterTurn(picture: Picture, { at, node: id, now }: TurnEvent): Picture {
+function afterTurn(picture: ClusterFrame, { at, node: id, now }: TurnEvent): ClusterFrame {
   const known = picture.nodes.find((node) => node.id === id)
   const before: DrawnNode = known ?? { ...UNSEEN, id, timerSince: at, state: 'up' }
   const { votes, voters } = { ...before, ...now }
@@ -55,7 +55,7 @@ function afterTurn(picture: Picture, { at, node: id, now }: TurnEvent): Picture 
 }
 
 /** Replaces the log from `first` on. */
-function joined(before: Portrait['log'], { first, cells }: Portrait['log']): Portrait['log'] {
+function joined(before: NodeView['log'], { first, cells }: NodeView['log']): NodeView['log'] {
   const kept = before.cells.slice(0, Math.max(0, first - before.first))
   if (kept.length === 0 || before.first + kept.length !== first) return { first, cells }
   const all: readonly Cell[] = [...kept, ...cells]
@@ -84,7 +84,7 @@ function partsOf(edit: string): { readonly session: string; readonly seq: number
   return { session: edit.slice(0, dot), seq: Number(edit.slice(dot + 1)) }
 }
 
-function afterDeed(picture: Picture, deed: PracticeDeed): Picture {
+function afterDeed(picture: ClusterFrame, deed: UserAction): ClusterFrame {
   const { faults } = picture
   switch (deed.do) {
     case 'cut':
@@ -113,6 +113,6 @@ function afterDeed(picture: Picture, deed: PracticeDeed): Picture {
 }
 
 /** With `only`, nodes in other states are left as they are. */
-function withState({ nodes }: Picture, id: string, state: DrawnNode['state'], only?: DrawnNode['state']): readonly DrawnNode[] {
+function withState({ nodes }: ClusterFrame, id: string, state: DrawnNode['state'], only?: DrawnNode['state']): readonly DrawnNode[] {
   return nodes.map((node) => (node.id === id && node.state === (only ?? node.state) ? { ...node, state } : node))
 }

@@ -4,9 +4,9 @@ import { ENGLISH, type Says } from './narration-en.ts'
 import { namesOf } from './node-names.ts'
 import type { NodeNames } from './node-names.ts'
 import { pictureAfter } from './apply-event.ts'
-import { Witness } from './notable-events.ts'
+import { NotableEvents } from './notable-events.ts'
 import type { Fact } from './notable-events.ts'
-import type { Event, Picture, Sailor } from '../../../shared/trace/types.ts'
+import type { Event, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
 export interface Sentence {
   /** The picture of this moment shows what the sentence says. */
@@ -21,21 +21,21 @@ export interface Sentence {
 const TOGETHER_MS: Millis = 40
 
 /** Describes a recording, which may still grow. */
-export class Teller {
-  readonly #crew: readonly Sailor[]
+export class Narrator {
+  readonly #crew: readonly Participant[]
   readonly #names: NodeNames
   readonly #says: Says
-  readonly #witness: Witness
+  readonly #witness: NotableEvents
   readonly #sentences: Sentence[] = []
-  #picture: Picture
+  #picture: ClusterFrame
   /** The facts in the last sentence. */
   #parts: readonly Fact[] = []
 
-  constructor(crew: readonly Sailor[], from: Picture, says: Says = ENGLISH) {
+  constructor(crew: readonly Participant[], from: ClusterFrame, says: Says = ENGLISH) {
     this.#crew = crew
     this.#says = says
     this.#names = namesOf(crew, says)
-    this.#witness = new Witness(this.#names, says)
+    this.#witness = new NotableEvents(this.#names, says)
     this.#picture = from
   }
 

@@ -1,12 +1,12 @@
 /** How sentences name nodes. */
 import type { NodeId } from '../../../shared/raft/types.ts'
 import { ENGLISH, type Says } from './narration-en.ts'
-import type { Sailor } from '../../../shared/trace/types.ts'
+import type { Participant } from '../../../shared/trace/types.ts'
 
 export type NodeNames = (node: NodeId) => string
 
 /** The person's name. Several tabs of one person are numbered, and so are nodes without a name. */
-export function namesOf(crew: readonly Sailor[], says: Says = ENGLISH): NodeNames {
+export function namesOf(crew: readonly Participant[], says: Says = ENGLISH): NodeNames {
   const named = new Map<NodeId, string>()
   for (const [k, { node, person, name }] of crew.entries()) {
     const own = crew.filter((other) => other.person === person && other.name === name)

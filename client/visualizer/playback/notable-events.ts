@@ -5,7 +5,7 @@ import type { Says, Why, WhyNot } from './narration-en.ts'
 import type { NodeNames } from './node-names.ts'
 import { isPreVote } from '../../../shared/trace/message-summary.ts'
 import { isPortrait } from '../../../shared/trace/node-view.ts'
-import type { DrawnNode, Event, TurnEvent, Note, Picture, PracticeDeed, Cell } from '../../../shared/trace/types.ts'
+import type { DrawnNode, Event, TurnEvent, MessageSummary, ClusterFrame, UserAction, Cell } from '../../../shared/trace/types.ts'
 
 export interface Fact {
   /** `elected`: a new leader. `leader`: one that ends, or the first picture. `heartbeat`: a round of heartbeats, which happens all the time. */
@@ -23,16 +23,16 @@ interface WitnessedTurn {
   readonly turn: TurnEvent
   readonly was: DrawnNode
   readonly is: DrawnNode
-  readonly picture: Picture
+  readonly picture: ClusterFrame
 }
 
 /** Messages that only a leader sends. */
-const LED: ReadonlySet<Note['type']> = new Set<Note['type']>(['AppendEntries', 'InstallSnapshot'])
+const LED: ReadonlySet<MessageSummary['type']> = new Set<MessageSummary['type']>(['AppendEntries', 'InstallSnapshot'])
 
 /** A node that campaigns so long before its timer expires has word that its leader is gone. */
 const EARLY: Millis = 5
 
-export class Witness {
+export class NotableEvents {
   readonly #names: NodeNames
   readonly #says: Says
   /** Why each candidate campaigns. */
@@ -59,7 +59,7 @@ export class Witness {
     this.#says = says
   }
 
-  see(before: Picture, event: Event, after: Picture): readonly Fact[] {
+  see(before: ClusterFrame, event: Event, after: ClusterFrame): readonly Fact[] {
     if (before.nodes.some(({ role, state }) => role === 'leader' && state === 'up')) this.#ledUntil = event.at
     switch (event.is) {
       case 'turn': {
@@ -130,7 +130,7 @@ export class Witness {
     return facts
   }
 
-  #campaign({ id }: DrawnNode, asked: Note): readonly Fact[] {
+  #campaign({ id }: DrawnNode, asked: MessageSummary): readonly Fact[] {
     const { turns } = this.#says
     const why = this.#why.get(id) ?? { is: 'no-leader' }
     if (!isPreVote(asked)) return [one('election', id, (who) => turns.asksForVotes(who, why, asked.term))]
@@ -166,7 +166,7 @@ export class Witness {
     return ms === 0 ? { is: 'never-heard' } : { is: 'silence', ms }
   }
 
-  #whyRefused({ to, key }: Note, is: DrawnNode): WhyNot {
+  #whyRefused({ to, key }: MessageSummary, is: DrawnNode): WhyNot {
     if (is.term > Number(key)) return { is: 'later-term', term: is.term }
     if (is.votedFor === is.id) return { is: 'own-vote', term: is.term }
     if (is.votedFor !== null && is.votedFor !== to) return { is: 'other-vote', term: is.term, name: this.#names(is.votedFor) }
@@ -225,7 +225,7 @@ export class Witness {
   }
 
   /** Only the text of the first of several edits is known. */
-  #passing(node: NodeId, { key, to, entries }: Note, { edits }: Picture): Fact {
+  #passing(node: NodeId, { key, to, entries }: MessageSummary, { edits }: ClusterFrame): Fact {
     const [text, leader] = [edits.find(({ id }) => id === key)?.text ?? '', this.#names(to)]
     const say: Fact['say'] = (who, _, all) => this.#says.log.passesOn(who, this.#says.edit(all[0]!, all.length), leader)
     const rest = Array<string>(Math.max(0, entries - 1)).fill('')
@@ -279,7 +279,7 @@ function isLeftBy(leader: NodeId, { heard }: TurnEvent): boolean {
   return heard.some(({ type, from }) => type === 'Farewell' && from === leader)
 }
 
-function sentAt({ key }: Note): string {
+function sentAt({ key }: MessageSummary): string {
   return key.slice(0, key.indexOf(' '))
 }
 
@@ -290,7 +290,7 @@ function one(kind: Fact['kind'], node: NodeId, say: Fact['say']): Fact {
 // Describes what a person did to a cluster.
 
 function wordsForDeed(
-  deed: Exclude<PracticeDeed, { do: 'add' }>,
+  deed: Exclude<UserAction, { do: 'add' }>,
   names: NodeNames,
   says: Says,
 ): { readonly nodes: readonly NodeId[]; readonly text: string } {

@@ -1,44 +1,44 @@
 /** Questions about a picture, such as who leads. The texts of scenarios use them. */
 import type { NodeId, Term } from '../../../shared/raft/types.ts'
-import type { DrawnNode, Edit, Picture } from '../../../shared/trace/types.ts'
+import type { DrawnNode, Edit, ClusterFrame } from '../../../shared/trace/types.ts'
 
 /** The running leader with the latest term. Null if there is none. */
-export function leaderIn(now: Picture): DrawnNode | null {
+export function leaderIn(now: ClusterFrame): DrawnNode | null {
   return newest(now, 'leader')
 }
 
 /** The running candidate with the latest term. */
-export function candidateIn(now: Picture): DrawnNode | null {
+export function candidateIn(now: ClusterFrame): DrawnNode | null {
   return newest(now, 'candidate')
 }
 
-function newest({ nodes }: Picture, role: DrawnNode['role']): DrawnNode | null {
+function newest({ nodes }: ClusterFrame, role: DrawnNode['role']): DrawnNode | null {
   const found = nodes.filter((node) => node.role === role && node.state === 'up')
   return found.toSorted((a, b) => b.term - a.term)[0] ?? null
 }
 
-export function nodeIn({ nodes }: Picture, id: NodeId | null): DrawnNode | null {
+export function nodeIn({ nodes }: ClusterFrame, id: NodeId | null): DrawnNode | null {
   return nodes.find((node) => node.id === id) ?? null
 }
 
-export function latestTerm({ nodes }: Picture): Term {
+export function latestTerm({ nodes }: ClusterFrame): Term {
   return Math.max(0, ...nodes.map(({ term }) => term))
 }
 
 /** True if all running nodes follow the leader. */
-export function doAllFollow(now: Picture): boolean {
+export function doAllFollow(now: ClusterFrame): boolean {
   const leader = leaderIn(now)
   return leader !== null && now.nodes.every((node) => node.state !== 'up' || node.leader === leader.id)
 }
 
 /** True if every running node knows that everything is committed. */
-export function isCalm(now: Picture): boolean {
+export function isCalm(now: ClusterFrame): boolean {
   const isSettled = ({ state, commitIndex, log }: DrawnNode): boolean => state !== 'up' || commitIndex === log.first + log.cells.length - 1
   return doAllFollow(now) && now.nodes.every(isSettled)
 }
 
 /** Who voted for whom in the latest term. */
-export function votesIn(now: Picture): ReadonlyMap<NodeId, readonly NodeId[]> {
+export function votesIn(now: ClusterFrame): ReadonlyMap<NodeId, readonly NodeId[]> {
   const votes = new Map<NodeId, readonly NodeId[]>()
   for (const { id, term, votedFor } of now.nodes) {
     if (votedFor !== null && term === latestTerm(now)) votes.set(votedFor, [...(votes.get(votedFor) ?? []), id])
@@ -52,7 +52,7 @@ export function doesVoteCount(voter: NodeId, { voters }: Pick<DrawnNode, 'voters
 }
 
 /** The edits submitted since then, oldest first. */
-export function editsSince(now: Picture, began: Picture): readonly Edit[] {
+export function editsSince(now: ClusterFrame, began: ClusterFrame): readonly Edit[] {
   return now.edits.filter(({ id }) => !began.edits.some((edit) => edit.id === id))
 }
 
@@ -73,7 +73,7 @@ export function knowsCommitted({ log, commitIndex }: DrawnNode, { id }: Edit): b
 }
 
 /** True if no message passes directly between the two. */
-export function isCut(faults: Picture['faults'], a: NodeId, b: NodeId): boolean {
+export function isCut(faults: ClusterFrame['faults'], a: NodeId, b: NodeId): boolean {
   return faults.some(
     (fault) =>
       fault.do === 'cut' && ((fault.some.includes(a) && fault.others.includes(b)) || (fault.some.includes(b) && fault.others.includes(a))),
@@ -81,7 +81,7 @@ export function isCut(faults: Picture['faults'], a: NodeId, b: NodeId): boolean 
 }
 
 /** All nodes that this node can reach, directly or over others, including itself. */
-export function sideOf({ nodes, faults }: Picture, id: NodeId): readonly NodeId[] {
+export function sideOf({ nodes, faults }: ClusterFrame, id: NodeId): readonly NodeId[] {
   const reached = [id]
   // `reached` grows during this loop.
   for (const one of reached)
@@ -90,12 +90,12 @@ export function sideOf({ nodes, faults }: Picture, id: NodeId): readonly NodeId[
 }
 
 /** True if all of these can reach each other. */
-export function isWhole(now: Picture, [first, ...rest]: readonly NodeId[]): boolean {
+export function isWhole(now: ClusterFrame, [first, ...rest]: readonly NodeId[]): boolean {
   return first !== undefined && rest.every((node) => sideOf(now, first).includes(node))
 }
 
 /** True if every log is a prefix of the leader's, in the part that is drawn. */
-export function doLogsAgree(now: Picture): boolean {
+export function doLogsAgree(now: ClusterFrame): boolean {
   const leader = leaderIn(now)
   if (leader === null) return false
   const { first, cells } = leader.log

@@ -2,7 +2,7 @@
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { nameOf } from '../../../shared/trace/message-summary.ts'
 import { pictureAfter } from './apply-event.ts'
-import type { Event, Flight, Note, Picture, Recording, Sailor } from '../../../shared/trace/types.ts'
+import type { Event, Flight, MessageSummary, ClusterFrame, Recording, Participant } from '../../../shared/trace/types.ts'
 
 /** With more events than this, the oldest are merged into the first picture. */
 const EVENTS_MAX = 30_000
@@ -14,21 +14,21 @@ const LOST_MS: Millis = 20
 const SKEW_MS: Millis = 20
 
 interface SentNote {
-  readonly note: Note
+  readonly note: MessageSummary
   readonly left: Millis
   arrives: Millis | null
 }
 
-export class Film {
-  readonly crew: readonly Sailor[]
-  #from: Picture
+export class RecordingTimeline {
+  readonly crew: readonly Participant[]
+  #from: ClusterFrame
   #events: Event[] = []
   /** How many events were merged into the first picture. */
   #folded = 0
   /** The picture before every 500th event, without messages. */
-  #kept: Picture[]
+  #kept: ClusterFrame[]
   /** The last picture that was asked for. While a recording plays, the next one follows from it. */
-  #last: { readonly count: number; readonly picture: Picture }
+  #last: { readonly count: number; readonly picture: ClusterFrame }
   /** In the order of sending. */
   #sent: SentNote[]
   /** Messages that were not received yet, the newest of each name. */
@@ -93,7 +93,7 @@ export class Film {
   }
 
   /** See `pictureAt`. */
-  pictureAt(at: Millis): Picture {
+  pictureAt(at: Millis): ClusterFrame {
     if (at < this.#from.at) return this.#from
     const count = this.#countUpTo(at)
     return { ...this.#after(count), at, flights: this.#flightsAt(at) }
@@ -120,7 +120,7 @@ export class Film {
     this.#last = { count: 0, picture: this.#kept[0]! }
   }
 
-  #say(note: Note, left: Millis): void {
+  #say(note: MessageSummary, left: Millis): void {
     const name = nameOf(note)
     const heardAt = this.#unsaid.get(name)
     const isHeard = heardAt !== undefined && heardAt >= left - SKEW_MS
@@ -134,7 +134,7 @@ export class Film {
     else this.#unheard.set(name, sent)
   }
 
-  #hear(note: Note, at: Millis): void {
+  #hear(note: MessageSummary, at: Millis): void {
     const name = nameOf(note)
     const sent = this.#unheard.get(name)
     this.#unheard.delete(name)
@@ -146,7 +146,7 @@ export class Film {
   }
 
   /** The picture after this many events. */
-  #after(count: number): Picture {
+  #after(count: number): ClusterFrame {
     const nearest = Math.min(Math.floor(count / EVERY), this.#kept.length - 1)
     let [done, picture] = [nearest * EVERY, this.#kept[nearest]!]
     if (this.#last.count <= count && this.#last.count > done) [done, picture] = [this.#last.count, this.#last.picture]
@@ -159,7 +159,7 @@ export class Film {
   }
 
   /** Nodes that appear for the first time get the place that the crew gives them. */
-  #inOrder(picture: Picture, before: Picture): Picture {
+  #inOrder(picture: ClusterFrame, before: ClusterFrame): ClusterFrame {
     if (picture.nodes.length === before.nodes.length) return picture
     const placeOf = (id: NodeId): number => this.crew.findIndex(({ node }) => node === id)
     return { ...picture, nodes: picture.nodes.toSorted((a, b) => placeOf(a.id) - placeOf(b.id)) }
@@ -194,19 +194,19 @@ function upTo<T>(sorted: readonly T[], at: Millis, timeOf: (one: T) => Millis): 
 
 // The picture of a moment as a pure function of recording and time. It is the same however one got to that moment.
 
-const films = new WeakMap<Recording, Film>()
+const films = new WeakMap<Recording, RecordingTimeline>()
 
 /**
  * Everything drawn at `at`, including events at that very time. Before the first event it is `from`. Repeated calls are fast in any
  * order, because the work is cached with the recording.
  */
-export function pictureAt(recording: Recording, at: Millis): Picture {
-  const film = films.get(recording) ?? new Film(recording)
+export function pictureAt(recording: Recording, at: Millis): ClusterFrame {
+  const film = films.get(recording) ?? new RecordingTimeline(recording)
   films.set(recording, film)
   return film.pictureAt(at)
 }
 
 /** A picture without any nodes. */
-export function blankPicture(at: Millis): Picture {
+export function blankPicture(at: Millis): ClusterFrame {
   return { at, nodes: [], flights: [], edits: [], faults: [] }
 }

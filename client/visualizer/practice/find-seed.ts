@@ -3,7 +3,7 @@ import type { Millis } from '../../../shared/host/ports.ts'
 import { isCalm } from '../playback/queries.ts'
 import { stagesOf } from './scenario-progress.ts'
 import type { Scenario } from './scenario-steps.ts'
-import { PracticeWorld, withDeeds } from './simulation.ts'
+import { PracticeSimulation, withDeeds } from './simulation.ts'
 import type { Practice } from './simulation.ts'
 
 /** The seed and the moment at which the scenario begins. */
@@ -40,14 +40,14 @@ export function practiceOf({ nodes, keeper }: Scenario, rules: Practice['rules']
 
 /** Null if the run does not go as the scenario needs it. */
 async function beginningOf(scenario: Scenario, practice: Practice): Promise<Millis | null> {
-  const world = await PracticeWorld.begin(practice)
-  const { film } = world
+  const simulation = await PracticeSimulation.begin(practice)
+  const { film } = simulation
   if (scenario.mayCome?.(film.pictureAt(film.begins)) === false) return null
   for (let until = LOOK_MS; until < PATIENCE_MS; until += LOOK_MS) {
-    await world.runTo(until)
+    await simulation.runTo(until)
     const calm = film.events.find(({ at }) => isCalm(film.pictureAt(at)))
     if (calm === undefined) continue
-    if (scenario.begins === 'with a leader') return (await goesWell(scenario, world, calm.at)) ? calm.at : null
+    if (scenario.begins === 'with a leader') return (await goesWell(scenario, simulation, calm.at)) ? calm.at : null
     // Everything that happens by itself has happened.
     const stages = stagesOf(scenario, film.recording, film.begins)
     const isWhole = stages.length === scenario.steps.length
@@ -57,10 +57,10 @@ async function beginningOf(scenario: Scenario, practice: Practice): Promise<Mill
 }
 
 /** For who does at once what the first text offers. */
-async function goesWell(scenario: Scenario, { practice, film }: PracticeWorld, at: Millis): Promise<boolean> {
+async function goesWell(scenario: Scenario, { practice, film }: PracticeSimulation, at: Millis): Promise<boolean> {
   if (scenario.isLucky === undefined) return true
   const [first] = stagesOf(scenario, film.recording, at)
-  const rehearsed = await PracticeWorld.begin(withDeeds(practice, at, first?.offers[0]?.deeds ?? []))
+  const rehearsed = await PracticeSimulation.begin(withDeeds(practice, at, first?.offers[0]?.deeds ?? []))
   const end = at + REHEARSED_MS
   await rehearsed.runTo(end)
   return scenario.isLucky(rehearsed.film.pictureAt(end))

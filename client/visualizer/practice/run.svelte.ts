@@ -1,9 +1,9 @@
 /** One run of a scenario: what its current text asks for, and how one goes on. */
 import type { Millis } from '../../../shared/raft/types.ts'
-import type { Film } from '../playback/timeline.ts'
+import type { RecordingTimeline } from '../playback/timeline.ts'
 import type { Stage } from './scenario-progress.ts'
 import type { LessonButton, Scenario } from './scenario-steps.ts'
-import type { PracticeDeed } from '../../../shared/trace/types.ts'
+import type { UserAction } from '../../../shared/trace/types.ts'
 import { Playhead } from '../playhead.svelte.ts'
 import { PracticeSource } from './source.svelte.ts'
 
@@ -14,7 +14,7 @@ export class Run {
   /** It was playing when something was done, and goes on so. */
   #played = false
   /** What was done last, and when. A phone takes a moment to fall asleep, and the film has the deed only then. */
-  #last = $state.raw<{ readonly at: Millis; readonly deeds: readonly PracticeDeed[] } | null>(null)
+  #last = $state.raw<{ readonly at: Millis; readonly deeds: readonly UserAction[] } | null>(null)
 
   /** `leaps`: whether Next jumps to the next sentence, without motion. */
   constructor(scenario: Scenario, rules: 'paper' | 'ours', leaps: () => boolean) {
@@ -38,7 +38,7 @@ export class Run {
   )
 
   /** What the text waits for. Empty if it was done, perhaps later than the moment that is shown, or if something else happens first. */
-  get due(): readonly PracticeDeed[] {
+  get due(): readonly UserAction[] {
     const { newest, stops, told } = this.source
     const isCalm = stops.slice(this.playhead.stop + 1).every(({ sentence }) => told[sentence]?.kind === 'heartbeat')
     return isCalm && this.chapter === newest ? (this.offers.find(({ done }) => !done)?.deeds ?? []) : []
@@ -51,7 +51,7 @@ export class Run {
     else this.playhead.next(this.#leaps())
   }
 
-  do(deeds: readonly PracticeDeed[]): void {
+  do(deeds: readonly UserAction[]): void {
     this.#played = this.playhead.isPlaying
     this.playhead.pause()
     this.playhead.forget()
@@ -72,7 +72,7 @@ export class Run {
 }
 
 /** True if exactly this was done between two moments. */
-function wasDone(film: Film, deeds: readonly PracticeDeed[], from: Millis, to: Millis): boolean {
+function wasDone(film: RecordingTimeline, deeds: readonly UserAction[], from: Millis, to: Millis): boolean {
   const done = film.events.flatMap((event) =>
     event.is === 'deed' && event.at >= from && event.at <= to ? [JSON.stringify(event.deed)] : [],
   )

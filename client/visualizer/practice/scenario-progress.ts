@@ -1,11 +1,11 @@
 /** The progress of a scenario within one recording. */
 import type { Millis } from '../../../shared/raft/types.ts'
-import { Film } from '../playback/timeline.ts'
+import { RecordingTimeline } from '../playback/timeline.ts'
 import { ENGLISH, type Says } from '../playback/narration-en.ts'
 import { namesOf, type NodeNames } from '../playback/node-names.ts'
 import { pictureAfter } from '../playback/apply-event.ts'
 import type { LessonButton, Scenario, Scene, ScenarioStep } from './scenario-steps.ts'
-import type { PracticeDeed, Event, Picture, Recording } from '../../../shared/trace/types.ts'
+import type { UserAction, Event, ClusterFrame, Recording } from '../../../shared/trace/types.ts'
 
 /** A text that has been reached, and its moment. */
 export interface Stage {
@@ -23,12 +23,12 @@ export class Lesson {
   readonly #steps: readonly ScenarioStep[]
   readonly #name: NodeNames
   readonly #says: Says
-  readonly #began: Picture
+  readonly #began: ClusterFrame
   readonly #stages: Stage[] = []
-  #deeds: readonly PracticeDeed[] = []
-  #picture: Picture
+  #deeds: readonly UserAction[] = []
+  #picture: ClusterFrame
 
-  constructor(steps: readonly ScenarioStep[], name: NodeNames, began: Picture, says: Says = ENGLISH) {
+  constructor(steps: readonly ScenarioStep[], name: NodeNames, began: ClusterFrame, says: Says = ENGLISH) {
     this.#steps = steps
     this.#says = says
     this.#name = name
@@ -71,7 +71,7 @@ export class Lesson {
 
 /** The texts reached in this recording by a scenario that began at `began`. */
 export function stagesOf({ steps }: Scenario, recording: Recording, began: Millis): readonly Stage[] {
-  const film = new Film(recording)
+  const film = new RecordingTimeline(recording)
   const lesson = new Lesson(steps, namesOf(recording.crew), film.pictureAt(began))
   for (const event of film.events) if (event.at > began) lesson.hear(event)
   return lesson.stages

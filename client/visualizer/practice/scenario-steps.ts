@@ -3,15 +3,15 @@ import type { NodeId } from '../../../shared/raft/types.ts'
 import { candidateIn, editsSince, leaderIn, nodeIn, sideOf } from '../playback/queries.ts'
 import type { Says } from '../playback/narration-en.ts'
 import type { NodeNames } from '../playback/node-names.ts'
-import type { PracticeDeed, DrawnNode, Edit, Picture, Sailor } from '../../../shared/trace/types.ts'
+import type { UserAction, DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
 /** What conditions and texts can look at. */
 export interface Scene {
-  readonly now: Picture
+  readonly now: ClusterFrame
   /** The picture when the scenario began. */
-  readonly began: Picture
+  readonly began: ClusterFrame
   /** What people have done since. */
-  readonly deeds: readonly PracticeDeed[]
+  readonly deeds: readonly UserAction[]
   readonly name: NodeNames
   readonly says: Says
 }
@@ -19,7 +19,7 @@ export interface Scene {
 /** A button that does what the text asks for. The condition also counts if it is met in another way. */
 export interface LessonButton {
   readonly label: string
-  readonly deeds: readonly PracticeDeed[]
+  readonly deeds: readonly UserAction[]
 }
 
 export interface ScenarioStep {
@@ -33,14 +33,14 @@ export interface Scenario {
   readonly id: 'election' | 'one-edit' | 'leader-gone' | 'split-vote' | 'cut-in-two' | 'kept-list'
   readonly nodes: 4 | 5
   /** One of the nodes: a server that keeps the list. The others are phones. */
-  readonly keeper?: Sailor
+  readonly keeper?: Participant
   /** Whether it begins without a leader, or once every node follows one. */
   readonly begins: 'with nobody' | 'with a leader'
   readonly steps: readonly ScenarioStep[]
   /** For scenarios that run by themselves: whether the texts can still come true, judged from the first picture. */
-  readonly mayCome?: (beginning: Picture) => boolean
+  readonly mayCome?: (beginning: ClusterFrame) => boolean
   /** Whether they did come true. Where it begins with a leader: some time after the first offer was taken. */
-  readonly isLucky?: (end: Picture) => boolean
+  readonly isLucky?: (end: ClusterFrame) => boolean
   /** Hardly ever happens with pre-vote. */
   readonly isOnlyOnPaper?: boolean
 }
@@ -81,7 +81,7 @@ export function isOldFollowing(scene: Scene): boolean {
   return leader !== null && old?.state === 'up' && old.id !== leader.id && old.leader === leader.id
 }
 
-export function isMajority({ nodes }: Picture, some: readonly NodeId[]): boolean {
+export function isMajority({ nodes }: ClusterFrame, some: readonly NodeId[]): boolean {
   return 2 * some.length > nodes.length
 }
 

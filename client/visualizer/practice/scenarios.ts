@@ -31,7 +31,7 @@ import {
   type Scenario,
   type Scene,
 } from './scenario-steps.ts'
-import type { DrawnNode, Edit, Picture, Sailor } from '../../../shared/trace/types.ts'
+import type { DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
 const ELECTION: Scenario = {
   id: 'election',
@@ -233,11 +233,11 @@ const CUT_IN_TWO: Scenario = {
 }
 
 /** One candidate alone, and all votes for it: split votes have a scenario of their own. */
-function isSecondElectionClean(end: Picture): boolean {
+function isSecondElectionClean(end: ClusterFrame): boolean {
   return leaderIn(end)?.term === 2 && latestTerm(end) === 2 && votesIn(end).size === 1
 }
 
-function isAtLeader(now: Picture, edit: Edit, has: (node: DrawnNode, edit: Edit) => boolean): boolean {
+function isAtLeader(now: ClusterFrame, edit: Edit, has: (node: DrawnNode, edit: Edit) => boolean): boolean {
   const leader = leaderIn(now)
   return leader !== null && has(leader, edit)
 }
@@ -295,7 +295,7 @@ function cutAround({ now, began, says }: Scene): readonly LessonButton[] {
 // The scenario of a list that a server keeps (A17): the server leads, and nobody waits for a phone that sleeps.
 
 /** The first lighthouse. */
-const PHAROS: Sailor = { node: 'pharos', person: 'pharos', name: 'Pharos' }
+const PHAROS: Participant = { node: 'pharos', person: 'pharos', name: 'Pharos' }
 
 export const KEPT_LIST: Scenario = {
   id: 'kept-list',
@@ -329,12 +329,12 @@ export const KEPT_LIST: Scenario = {
 }
 
 /** The first phone that is not asleep. */
-function awake({ nodes }: Picture): DrawnNode | null {
+function awake({ nodes }: ClusterFrame): DrawnNode | null {
   return nodes.find(({ id, state }) => id !== PHAROS.node && state === 'up') ?? null
 }
 
 /** The phones that sleep and have no vote. None while the leader waits for a majority to agree on that. */
-function asleep(now: Picture): readonly DrawnNode[] {
+function asleep(now: ClusterFrame): readonly DrawnNode[] {
   const leader = leaderIn(now)
   if (leader === null || leader.commitIndex < leader.log.first + leader.log.cells.length - 1) return []
   return now.nodes.filter(({ id, state }) => state !== 'up' && !leader.voters.includes(id))

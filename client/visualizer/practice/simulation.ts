@@ -6,16 +6,16 @@ import { LEVELS } from '../../../shared/limits.ts'
 import { END, type Command } from '../../../shared/list/commands.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import type { Entry, Member, Configuration } from '../../../shared/raft/types.ts'
-import { Film, blankPicture } from '../playback/timeline.ts'
+import { RecordingTimeline, blankPicture } from '../playback/timeline.ts'
 import { portraitOf } from '../../../shared/trace/node-view.ts'
-import type { PracticeDeed, Event, Portrait, Recording, Sailor } from '../../../shared/trace/types.ts'
+import type { UserAction, Event, NodeView, Recording, Participant } from '../../../shared/trace/types.ts'
 import { packCommand } from '../../../shared/wire/commands.ts'
 import { encodeRecord } from '../../../shared/wire/journal-record.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import { ROOM, type SimPage } from '../../../shared/sim/page.ts'
 import type { Barrier, Station } from '../../../shared/sim/transport.ts'
-import { World, type Violation } from '../../../shared/sim/simulation.ts'
+import { Simulation, type Violation } from '../../../shared/sim/simulation.ts'
 import { SETTINGS } from '../../../shared/host/settings.ts'
 import { ORDINARY, type Profile } from '../../../shared/sim/parameters.ts'
 import { FIRST_NAME } from '../../../shared/sim/client-history.ts'
@@ -27,13 +27,13 @@ export interface Practice {
   /** `paper`: no pre-vote, and a leader leads until it hears of a later term. `ours`: as in real tabs. */
   readonly rules: 'paper' | 'ours'
   /** The first node. It is a server that keeps the list, and the others are phones. */
-  readonly keeper?: Sailor
+  readonly keeper?: Participant
   /** In the order of time. */
-  readonly deeds: readonly { readonly at: Millis; readonly deed: PracticeDeed }[]
+  readonly deeds: readonly { readonly at: Millis; readonly deed: UserAction }[]
 }
 
 /** The people who take part. A practice of four has the first four. */
-export const CREW: readonly Sailor[] = ['Ana', 'Ben', 'Chi', 'Dov', 'Eve'].map((name) => {
+export const CREW: readonly Participant[] = ['Ana', 'Ben', 'Chi', 'Dov', 'Eve'].map((name) => {
   const id = name.toLowerCase()
   return { node: id, person: id, name }
 })
@@ -55,16 +55,16 @@ const DROWSY_MS: Millis = 200
  * the same recording.
  */
 export async function recordPractice(practice: Practice, until: Millis): Promise<Recording> {
-  const world = await PracticeWorld.begin(practice)
-  await world.runTo(until)
-  return world.film.recording
+  const simulation = await PracticeSimulation.begin(practice)
+  await simulation.runTo(until)
+  return simulation.film.recording
 }
 
 /**
  * The same practice with these deeds added at the moment that a person looks at. Everything later is dropped, including deeds of that
  * very moment: those show a microsecond later, so the person has not seen them yet.
  */
-export function withDeeds(practice: Practice, at: Millis, deeds: readonly PracticeDeed[]): Practice {
+export function withDeeds(practice: Practice, at: Millis, deeds: readonly UserAction[]): Practice {
   return { ...practice, deeds: [...practice.deeds.filter((before) => before.at < at), ...deeds.map((deed) => ({ at, deed }))] }
 }
 
@@ -74,11 +74,11 @@ interface Fault {
 }
 
 /** A running practice that can be continued. Its clock shows 0 when all tabs are open. */
-export class PracticeWorld {
+export class PracticeSimulation {
   readonly practice: Practice
   /** Grows with every run. */
-  readonly film: Film
-  readonly #world: World
+  readonly film: RecordingTimeline
+  readonly #simulation: Simulation
   readonly #cluster: Cluster
   readonly #machines = new Map<NodeId, SimMachine>()
   readonly #recorder = new Recorder(wordsOf)
@@ -88,33 +88,37 @@ export class PracticeWorld {
   private constructor(practice: Practice) {
     const { seed, nodes, rules, deeds, keeper } = practice
     this.practice = practice
-    this.film = new Film({ crew: [...(keeper ? [keeper] : []), ...CREW].slice(0, nodes), from: blankPicture(-OPENING_MS), events: [] })
-    this.#world = new World({ seed, budget: STEPS_MAX, trace: null })
-    this.#cluster = new Cluster(this.#world, profileOf(rules), (transition, page, now) => {
+    this.film = new RecordingTimeline({
+      crew: [...(keeper ? [keeper] : []), ...CREW].slice(0, nodes),
+      from: blankPicture(-OPENING_MS),
+      events: [],
+    })
+    this.#simulation = new Simulation({ seed, budget: STEPS_MAX, trace: null })
+    this.#cluster = new Cluster(this.#simulation, profileOf(rules), (transition, page, now) => {
       const clock = page.clock.now()
       this.#record(this.#recorder.hear(transition, clock), now - clock - OPENING_MS)
     })
     this.#openAll(this.film.crew)
-    for (const { at, deed } of deeds) this.#world.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(deed))
+    for (const { at, deed } of deeds) this.#simulation.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(deed))
   }
 
-  static async begin(practice: Practice): Promise<PracticeWorld> {
-    const begun = new PracticeWorld(practice)
-    await begun.#world.run(OPENING_MS)
+  static async begin(practice: Practice): Promise<PracticeSimulation> {
+    const begun = new PracticeSimulation(practice)
+    await begun.#simulation.run(OPENING_MS)
     begun.film.foldTo(0)
     return begun
   }
 
   /** The broken law, if one was broken. That is a bug. The practice then stops. */
   get violation(): Violation | null {
-    return this.#world.violation
+    return this.#simulation.violation
   }
 
   /** The final state of each node, read from the node itself, to check the film. */
-  get portraits(): ReadonlyMap<NodeId, Portrait> {
+  get portraits(): ReadonlyMap<NodeId, NodeView> {
     const { pages } = this.#cluster
-    const by = (page: SimPage): Millis => this.#world.now - page.clock.now() - OPENING_MS
-    const portrait = (page: SimPage, node: RaftNode): Portrait => withoutGiven(atClock(portraitOf(node, wordsOf), by(page)))
+    const by = (page: SimPage): Millis => this.#simulation.now - page.clock.now() - OPENING_MS
+    const portrait = (page: SimPage, node: RaftNode): NodeView => withoutGiven(atClock(portraitOf(node, wordsOf), by(page)))
     return new Map(pages.flatMap((page) => page.nodes.map((node) => [node.id, portrait(page, node)] as const)))
   }
 
@@ -122,7 +126,7 @@ export class PracticeWorld {
   async runTo(at: Millis): Promise<void> {
     const slowness = this.practice.deeds.reduce((sum, { deed }) => sum + (deed.do === 'slow' ? deed.by : 0), 0)
     const end = at + AHEAD_MS + slowness + OPENING_MS
-    if (end > this.#world.now) await this.#world.run(end)
+    if (end > this.#simulation.now) await this.#simulation.run(end)
   }
 
   #record(events: readonly Event[], by: Millis): void {
@@ -131,7 +135,7 @@ export class PracticeWorld {
   }
 
   /** The cluster exists already: five journals with a common configuration, and tabs that remember their nodes. */
-  #openAll(crew: readonly Sailor[]): void {
+  #openAll(crew: readonly Participant[]): void {
     const machines = crew.map(() => this.#cluster.newMachine())
     const members = crew.map(({ node }, k): Member => ({ node, machine: machines[k]!.id, levels: LEVELS, votes: true }))
     const { keeper } = this.practice
@@ -143,14 +147,14 @@ export class PracticeWorld {
       this.#machines.set(node, machine)
       this.#store(machine, node, entries, k === 0)
       const seat = machine.newTab(node)
-      this.#world.at(0, () => this.#cluster.open(machine, seat))
+      this.#simulation.at(0, () => this.#cluster.open(machine, seat))
     }
   }
 
   /** For the laws, a birth with entries means a new list. There is only one. */
   #store({ id, storage }: SimMachine, node: NodeId, entries: readonly Entry[], isFounder: boolean): void {
     const state = { term: 0, votedFor: null, commitIndex: entries.length } as const
-    const identity = { node, machine: id, cluster: '0'.repeat(32), nonce: this.#world.mintId(), createdAt: 0 }
+    const identity = { node, machine: id, cluster: '0'.repeat(32), nonce: this.#simulation.randomId(), createdAt: 0 }
     const records = isFounder
       ? [encodeRecord(1, { kind: 'birth', incarnation: 1, ...identity, ...state, entries })]
       : [
@@ -162,14 +166,14 @@ export class PracticeWorld {
     for (const [k, record] of records.entries()) this.#cluster.landed(node, k + 1, record, k === 0)
   }
 
-  #do(deed: PracticeDeed): void {
+  #do(deed: UserAction): void {
     const isKept = this.practice.keeper !== undefined
     if (isKept && (deed.do === 'pause' || deed.do === 'resume' || deed.do === 'open')) this.#see(deed, deed.node)
     else this.#act(deed)
   }
 
-  #act(deed: PracticeDeed): void {
-    this.#record([{ is: 'deed', deed, at: this.#world.now }], -OPENING_MS)
+  #act(deed: UserAction): void {
+    this.#record([{ is: 'deed', deed, at: this.#simulation.now }], -OPENING_MS)
     const { network } = this.#cluster
     switch (deed.do) {
       case 'cut': {
@@ -220,29 +224,29 @@ export class PracticeWorld {
       if (what === 'leave') seat.page?.leave()
       else seat.page?.crash()
       // A crashed node does not report its own end.
-      this.#record([{ is: 'gone', node, at: this.#world.now }], -OPENING_MS)
+      this.#record([{ is: 'gone', node, at: this.#simulation.now }], -OPENING_MS)
     }
   }
 
   /** Beside a keeper, a phone says that nobody sees it, and then falls asleep. When it is in use again, it says that, too. */
-  #see(deed: PracticeDeed, node: NodeId): void {
+  #see(deed: UserAction, node: NodeId): void {
     const seat = this.#machines.get(node)?.tabs[0]
     if (seat === undefined) return
     seat.isHidden = deed.do === 'pause'
     if (deed.do !== 'pause') this.#act(deed)
-    else this.#world.after(DROWSY_MS, () => seat.isHidden === true && seat.page?.isFrozen === false && this.#act(deed))
+    else this.#simulation.after(DROWSY_MS, () => seat.isHidden === true && seat.page?.isFrozen === false && this.#act(deed))
     const { page } = seat
-    page?.deliver(() => page.life?.host.announce())
+    page?.deliver(() => page.client?.host.announce())
   }
 
   /** Nobody can type in a tab that is not running. */
   #add(node: NodeId, text: string): void {
     const page = this.#machines.get(node)?.pages[0]
-    const proposals = page?.life?.proposals
+    const proposals = page?.client?.proposals
     if (page === undefined || page.isFrozen || proposals === undefined) return
     const command: Command = { type: 'add', after: END, text }
     const header = { session: proposals.session, seq: proposals.nextSeq, settled: 0 }
-    this.#record(this.#recorder.ask(node, { header, bytes: packCommand(command) }, this.#world.now), -OPENING_MS)
+    this.#record(this.#recorder.ask(node, { header, bytes: packCommand(command) }, this.#simulation.now), -OPENING_MS)
     this.#cluster.clients.submit(page, command)
   }
 
@@ -312,7 +316,7 @@ function givenEntries(configuration: Configuration): readonly Entry[] {
 const GIVEN = givenEntries({ voters: [], learners: [] }).length
 
 /** The first entry after the given ones has index 1. */
-function withoutGiven<T extends Partial<Portrait>>(portrait: T): T {
+function withoutGiven<T extends Partial<NodeView>>(portrait: T): T {
   const { log, commitIndex } = portrait
   const rest = log && { first: Math.max(1, log.first - GIVEN), cells: log.cells.slice(Math.max(0, GIVEN + 1 - log.first)) }
   return {

@@ -1,10 +1,10 @@
 /** Practice as a source: the recording from the Worker, with the texts of a scenario. Nothing is stored or sent. */
 import type { Millis } from '../../../shared/raft/types.ts'
-import { Film, blankPicture } from '../playback/timeline.ts'
+import { RecordingTimeline, blankPicture } from '../playback/timeline.ts'
 import type { Stage } from './scenario-progress.ts'
 import type { Scenario } from './scenario-steps.ts'
 import type { Sentence } from '../playback/narrator.ts'
-import type { PracticeDeed } from '../../../shared/trace/types.ts'
+import type { UserAction } from '../../../shared/trace/types.ts'
 import type { Answered, WorkerRequest } from './worker.ts'
 import type { Source, FilmStop } from '../source.ts'
 import { Story } from '../story.ts'
@@ -17,7 +17,7 @@ export class PracticeSource implements Source {
   readonly #scenario: Scenario
   readonly #worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
   readonly #onfilm: (after: 'beginning' | 'deeds') => void
-  #film = $state.raw(new Film({ crew: [], from: blankPicture(0), events: [] }))
+  #film = $state.raw(new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] }))
   #story = $state.raw(new Story(this.#film, null))
   #until = $state<Millis>(0)
   #isReady = $state(false)
@@ -35,7 +35,7 @@ export class PracticeSource implements Source {
     this.#change({ is: 'begin', scenario: scenario.id, rules })
   }
 
-  get film(): Film {
+  get film(): RecordingTimeline {
     return this.#film
   }
 
@@ -75,7 +75,7 @@ export class PracticeSource implements Source {
   }
 
   /** Drops everything after `at` and continues with these deeds. A button that is pressed twice does them once. */
-  do(at: Millis, deeds: readonly PracticeDeed[]): void {
+  do(at: Millis, deeds: readonly UserAction[]): void {
     const before = this.#doing?.at === at ? this.#doing.deeds : []
     if (JSON.stringify(before.slice(-deeds.length)) === JSON.stringify(deeds)) return
     this.#doing = { is: 'deeds', at, deeds: [...before, ...deeds] }
@@ -101,7 +101,7 @@ export class PracticeSource implements Source {
     if (this.#changes > 0) return
     this.#doing = null
     if (begun !== null) {
-      this.#film = new Film({ ...begun, events })
+      this.#film = new RecordingTimeline({ ...begun, events })
       this.#story = new Story(this.#film, this.#scenario)
       this.#asked = until
     } else this.#film.add(events)

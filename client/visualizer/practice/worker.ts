@@ -2,14 +2,14 @@
 import type { Millis } from '../../../shared/raft/types.ts'
 import { SCENARIOS } from './scenarios.ts'
 import type { Scenario } from './scenario-steps.ts'
-import type { PracticeDeed, Event, Recording } from '../../../shared/trace/types.ts'
+import type { UserAction, Event, Recording } from '../../../shared/trace/types.ts'
 import { findSeed, practiceOf, type Beginning } from './find-seed.ts'
-import { PracticeWorld, withDeeds, type Practice } from './simulation.ts'
+import { PracticeSimulation, withDeeds, type Practice } from './simulation.ts'
 
 export type WorkerRequest =
   | { readonly is: 'begin'; readonly scenario: Scenario['id']; readonly rules: Practice['rules'] }
   /** Drops everything after `at` and continues with these deeds. */
-  | { readonly is: 'deeds'; readonly at: Millis; readonly deeds: readonly PracticeDeed[] }
+  | { readonly is: 'deeds'; readonly at: Millis; readonly deeds: readonly UserAction[] }
   | { readonly is: 'more'; readonly until: Millis }
 
 export interface Answered {
@@ -26,7 +26,7 @@ const MORE_MS: Millis = 500
 
 interface Running {
   readonly beginning: Beginning
-  readonly world: PracticeWorld
+  readonly simulation: PracticeSimulation
   /** How many events were sent. */
   sent: number
 }
@@ -46,14 +46,14 @@ async function answer(asked: WorkerRequest): Promise<void> {
     const { practice, at } = running.beginning
     running = await start({ practice: withDeeds(practice, asked.at, asked.deeds), at })
   }
-  const { beginning, world, sent } = running
+  const { beginning, simulation, sent } = running
   const until = asked.is === 'begin' ? beginning.at + MORE_MS : asked.is === 'deeds' ? asked.at + MORE_MS : asked.until
-  await world.runTo(until)
-  const { crew, from } = world.film.recording
-  const events = world.film.since(sent)
-  running.sent = world.film.count
+  await simulation.runTo(until)
+  const { crew, from } = simulation.film.recording
+  const events = simulation.film.since(sent)
+  running.sent = simulation.film.count
   const begun = running === before ? null : { crew, from }
-  const answered: Answered = { begun, events, until, broken: world.violation?.law ?? null }
+  const answered: Answered = { begun, events, until, broken: simulation.violation?.invariant ?? null }
   postMessage(answered)
 }
 
@@ -64,8 +64,8 @@ async function chosen(id: Scenario['id'], rules: Practice['rules']): Promise<Beg
 }
 
 async function start(beginning: Beginning): Promise<Running> {
-  const world = await PracticeWorld.begin(beginning.practice)
-  await world.runTo(beginning.at)
-  world.film.foldTo(beginning.at)
-  return { beginning, world, sent: world.film.count - world.film.events.length }
+  const simulation = await PracticeSimulation.begin(beginning.practice)
+  await simulation.runTo(beginning.at)
+  simulation.film.foldTo(beginning.at)
+  return { beginning, simulation, sent: simulation.film.count - simulation.film.events.length }
 }

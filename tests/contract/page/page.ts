@@ -11,7 +11,7 @@ import { LocalDocument } from '../locks.ts'
 import { outboxScenes } from '../outbox.ts'
 import { registryScenes } from '../registry.ts'
 import { playable, type Scene } from '../scenario.ts'
-import { databaseDiskWorld, databaseOriginWorld } from '../environments.ts'
+import { databaseDiskEnvironment, databaseOriginEnvironment } from '../environments.ts'
 
 declare global {
   interface Window {
@@ -41,12 +41,12 @@ const journals = new Map<string, Journal>()
 
 const contract = {
   hasBuckets: buckets !== null,
-  playDisk: (place: Place) => playAll(diskScenes, databaseDiskWorld(bucketsAt(place), window.setRoom)),
-  playRegistry: () => playAll(registryScenes, databaseOriginWorld()),
-  playOutbox: () => playAll(outboxScenes, databaseOriginWorld()),
+  playDisk: (place: Place) => playAll(diskScenes, databaseDiskEnvironment(bucketsAt(place), window.setRoom)),
+  playRegistry: () => playAll(registryScenes, databaseOriginEnvironment()),
+  playOutbox: () => playAll(outboxScenes, databaseOriginEnvironment()),
   playClock: () => playAll(clockScenes, { clock, later: (ms) => new Promise((resolve) => setTimeout(resolve, ms)) }),
 
-  origin: databaseOriginWorld().page(),
+  origin: databaseOriginEnvironment().page(),
   locks: new LocalDocument(new WebLocks()),
   clock,
 
@@ -92,10 +92,13 @@ const contract = {
 }
 window.contract = contract
 
-async function playAll<World extends object>(scenes: readonly Scene<World>[], world: World): Promise<readonly Played[]> {
+async function playAll<Simulation extends object>(
+  scenes: readonly Scene<Simulation>[],
+  environment: Simulation,
+): Promise<readonly Played[]> {
   const played: Played[] = []
-  for (const { title, play } of playable(scenes, world)) {
-    const error = await play(world).then(
+  for (const { title, play } of playable(scenes, environment)) {
+    const error = await play(environment).then(
       () => null,
       (error: unknown) => String(error),
     )

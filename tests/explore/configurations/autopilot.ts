@@ -6,7 +6,7 @@ import type { RaftNode } from '../../../shared/raft/node.ts'
 import type { Configuration, Millis, NodeId } from '../../../shared/raft/types.ts'
 import { memberOf } from '../../sim/core/cluster.ts'
 import { committedConfiguration } from '../state.ts'
-import type { Move, Place, State, World } from '../state.ts'
+import type { Move, Place, State, Model } from '../state.ts'
 
 const tab = (...hosted: readonly NodeId[]): TabSeen => ({ main: memberOf(hosted[0]!), hosted, since: 0, late: false })
 
@@ -26,7 +26,7 @@ const goEarly =
     return move.type === 'tick' ? move.at === 0 : move.type === 'change' || move.type === 'heartbeat' ? !isEarly : true
   }
 
-export const AUTOPILOT: readonly World[] = [
+export const AUTOPILOT: readonly Model[] = [
   {
     name: '1 -> 2 promotion with a crash',
     ids: ['n1', 'n2'],

@@ -1,12 +1,12 @@
 /** The paper's Figure 8 in a cluster of three, with saves of any length. */
-import type { State, World } from '../state.ts'
+import type { State, Model } from '../state.ts'
 
 const THREE = ['n1', 'n2', 'n3']
 const ALONE_IN_TERM_1 = 'timeout n1, saved n1, deliver n1, saved n2, saved n3, deliver n2 n1, saved n1, drop, crash n1'
 const ALONE_IN_TERM_2 = 'timeout n3, saved n3, deliver n3 n2, saved n2, deliver n2 n3, saved n3, drop, crash n3'
 const BOTH_BACK = 'restart n1, restart n3, timeout n1, saved n1, drop, timeout n1, saved n1, deliver n1 n3'
 
-export const FIGURE_8: readonly World[] = [
+export const FIGURE_8: readonly Model[] = [
   {
     name: 'Figure 8 with saves in flight',
     ids: THREE,

@@ -1,9 +1,9 @@
 /** A cluster that rests, in which anybody may wake, crash or miss the leader at any moment. */
-import type { World } from '../state.ts'
+import type { Model } from '../state.ts'
 
 const THREE = ['n1', 'n2', 'n3']
 
-export const REST: readonly World[] = [
+export const REST: readonly Model[] = [
   {
     name: 'a cluster at rest',
     ids: THREE,

@@ -4,7 +4,7 @@ import type { RaftNode } from '../../../shared/raft/node.ts'
 import { without } from '../../../shared/raft/quorum.ts'
 import type { Configuration } from '../../../shared/raft/types.ts'
 import { committedConfiguration } from '../state.ts'
-import type { State, World } from '../state.ts'
+import type { State, Model } from '../state.ts'
 
 const removals = (leader: RaftNode): readonly Configuration[] =>
   configurationOf(leader)
@@ -13,7 +13,7 @@ const removals = (leader: RaftNode): readonly Configuration[] =>
 
 const agreedVoters = (state: State): number => committedConfiguration(state).voters.length
 
-export const LEAVING: readonly World[] = [
+export const LEAVING: readonly Model[] = [
   {
     name: 'two voters with leaving and return',
     ids: ['n1', 'n2'],

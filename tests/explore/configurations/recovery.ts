@@ -4,7 +4,7 @@ import type { RaftNode } from '../../../shared/raft/node.ts'
 import { without } from '../../../shared/raft/quorum.ts'
 import type { Configuration } from '../../../shared/raft/types.ts'
 import { committedConfiguration } from '../state.ts'
-import type { World } from '../state.ts'
+import type { Model } from '../state.ts'
 
 /** Making any learner a voter, and removing any other voter. */
 const changes = (leader: RaftNode): readonly Configuration[] => {
@@ -15,7 +15,7 @@ const changes = (leader: RaftNode): readonly Configuration[] => {
   ]
 }
 
-export const GOING_ON: readonly World[] = [
+export const GOING_ON: readonly Model[] = [
   {
     name: '1 -> 2 -> 1, whether or not the second ever stored its addition',
     ids: ['n1', 'n2'],

@@ -1,9 +1,9 @@
 /** A host dies with a write on the way; another takes over its journal (J1). */
-import type { World } from '../state.ts'
+import type { Model } from '../state.ts'
 
 const THREE = ['n1', 'n2', 'n3']
 
-export const TAKEOVER: readonly World[] = [
+export const TAKEOVER: readonly Model[] = [
   {
     name: 'a journal takeover with a late write',
     ids: THREE,

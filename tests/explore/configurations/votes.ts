@@ -1,11 +1,11 @@
 /** Worlds about votes, acks and what is still being saved. */
-import type { State, World } from '../state.ts'
+import type { State, Model } from '../state.ts'
 
 const leads = (state: State, term: number): boolean =>
   state.places.some(({ core }) => core?.role.name === 'leader' && core.currentTerm === term)
 const THREE = ['n1', 'n2', 'n3']
 
-export const VOTES: readonly World[] = [
+export const VOTES: readonly Model[] = [
   {
     name: 'a vote request repeated while its save is in flight',
     ids: THREE,

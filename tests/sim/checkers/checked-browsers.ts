@@ -2,7 +2,7 @@
 import type { MachineId, NodeId } from '../../../shared/host/ports.ts'
 import { afterLog, storedLog } from '../../../shared/supervisor/stored-log.ts'
 import { LEVELS } from '../../../shared/limits.ts'
-import { ListLives } from '../../../shared/list-client/list-client.ts'
+import { ListClient } from '../../../shared/list-client/list-client.ts'
 import { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import type { AppliedCommand } from '../../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../../shared/list-client/diff.ts'
@@ -61,10 +61,10 @@ export class CheckedBrowsers extends Browsers {
     for (const machine of this.machines) this.hearListed(machine)
     for (const page of this.tabs) this.#recordShown(page)
     const { truth, tabs, browsers } = this
-    const final = tabs[0]!.life!.replica
+    const final = tabs[0]!.client!.replica
     const people = this.#hadOlderBuilds ? [] : browsers.map(({ id }) => id)
     const problem = truth.lostIn(final, people) ?? truth.problemWith(final, truth.required)
-    if (problem !== null) this.world.fail('no agreed edit is lost silently', problem)
+    if (problem !== null) this.simulation.fail('no agreed edit is lost silently', problem)
   }
 
   override loseJournals(machine: SimMachine): void {
@@ -72,7 +72,7 @@ export class CheckedBrowsers extends Browsers {
   }
 
   override backUp(machine: SimMachine): void {
-    this.world.trace(`machine ${machine.index + 1}`, 'is backed up')
+    this.simulation.trace(`machine ${machine.index + 1}`, 'is backed up')
     this.#idInBackup.set(machine, machine.id)
     super.backUp(machine)
   }
@@ -94,7 +94,7 @@ export class CheckedBrowsers extends Browsers {
   override changed(page: SimPage, nodes: readonly RaftNode[]): void {
     super.changed(page, nodes)
     this.states.record(page)
-    if (this.world.isTracing) this.#describe(page)
+    if (this.simulation.isTracing) this.#describe(page)
     this.#recordShown(page)
   }
 
@@ -104,13 +104,13 @@ export class CheckedBrowsers extends Browsers {
   }
 
   #recordShown(page: SimPage): void {
-    const { life, home } = page
-    if (!(life instanceof ListLives) || this.#shown.get(page) === life.conflicts) return
-    this.#shown.set(page, life.conflicts)
-    if (life.conflicts.length > 0) this.world.trace(page.name, `has conflicts: ${life.conflicts.map(({ id }) => id).join('; ')}`)
+    const { client, home } = page
+    if (!(client instanceof ListClient) || this.#shown.get(page) === client.conflicts) return
+    this.#shown.set(page, client.conflicts)
+    if (client.conflicts.length > 0) this.simulation.trace(page.name, `has conflicts: ${client.conflicts.map(({ id }) => id).join('; ')}`)
     if (home.isKeeper === true) return
-    this.truth.show(home.id, life.conflicts)
-    this.truth.list(life.conflicts)
+    this.truth.show(home.id, client.conflicts)
+    this.truth.list(client.conflicts)
   }
 
   override died(page: SimPage): void {
@@ -123,12 +123,12 @@ export class CheckedBrowsers extends Browsers {
 
   /** After a fault of storage a page may stop, and is reloaded. The invariants hold all the same. */
   override stopped(page: SimPage, node: NodeId): void {
-    this.world.after(1, () => {
-      const phase = page.life?.phase
+    this.simulation.after(1, () => {
+      const phase = page.client?.phase
       if (phase?.at !== 'stopped') return
       const why = phase.why.why === 'broken' ? String(phase.why.error) : JSON.stringify(phase.why)
-      this.world.trace(page.name, `stops ${node}: ${why}`)
-      if (this.restored === 0 || phase.why.why === 'broken') this.world.fail('no page stops', `${page.name} stopped ${node}: ${why}`)
+      this.simulation.trace(page.name, `stops ${node}: ${why}`)
+      if (this.restored === 0 || phase.why.why === 'broken') this.simulation.fail('no page stops', `${page.name} stopped ${node}: ${why}`)
     })
   }
 
@@ -139,23 +139,23 @@ export class CheckedBrowsers extends Browsers {
       this.truth.applied(command)
       this.truth.observe(command, replicaOf(page), isOnPage)
     }
-    this.openList(page, (changed) => ListLives.open(page.options, changed, { ...this.goesOn, applied }))
+    this.openList(page, (changed) => ListClient.open(page.options, changed, { ...this.goesOn, applied }))
   }
 
-  protected openList(page: SimPage, open: (changed: () => void) => Promise<ListLives>): void {
-    page.load(open, (life) => (page.life = life))
+  protected openList(page: SimPage, open: (changed: () => void) => Promise<ListClient>): void {
+    page.load(open, (client) => (page.client = client))
   }
 
   /** The checkers of the core describe nodes, too, but not in clusters whose storage was restored. */
   #describe(page: SimPage): void {
-    const { life, nodes } = page
+    const { client, nodes } = page
     const states = nodes.map((node) => {
       const { id, role, currentTerm, log, commitIndex } = node
       const voters = configurationOf(node).voters.map((voter) => voter.node)
       return `${id} ${role.name} t${currentTerm} log ${log.lastIndex}@${log.lastTerm} commit ${commitIndex} {${voters.join()}}`
     })
-    const line = `is ${life?.phase.at} in ${life?.host.cluster?.slice(0, 10)}: ${states.join('; ')}`
-    if (this.#described.get(page) !== line) this.world.trace(page.name, line)
+    const line = `is ${client?.phase.at} in ${client?.host.cluster?.slice(0, 10)}: ${states.join('; ')}`
+    if (this.#described.get(page) !== line) this.simulation.trace(page.name, line)
     this.#described.set(page, line)
   }
 

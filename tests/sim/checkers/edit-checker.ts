@@ -9,7 +9,7 @@ import type { Command, CommandId, ItemId } from '../../../shared/list/commands.t
 import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../../shared/list-client/diff.ts'
 import { isOf } from '../../../shared/replica/session-name.ts'
-import { Truth } from '../recovery/edit-checker.ts'
+import { HistoryChecker } from '../recovery/edit-checker.ts'
 import type { Writer } from '../recovery/value-checker.ts'
 
 interface Edit {
@@ -25,7 +25,7 @@ interface Edit {
   isDestroyed: boolean
 }
 
-export class EditChecker extends Truth {
+export class EditChecker extends HistoryChecker {
   readonly #edits = new Map<CommandId, Edit>()
   /** The conflicts that pages have shown, by person. */
   readonly #shown = new Map<string, Set<Conflict>>()

@@ -28,7 +28,7 @@ export class StateChecker {
 
   constructor(browsers: Browsers) {
     this.#browsers = browsers
-    browsers.world.after(TICK, () => this.#tick())
+    browsers.simulation.after(TICK, () => this.#tick())
   }
 
   /** Call after every turn of a page. */
@@ -43,26 +43,26 @@ export class StateChecker {
   }
 
   #tick(): void {
-    const { pages, world } = this.#browsers
-    const members = pages.filter(({ isFrozen, life }) => !isFrozen && life?.phase.at === 'here' && isLed(life.host.main))
+    const { pages, simulation } = this.#browsers
+    const members = pages.filter(({ isFrozen, client }) => !isFrozen && client?.phase.at === 'here' && isLed(client.host.main))
     const differing = new Map<string, Millis>()
     for (const [at, a] of members.entries()) {
       for (const b of members.slice(at + 1)) {
-        const { cluster } = a.life!.host
-        if (cluster === null || cluster !== b.life!.host.cluster || !areConnected(a, b)) continue
+        const { cluster } = a.client!.host
+        if (cluster === null || cluster !== b.client!.host.cluster || !areConnected(a, b)) continue
         const index = this.#difference(a, b)
         if (index === null) continue
         const pair = `${a.tab} ${b.tab}`
-        const since = this.#differing.get(pair) ?? world.now
-        if (since === world.now) this.tolerated++
+        const since = this.#differing.get(pair) ?? simulation.now
+        if (since === simulation.now) this.tolerated++
         differing.set(pair, since)
-        if (this.#browsers.isLawless(cluster) && world.now - since < DETECTED_WITHIN) continue
+        if (this.#browsers.isLawless(cluster) && simulation.now - since < DETECTED_WITHIN) continue
         const lists = [a, b].map((page) => `${page.name} has [${textsOf(page)}]`).join(', ')
-        world.fail('same index, same state', `different at ${index}, connected since ${since.toFixed(0)}: ${lists}`)
+        simulation.fail('same index, same state', `different at ${index}, connected since ${since.toFixed(0)}: ${lists}`)
       }
     }
     this.#differing = differing
-    world.after(TICK, () => this.#tick())
+    simulation.after(TICK, () => this.#tick())
   }
 
   /** The newest index that both have applied, if their states differed there. A snapshot may have replaced older states. */
@@ -74,13 +74,13 @@ export class StateChecker {
 }
 
 /** The replica of the page's current cluster. While the page moves, `life.replica` is that of the previous one. */
-export function replicaOf({ life }: SimPage): ListReplica | null {
-  const replica = life?.host.options.replica
+export function replicaOf({ client }: SimPage): ListReplica | null {
+  const replica = client?.host.options.replica
   return replica instanceof ListReplica ? replica : null
 }
 
 function areConnected(a: SimPage, b: SimPage): boolean {
-  return a.life!.host.routes.peer(b.tab) !== null && b.life!.host.routes.peer(a.tab) !== null
+  return a.client!.host.routes.peer(b.tab) !== null && b.client!.host.routes.peer(a.tab) !== null
 }
 
 function textsOf(page: SimPage): string {

@@ -3,9 +3,9 @@ import type { Millis } from '../../../shared/host/ports.ts'
 import type { Message } from '../../../shared/raft/messages.ts'
 import type { Output } from '../../../shared/raft/step.ts'
 import type { Entry, Index, Member, NodeId } from '../../../shared/raft/types.ts'
-import type { Dice } from '../../../shared/sim/prng.ts'
-import { Laws } from '../../../shared/sim/safety-checker.ts'
-import type { World } from '../../../shared/sim/simulation.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
+import { SafetyChecker } from '../../../shared/sim/safety-checker.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
 import type { BareProfile } from './parameters.ts'
 import { TimedServer } from './timed-server.ts'
 import type { ServerOwner } from './timed-server.ts'
@@ -13,9 +13,9 @@ import type { ServerOwner } from './timed-server.ts'
 const NO_BYTES = new Uint8Array()
 
 export class BareCluster implements ServerOwner {
-  readonly world: World
-  readonly laws: Laws
-  readonly dice: Dice
+  readonly simulation: Simulation
+  readonly invariants: SafetyChecker
+  readonly prng: Prng
   readonly servers: readonly TimedServer[]
   profile: BareProfile
   /** Links that are cut, as `from>to`. */
@@ -35,12 +35,12 @@ export class BareCluster implements ServerOwner {
   #reads = 0
   answered = 0
 
-  constructor(world: World, profile: BareProfile) {
-    this.world = world
+  constructor(simulation: Simulation, profile: BareProfile) {
+    this.simulation = simulation
     this.profile = profile
     this.#areRepeated = profile.network.duplicate > 0
-    this.dice = world.dice('bare')
-    this.laws = new Laws(world, (entry) => this.#onCommit(entry))
+    this.prng = simulation.prng('bare')
+    this.invariants = new SafetyChecker(simulation, (entry) => this.#onCommit(entry))
     const ids = Array.from({ length: profile.servers }, (_, k) => `s${k + 1}`)
     const configuration = { voters: ids.slice(0, profile.voters).map(memberOf), learners: [] }
     const founding: Entry = { index: 1, term: 0, time: 0, body: { type: 'configuration', configuration } }
@@ -56,7 +56,7 @@ export class BareCluster implements ServerOwner {
   /** Proposes one to three new commands at a server, whatever its role. */
   propose(server: TimedServer): string | null {
     if (!server.isUp) return null
-    const commands = Array.from({ length: 1 + this.dice.below(3) }, () => {
+    const commands = Array.from({ length: 1 + this.prng.below(3) }, () => {
       const session = `c${++this.#commands}`
       this.#proposed.add(session)
       return { header: { session, seq: 1, settled: 0 }, bytes: NO_BYTES }
@@ -72,21 +72,21 @@ export class BareCluster implements ServerOwner {
   read(server: TimedServer): void {
     if (!server.isUp) return
     const id = ++this.#reads
-    this.#asked.set(`${server.id} ${id}`, this.laws.lastCommitted)
+    this.#asked.set(`${server.id} ${id}`, this.invariants.lastCommitted)
     server.deliver({ type: 'read', id })
   }
 
   send(message: Message): void {
-    const { dice, profile, world } = this
+    const { prng, profile, simulation } = this
     const { network } = profile
     const link = `${message.from}>${message.to}`
-    if (this.cuts.has(link) || dice.chance(network.loss)) return
-    const times = dice.chance(network.duplicate) ? 2 : 1
+    if (this.cuts.has(link) || prng.chance(network.loss)) return
+    const times = prng.chance(network.duplicate) ? 2 : 1
     for (let k = 0; k < times; k++) {
-      const takes = dice.between(network.delay[0], network.delay[1])
-      if (dice.chance(network.straggle)) this.#arriveAt(world.now + takes + dice.between(0, network.straggleMax), link, message)
+      const takes = prng.between(network.delay[0], network.delay[1])
+      if (prng.chance(network.straggle)) this.#arriveAt(simulation.now + takes + prng.between(0, network.straggleMax), link, message)
       else {
-        const at = Math.max(world.now + takes, this.#lastAt.get(link) ?? 0)
+        const at = Math.max(simulation.now + takes, this.#lastAt.get(link) ?? 0)
         this.#lastAt.set(link, at)
         this.#arriveAt(at, link, message)
       }
@@ -98,17 +98,18 @@ export class BareCluster implements ServerOwner {
     for (const { id: read, index } of answer) {
       this.answered++
       const floor = this.#asked.get(`${id} ${read}`)!
-      if (index < floor) this.world.fail('reads see what was agreed', `${id} reads at ${index}, and ${floor} was committed when it asked`)
+      if (index < floor)
+        this.simulation.fail('reads see what was agreed', `${id} reads at ${index}, and ${floor} was committed when it asked`)
     }
   }
 
   #refuse(session: string): void {
     this.#refused.add(session)
-    if (this.#committed.has(session)) this.world.fail('one outcome a proposal', `${session} was committed, then refused`)
+    if (this.#committed.has(session)) this.simulation.fail('one outcome a proposal', `${session} was committed, then refused`)
   }
 
   #arriveAt(at: Millis, link: string, message: Message): void {
-    this.world.at(at, () => {
+    this.simulation.at(at, () => {
       if (!this.cuts.has(link)) this.#byId.get(message.to)!.deliver({ type: 'message', message: decoded(message) })
     })
   }
@@ -117,8 +118,8 @@ export class BareCluster implements ServerOwner {
     if (body.type !== 'command') return
     const { session } = body.command.header
     this.#committed.add(session)
-    if (!this.#proposed.has(session)) this.world.fail('nothing from nowhere', `${session} at ${index}`)
-    if (this.#refused.has(session)) this.world.fail('one outcome a proposal', `${session} was refused, then committed`)
+    if (!this.#proposed.has(session)) this.simulation.fail('nothing from nowhere', `${session} at ${index}`)
+    if (this.#refused.has(session)) this.simulation.fail('one outcome a proposal', `${session} was refused, then committed`)
   }
 }
 

@@ -34,7 +34,7 @@ const BURST = 8
  */
 const CALM: readonly [Millis, Millis] = [0.1, 0.3]
 
-export class Trouble {
+export class CoreFaultInjector {
   readonly #cluster: BareCluster
   #isOver = false
 
@@ -63,9 +63,9 @@ export class Trouble {
 
   /** Repeats at about this interval while faults go on. */
   #repeat(every: Millis, what: () => void): void {
-    const { world, dice } = this.#cluster
+    const { simulation, prng } = this.#cluster
     if (every === Infinity) return
-    world.after(dice.between(0, 2 * every), () => {
+    simulation.after(prng.between(0, 2 * every), () => {
       if (this.#isOver) return
       what()
       this.#repeat(every, what)
@@ -73,11 +73,11 @@ export class Trouble {
   }
 
   #strike(): void {
-    const { dice, servers, profile } = this.#cluster
+    const { prng, servers, profile } = this.#cluster
     const who = profile.isAtLeaders ? (this.#cluster.leaders[0] ?? this.#anybody()) : this.#anybody()
     const other = this.#anybody()
     const rest = servers.filter((server) => server !== who)
-    const kind = dice.pick(KINDS)
+    const kind = prng.pick(KINDS)
     switch (kind) {
       case 'crash':
       case 'leave':
@@ -85,11 +85,11 @@ export class Trouble {
       case 'cut':
         return this.#cut([who], [other], true)
       case 'one-way':
-        return dice.chance(0.5) ? this.#cut([who], rest, false) : this.#cut(rest, [who], false)
+        return prng.chance(0.5) ? this.#cut([who], rest, false) : this.#cut(rest, [who], false)
       case 'alone':
         return this.#cut([who], rest, true)
       case 'apart': {
-        const side = servers.filter(() => dice.chance(0.5))
+        const side = servers.filter(() => prng.chance(0.5))
         return this.#cut(
           side,
           servers.filter((server) => !side.includes(server)),
@@ -97,7 +97,7 @@ export class Trouble {
         )
       }
       case 'freeze':
-        return who.freeze(this.#some([50, 400, 3_000]), dice.chance(0.5))
+        return who.freeze(this.#some([50, 400, 3_000]), prng.chance(0.5))
       case 'change':
         return this.#change()
       case 'transfer':
@@ -106,28 +106,28 @@ export class Trouble {
         for (let k = 0; k < BURST; k++) this.#cluster.propose(who)
         return
       case 'rumour':
-        return this.#rumour(who, dice.chance(0.5))
+        return this.#rumour(who, prng.chance(0.5))
     }
   }
 
   #end(who: TimedServer, how: 'crash' | 'leave'): void {
     who[how]()
-    if (this.#cluster.dice.chance(0.5)) this.#rumour(who, true)
-    this.#cluster.world.after(this.#some([5, 300, 3_000]), () => who.start())
+    if (this.#cluster.prng.chance(0.5)) this.#rumour(who, true)
+    this.#cluster.simulation.after(this.#some([5, 300, 3_000]), () => who.start())
   }
 
   /** Tells all others that a server is gone, soon or after it is back. It need not be true. */
   #rumour(who: TimedServer, isCertain: boolean): void {
     for (const server of this.#cluster.servers) {
-      this.#cluster.world.after(this.#some([1, 20, 300]), () => server.deliver({ type: 'gone', nodes: [who.id], isCertain }))
+      this.#cluster.simulation.after(this.#some([1, 20, 300]), () => server.deliver({ type: 'gone', nodes: [who.id], isCertain }))
     }
   }
 
   #cut(some: readonly TimedServer[], others: readonly TimedServer[], isBothWays: boolean): void {
-    const { cuts, world } = this.#cluster
+    const { cuts, simulation } = this.#cluster
     const links = some.flatMap(({ id: a }) => others.flatMap(({ id: b }) => (isBothWays ? [`${a}>${b}`, `${b}>${a}`] : [`${a}>${b}`])))
     for (const link of links) cuts.add(link)
-    world.after(this.#some([100, 800, 4_000]), () => {
+    simulation.after(this.#some([100, 800, 4_000]), () => {
       for (const link of links) cuts.delete(link)
     })
   }
@@ -135,14 +135,14 @@ export class Trouble {
   /** Then some do something after all. */
   #rest(): void {
     for (const server of this.#cluster.servers) server.deliver({ type: 'rest' })
-    const awake = this.#cluster.servers.filter(() => this.#cluster.dice.chance(0.3))
-    this.#cluster.world.after(this.#some([5, 300, 8_000]), () => awake.forEach((server) => server.deliver({ type: 'rouse' })))
+    const awake = this.#cluster.servers.filter(() => this.#cluster.prng.chance(0.3))
+    this.#cluster.simulation.after(this.#some([5, 300, 8_000]), () => awake.forEach((server) => server.deliver({ type: 'rouse' })))
   }
 
   #transfer(to: TimedServer): void {
     const leader = this.#cluster.leaders[0]
     if (leader === undefined) return
-    this.#cluster.world.trace(leader.name, `hands over to ${to.id}`)
+    this.#cluster.simulation.trace(leader.name, `hands over to ${to.id}`)
     leader.deliver({ type: 'transfer', to: to.id })
   }
 
@@ -151,29 +151,29 @@ export class Trouble {
     const leader = this.#cluster.leaders[0]
     const core = leader?.core
     if (leader === undefined || core == null) return
-    this.#cluster.world.trace(leader.name, 'is asked to change who is a member')
+    this.#cluster.simulation.trace(leader.name, 'is asked to change who is a member')
     leader.deliver({ type: 'change', at: configurationIndex(core), configuration: this.#next(core) })
   }
 
   #next(core: RaftNode): Configuration {
-    const { dice, servers } = this.#cluster
+    const { prng, servers } = this.#cluster
     const inForce = configurationOf(core)
     const outside = servers.filter(({ id }) => !isMember(inForce, id))
-    const roll = dice.next()
-    if (outside.length > 0 && roll < 0.4) return { ...inForce, learners: [...inForce.learners, memberOf(dice.pick(outside).id)] }
+    const roll = prng.next()
+    if (outside.length > 0 && roll < 0.4) return { ...inForce, learners: [...inForce.learners, memberOf(prng.pick(outside).id)] }
     if (inForce.learners.length > 0 && roll < 0.7) {
-      const learner = dice.pick(inForce.learners)
+      const learner = prng.pick(inForce.learners)
       return { voters: [...inForce.voters, learner], learners: inForce.learners.filter((one) => one !== learner) }
     }
-    return without(inForce, dice.pick(membersOf(inForce)).node)
+    return without(inForce, prng.pick(membersOf(inForce)).node)
   }
 
   #anybody(): TimedServer {
-    return this.#cluster.dice.pick(this.#cluster.servers)
+    return this.#cluster.prng.pick(this.#cluster.servers)
   }
 
   /** A random time between 0 and one of these. */
   #some(most: readonly Millis[]): Millis {
-    return this.#cluster.dice.between(1, this.#cluster.dice.pick(most))
+    return this.#cluster.prng.between(1, this.#cluster.prng.pick(most))
   }
 }

@@ -2,7 +2,7 @@
 import type { Millis } from '../../../shared/host/ports.ts'
 import { LIMITS } from '../../../shared/limits.ts'
 import type { Settings } from '../../../shared/raft/node.ts'
-import type { Dice } from '../../../shared/sim/prng.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
 import { drawSettings, FAR, WINDOWS } from '../../../shared/sim/parameters.ts'
 
 export interface BareProfile {
@@ -47,51 +47,51 @@ export interface BareProfile {
   readonly restEvery: Millis
 }
 
-export function drawBareProfile(dice: Dice): BareProfile {
-  const servers = dice.pick([1, 2, 3, 3, 3, 4, 5, 5, 6])
-  const save = dice.pick([0.3, 1, 4, 15])
-  const delay = dice.pick([0.3, 2, 10])
-  const isAtLeaders = dice.chance(0.3)
-  const drawn = drawSettings(dice, 0.3, 0.6)
-  const settings = { ...drawn, chunkBytes: dice.pick([5, 10, LIMITS.chunkBytes]), logTail: dice.pick([0, 2, 10]) }
+export function drawBareProfile(prng: Prng): BareProfile {
+  const servers = prng.pick([1, 2, 3, 3, 3, 4, 5, 5, 6])
+  const save = prng.pick([0.3, 1, 4, 15])
+  const delay = prng.pick([0.3, 2, 10])
+  const isAtLeaders = prng.chance(0.3)
+  const drawn = drawSettings(prng, 0.3, 0.6)
+  const settings = { ...drawn, chunkBytes: prng.pick([5, 10, LIMITS.chunkBytes]), logTail: prng.pick([0, 2, 10]) }
   const profile: BareProfile = {
     // With small batches, leaders that crash one after the other produce the cases of Figures 7 and 8.
-    settings: isAtLeaders ? { ...settings, appendBytes: dice.pick([1, 200]), appendsInFlight: dice.pick([1, 2]) } : settings,
+    settings: isAtLeaders ? { ...settings, appendBytes: prng.pick([1, 200]), appendsInFlight: prng.pick([1, 2]) } : settings,
     isAtLeaders,
     servers,
-    voters: dice.chance(0.7) ? servers : 1 + dice.below(servers),
+    voters: prng.chance(0.7) ? servers : 1 + prng.below(servers),
     network: {
-      delay: [delay, delay * dice.pick([1.5, 4, 10])],
-      loss: dice.pick([0, 0, 0.01, 0.1, 0.3]),
-      duplicate: dice.pick([0, 0, 0.02, 0.2]),
-      straggle: dice.pick([0, 0, 0.02, 0.2]),
-      straggleMax: dice.pick([20, 300, 2_000]),
+      delay: [delay, delay * prng.pick([1.5, 4, 10])],
+      loss: prng.pick([0, 0, 0.01, 0.1, 0.3]),
+      duplicate: prng.pick([0, 0, 0.02, 0.2]),
+      straggle: prng.pick([0, 0, 0.02, 0.2]),
+      straggleMax: prng.pick([20, 300, 2_000]),
     },
     disk: {
-      save: [save, save * dice.pick([1.5, 5, 20])],
-      slow: dice.pick([0, 0, 0.01, 0.05]),
-      slowMax: dice.pick([100, 600]),
+      save: [save, save * prng.pick([1.5, 5, 20])],
+      slow: prng.pick([0, 0, 0.01, 0.05]),
+      slowMax: prng.pick([100, 600]),
       lost: 0.5,
       late: 0.25,
     },
     clock: {
-      drift: dice.pick([0, 0.0001, 0.05]),
-      rounding: dice.pick([0, 0.1, 1]),
-      late: dice.pick([0, 0, 0.02, 0.2]),
-      lateMax: dice.pick([30, 200, 1_000]),
+      drift: prng.pick([0, 0.0001, 0.05]),
+      rounding: prng.pick([0, 0.1, 1]),
+      late: prng.pick([0, 0, 0.02, 0.2]),
+      lateMax: prng.pick([30, 200, 1_000]),
     },
-    snapshotAfter: dice.pick([1, 10, 100, Infinity]),
-    gather: dice.pick([0, 0, 1, 8]),
-    faultEvery: dice.pick([50, 150, 400, 1_000]),
-    commandEvery: dice.pick([30, 100, 400]),
-    readEvery: dice.pick([20, 100, Infinity]),
+    snapshotAfter: prng.pick([1, 10, 100, Infinity]),
+    gather: prng.pick([0, 0, 1, 8]),
+    faultEvery: prng.pick([50, 150, 400, 1_000]),
+    commandEvery: prng.pick([30, 100, 400]),
+    readEvery: prng.pick([20, 100, Infinity]),
     restEvery: Infinity,
   }
   // Newer settings are drawn last, so that old seeds still produce the same worlds.
   const [least, most] = profile.network.delay
-  const far = dice.chance(0.15) ? dice.pick([FAR / 2, FAR]) : 0
-  const windowMin = dice.pick(WINDOWS)
-  const restEvery = dice.pick([Infinity, 500, 50])
+  const far = prng.chance(0.15) ? prng.pick([FAR / 2, FAR]) : 0
+  const windowMin = prng.pick(WINDOWS)
+  const restEvery = prng.pick([Infinity, 500, 50])
   return {
     ...profile,
     restEvery,

@@ -4,15 +4,15 @@
  */
 import { configurationOf, configurationsIn } from '../../../shared/raft/node.ts'
 import { isMember, isQuorum } from '../../../shared/raft/quorum.ts'
-import { Dice } from '../../../shared/sim/prng.ts'
-import type { Verdict } from '../harness/run-result.ts'
-import { World } from '../../../shared/sim/simulation.ts'
+import { Prng } from '../../../shared/sim/prng.ts'
+import type { RunResult } from '../harness/run-result.ts'
+import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import { BareCluster } from './cluster.ts'
 import { drawBareProfile } from './parameters.ts'
 import type { TimedServer } from './timed-server.ts'
-import { Trouble } from './fault-injector.ts'
+import { CoreFaultInjector } from './fault-injector.ts'
 
 /** How many turns run with faults, and how many in all. */
 const TROUBLED = 6_000
@@ -26,78 +26,86 @@ const SETTLE: Millis = 60_000
 /** If it asked more often, small batches would never catch up. */
 const ASK_AGAIN: Millis = 2_000
 
-export async function runBareSeed({ seed, trace = null }: { readonly seed: number; readonly trace?: Trace | null }): Promise<Verdict> {
-  const world = new World({ seed, budget: BUDGET, trace })
-  const profile = drawBareProfile(new Dice(seed, 'bare profile'))
-  if (world.isTracing) world.trace('seed', `${seed} ${JSON.stringify(profile)}`)
-  const cluster = new BareCluster(world, profile)
-  const trouble = new Trouble(cluster)
-  await world.run(TROUBLED_MS, () => world.steps >= TROUBLED)
+export async function runBareSeed({ seed, trace = null }: { readonly seed: number; readonly trace?: Trace | null }): Promise<RunResult> {
+  const simulation = new Simulation({ seed, budget: BUDGET, trace })
+  const profile = drawBareProfile(new Prng(seed, 'bare profile'))
+  if (simulation.isTracing) simulation.trace('seed', `${seed} ${JSON.stringify(profile)}`)
+  const cluster = new BareCluster(simulation, profile)
+  const trouble = new CoreFaultInjector(cluster)
+  await simulation.run(TROUBLED_MS, () => simulation.steps >= TROUBLED)
   trouble.end()
   // Wait until all requested changes have arrived. A change must not come after the nodes that it needs are down for good.
-  await world.run(world.now + LATEST_NEWS)
+  await simulation.run(simulation.now + LATEST_NEWS)
   await demandProgress(cluster, enoughOf(cluster))
   await demandProgress(cluster, cluster.servers)
   await waitFor(cluster, 'equal logs, one leader', () => areEqual(cluster))
-  const { laws, answered } = cluster
-  return { seed, violation: world.violation, steps: world.steps, commits: laws.lastCommitted, reigns: laws.reigns, answered }
+  const { invariants, answered } = cluster
+  return {
+    seed,
+    violation: simulation.violation,
+    steps: simulation.steps,
+    commits: invariants.lastCommitted,
+    reigns: invariants.reigns,
+    answered,
+  }
 }
 
 /** With these servers up and the others down, something new must be committed. */
 async function demandProgress(cluster: BareCluster, up: readonly TimedServer[]): Promise<void> {
-  const { world, laws, profile } = cluster
+  const { simulation, invariants, profile } = cluster
   // Without pre-vote there is no stickiness, and a removed node that does not know of its removal would disturb the others for ever
   // (dissertation 4.2.3).
   const isUp = (server: TimedServer): boolean =>
-    up.includes(server) && (profile.settings.preVote || isMember(laws.configuration, server.id))
+    up.includes(server) && (profile.settings.preVote || isMember(invariants.configuration, server.id))
   for (const server of cluster.servers) {
     if (isUp(server)) server.start()
     else server.crash()
   }
   let last: string | null = null
-  let askAt = world.now
+  let askAt = simulation.now
   await waitFor(cluster, `${up.map(({ id }) => id).join()} go on`, () => {
     if (last !== null && cluster.isCommitted(last)) return true
     for (const server of cluster.servers.filter(isUp)) server.start()
-    if (world.now < askAt) return false
+    if (simulation.now < askAt) return false
     for (const leader of cluster.leaders) last = cluster.propose(leader)
-    askAt = world.now + ASK_AGAIN
+    askAt = simulation.now + ASK_AGAIN
     return false
   })
 }
 
 /** A random set of servers that holds a majority of the voters in every configuration that may be in force. */
-function enoughOf({ servers, laws, dice }: BareCluster): readonly TimedServer[] {
+function enoughOf({ servers, invariants, prng }: BareCluster): readonly TimedServer[] {
   const stored = servers.flatMap(({ durable, core }) => [
     ...configurationsIn(durable.entries, durable.compaction?.snapshot),
     ...(core?.configurations ?? []),
   ])
-  const committed = stored.filter(({ configuration }) => configuration === laws.configuration)
+  const committed = stored.filter(({ configuration }) => configuration === invariants.configuration)
   const since = Math.max(0, ...committed.map(({ index }) => index))
-  const mayBe = [laws.configuration, ...stored.filter(({ index }) => index > since).map(({ configuration }) => configuration)]
+  const mayBe = [invariants.configuration, ...stored.filter(({ index }) => index > since).map(({ configuration }) => configuration)]
   const enough: TimedServer[] = []
-  for (const server of servers.map((one) => ({ one, at: dice.next() })).toSorted((a, b) => a.at - b.at)) {
+  for (const server of servers.map((one) => ({ one, at: prng.next() })).toSorted((a, b) => a.at - b.at)) {
     enough.push(server.one)
     if (mayBe.every((configuration) => isQuorum(configuration, (id) => enough.some((one) => one.id === id)))) break
   }
   return enough
 }
 
-function areEqual({ leaders, servers, laws }: BareCluster): boolean {
+function areEqual({ leaders, servers, invariants }: BareCluster): boolean {
   const [leader, ...others] = leaders.map(({ core }) => core!)
   if (leader === undefined || others.length > 0) return false
   const inForce = configurationOf(leader)
   return servers.every(
     ({ id, core }) =>
-      !isMember(inForce, id) || (core !== null && core.commitIndex === laws.lastCommitted && core.log.lastIndex === leader.log.lastIndex),
+      !isMember(inForce, id) ||
+      (core !== null && core.commitIndex === invariants.lastCommitted && core.log.lastIndex === leader.log.lastIndex),
   )
 }
 
-async function waitFor({ world, servers }: BareCluster, what: string, isSo: () => boolean): Promise<void> {
-  const end = world.now + SETTLE
-  while (world.violation === null && !isSo()) {
-    if (world.now >= end) return world.fail('progress once all is well', `never: ${what}\n${servers.map(describe).join('\n')}`)
-    await world.run(world.now + STEP)
+async function waitFor({ simulation, servers }: BareCluster, what: string, isSo: () => boolean): Promise<void> {
+  const end = simulation.now + SETTLE
+  while (simulation.violation === null && !isSo()) {
+    if (simulation.now >= end) return simulation.fail('progress once all is well', `never: ${what}\n${servers.map(describe).join('\n')}`)
+    await simulation.run(simulation.now + STEP)
   }
 }
 

@@ -7,18 +7,18 @@ import type { Save } from '../../../shared/raft/persistence.ts'
 import type { Input, Output } from '../../../shared/raft/step.ts'
 import type { Entry, Moment, NodeId, Index, Snapshot } from '../../../shared/raft/types.ts'
 import type { Planned } from '../../../shared/sim/event-queue.ts'
-import type { Dice } from '../../../shared/sim/prng.ts'
-import type { Laws } from '../../../shared/sim/safety-checker.ts'
-import type { World } from '../../../shared/sim/simulation.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
+import type { SafetyChecker } from '../../../shared/sim/safety-checker.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
 import type { BareProfile } from './parameters.ts'
 import { BareServer, type BareWrite } from './server.ts'
 import { assert } from '../../../shared/assert.ts'
 
 /** What a server reports to its surroundings. */
 export interface ServerOwner {
-  readonly world: World
-  readonly laws: Laws
-  readonly dice: Dice
+  readonly simulation: Simulation
+  readonly invariants: SafetyChecker
+  readonly prng: Prng
   readonly profile: BareProfile
   send(message: Message): void
   /** What the server's clients are told. */
@@ -46,12 +46,12 @@ export class TimedServer {
 
   /** `founding` is the entry that all founders have stored and know to be committed. */
   constructor(owner: ServerOwner, id: NodeId, founding: Entry | null) {
-    const { dice, profile } = owner
+    const { prng, profile } = owner
     this.#owner = owner
     this.id = id
     this.name = id
-    this.#rate = 1 + dice.between(-1, 1) * profile.clock.drift
-    this.#offset = dice.between(0, 1_000_000)
+    this.#rate = 1 + prng.between(-1, 1) * profile.clock.drift
+    this.#offset = prng.between(0, 1_000_000)
     const first = founding && { number: 0, term: 0, votedFor: null, commitIndex: 1, from: 1, entries: [founding], compaction: null }
     this.#server = new BareServer(id, first, BareMachine.from)
     if (first !== null) this.#stored(first)
@@ -71,37 +71,37 @@ export class TimedServer {
 
   start(): void {
     if (this.core !== null) return
-    const { world, laws, profile } = this.#owner
+    const { simulation, invariants, profile } = this.#owner
     const core = this.#server.start(profile.settings, this.#moment())
-    if (world.isTracing) world.trace(this.name, `starts, its ${this.#server.starts}th life`)
-    laws.look(this, [core])
+    if (simulation.isTracing) simulation.trace(this.name, `starts, its ${this.#server.starts}th life`)
+    invariants.look(this, [core])
     this.#step([{ type: 'wake' }])
   }
 
   /** A write under way is lost, had already landed, or lands after the next start. */
   crash(): void {
     if (this.core === null) return
-    const { world, laws, dice, profile } = this.#owner
-    const roll = dice.next()
+    const { simulation, invariants, prng, profile } = this.#owner
+    const roll = prng.next()
     const { lost, late } = profile.disk
     const fate: Fate = roll < lost ? 'lost' : roll < lost + late ? 'late' : 'landed'
     const { writing } = this.#server
-    if (world.isTracing) world.trace(this.name, `crashes${writing === null ? '' : `, its write is ${fate}`}`)
+    if (simulation.isTracing) simulation.trace(this.name, `crashes${writing === null ? '' : `, its write is ${fate}`}`)
     if (writing !== null && fate === 'landed') this.#land(writing)
-    if (writing !== null && fate === 'late') world.after(dice.between(0, 2_000), () => this.#land(writing))
+    if (writing !== null && fate === 'late') simulation.after(prng.between(0, 2_000), () => this.#land(writing))
     for (const planned of [writing && this.#landing, this.#turn, this.#alarm]) if (planned !== null) planned.run = null
     this.#server.crash()
     this.#landing = this.#turn = this.#alarm = null
     this.#wakeAt = Infinity
     this.#frozenUntil = -Infinity
     this.#inbox = []
-    laws.forget(this)
+    invariants.forget(this)
   }
 
   /** Closes as a tab does: says farewell, saves nothing, and never steps again before the next start. */
   leave(): void {
     if (this.core === null) return
-    if (this.#owner.world.isTracing) this.#owner.world.trace(this.name, 'leaves')
+    if (this.#owner.simulation.isTracing) this.#owner.simulation.trace(this.name, 'leaves')
     const said = farewells(this.core, [{ node: this.id, incarnation: this.#server.starts }], this.#moment(), () => true)
     for (const farewell of said) this.#say(farewell)
     this.crash()
@@ -110,8 +110,8 @@ export class TimedServer {
   /** Nothing runs for this time. Messages wait. */
   freeze(lasts: Millis, isTold: boolean): void {
     if (this.core === null) return
-    if (this.#owner.world.isTracing) this.#owner.world.trace(this.name, `is frozen for ${lasts.toFixed(0)} ms`)
-    this.#frozenUntil = this.#owner.world.now + lasts
+    if (this.#owner.simulation.isTracing) this.#owner.simulation.trace(this.name, `is frozen for ${lasts.toFixed(0)} ms`)
+    this.#frozenUntil = this.#owner.simulation.now + lasts
     if (isTold) this.#inbox.push({ type: 'suspended' })
     this.#planTurn(lasts)
   }
@@ -120,16 +120,16 @@ export class TimedServer {
     if (this.core === null) return
     this.#inbox.push(input)
     if (this.#turn !== null) return
-    const wait = Math.max(this.#frozenUntil - this.#owner.world.now, this.#owner.profile.gather)
+    const wait = Math.max(this.#frozenUntil - this.#owner.simulation.now, this.#owner.profile.gather)
     if (wait > 0) this.#planTurn(wait)
     else this.#takeInbox()
   }
 
   #planTurn(wait: Millis): void {
     if (this.#turn !== null) this.#turn.run = null
-    this.#turn = this.#owner.world.after(wait, () => {
+    this.#turn = this.#owner.simulation.after(wait, () => {
       this.#turn = null
-      if (this.#owner.world.now < this.#frozenUntil) this.#planTurn(this.#frozenUntil - this.#owner.world.now)
+      if (this.#owner.simulation.now < this.#frozenUntil) this.#planTurn(this.#frozenUntil - this.#owner.simulation.now)
       else this.#takeInbox()
     })
   }
@@ -142,19 +142,19 @@ export class TimedServer {
 
   #now(): Millis {
     const { rounding } = this.#owner.profile.clock
-    const now = this.#offset + this.#owner.world.now * this.#rate
+    const now = this.#offset + this.#owner.simulation.now * this.#rate
     return rounding === 0 ? now : Math.floor(now / rounding) * rounding
   }
 
   #moment(): Moment {
-    return { now: this.#now(), random: this.#owner.dice.next() }
+    return { now: this.#now(), random: this.#owner.prng.next() }
   }
 
   #step(inputs: readonly Input[]): void {
-    const { world, laws } = this.#owner
-    world.steps++
+    const { simulation, invariants } = this.#owner
+    simulation.steps++
     const { output, leaving } = this.#server.step(inputs, this.#moment())
-    laws.look(this, [this.core!])
+    invariants.look(this, [this.core!])
     if (output.save !== null) this.#save(output.save)
     for (const message of leaving) this.#say(message)
     this.#apply(output)
@@ -166,25 +166,26 @@ export class TimedServer {
   #apply(output: Output): void {
     const { restore, apply } = output
     if (restore === null && apply.length === 0) return
-    if (restore !== null && this.#owner.world.isTracing) this.#owner.world.trace(this.name, `installs a snapshot up to ${restore.index}`)
+    if (restore !== null && this.#owner.simulation.isTracing)
+      this.#owner.simulation.trace(this.name, `installs a snapshot up to ${restore.index}`)
     this.#server.apply(output)
     const { index } = this.#server.machine
     this.#inbox.push({ type: 'applied', index })
-    if (this.#turn === null) this.#planTurn(Math.max(this.#frozenUntil - this.#owner.world.now, 0))
+    if (this.#turn === null) this.#planTurn(Math.max(this.#frozenUntil - this.#owner.simulation.now, 0))
     if (index - (this.core!.snapshot?.index ?? 0) < this.#owner.profile.snapshotAfter) return
     this.#inbox.push({ type: 'snapshot', index, bytes: this.#server.machine.bytes })
   }
 
   #say(message: Message): void {
-    this.#owner.laws.sent(message)
+    this.#owner.invariants.sent(message)
     this.#owner.send(message)
   }
 
   #save(save: Save): void {
-    const { world, dice, profile } = this.#owner
+    const { simulation, prng, profile } = this.#owner
     const [least, most] = profile.disk.save
-    const takes = dice.chance(profile.disk.slow) ? dice.between(0, profile.disk.slowMax) : dice.between(least, most)
-    this.#landing = world.after(takes, () => this.#saved(save))
+    const takes = prng.chance(profile.disk.slow) ? prng.between(0, profile.disk.slowMax) : prng.between(least, most)
+    this.#landing = simulation.after(takes, () => this.#saved(save))
   }
 
   /** As in the host, messages of an older term are dropped. If another write took the number, this server stops. */
@@ -201,7 +202,7 @@ export class TimedServer {
   }
 
   #stored(save: Save): void {
-    const { journals } = this.#owner.laws
+    const { journals } = this.#owner.invariants
     if (save.compaction !== null) journals.compacted(this.id, { ...save, base: save.compaction.base, covered: save.compaction.snapshot })
     journals.saved(this.id, save)
   }
@@ -211,19 +212,19 @@ export class TimedServer {
     if (at >= this.#wakeAt) return
     this.#wakeAt = at
     if (this.#alarm !== null) this.#alarm.run = null
-    this.#alarm = this.#owner.world.at(this.#worldTimeOf(at), () => this.#ring())
+    this.#alarm = this.#owner.simulation.at(this.#simulationTimeOf(at), () => this.#ring())
   }
 
   #ring(): void {
-    const { dice, profile } = this.#owner
+    const { prng, profile } = this.#owner
     const { late, lateMax } = profile.clock
     this.#alarm = null
     this.#wakeAt = Infinity
     const due = this.#server.wake
     if (due > this.#now()) return this.#wake(due)
-    if (!dice.chance(late)) return this.deliver({ type: 'wake' })
+    if (!prng.chance(late)) return this.deliver({ type: 'wake' })
     this.#wakeAt = due
-    this.#alarm = this.#owner.world.after(dice.between(0, lateMax), () => {
+    this.#alarm = this.#owner.simulation.after(prng.between(0, lateMax), () => {
       this.#alarm = null
       this.#wakeAt = Infinity
       this.deliver({ type: 'wake' })
@@ -231,7 +232,7 @@ export class TimedServer {
   }
 
   /** The time at which this server's rounded clock will show at least `at`. */
-  #worldTimeOf(at: Millis): Millis {
+  #simulationTimeOf(at: Millis): Millis {
     const { rounding } = this.#owner.profile.clock
     const rounded = rounding === 0 ? at : Math.ceil(at / rounding) * rounding
     // Corrects for rounding errors of the division.

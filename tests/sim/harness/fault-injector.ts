@@ -9,7 +9,7 @@ import type { Barrier, Station } from '../../../shared/sim/transport.ts'
 
 const STAGES: readonly SaveStage[] = ['asked', 'half', 'landed', 'told']
 
-export class Adversary {
+export class FaultInjector {
   readonly #cluster: Cluster
   #isOver = false
 
@@ -18,11 +18,11 @@ export class Adversary {
   }
 
   plan(faults: readonly Fault[]): void {
-    const { world } = this.#cluster
+    const { simulation } = this.#cluster
     for (const fault of faults) {
-      world.at(fault.at, () => {
+      simulation.at(fault.at, () => {
         if (this.#isOver) return
-        if (world.isTracing) world.trace('fault', `${fault.kind} for ${fault.lasts.toFixed(0)}`)
+        if (simulation.isTracing) simulation.trace('fault', `${fault.kind} for ${fault.lasts.toFixed(0)}`)
         this.#strike(fault)
       })
     }
@@ -33,8 +33,8 @@ export class Adversary {
    * least one open tab.
    */
   spare(spared: readonly SimMachine[]): void {
-    const { network, world } = this.#cluster
-    world.trace('calm', `for browsers ${spared.map(({ index }) => index + 1).join()} alone`)
+    const { network, simulation } = this.#cluster
+    simulation.trace('calm', `for browsers ${spared.map(({ index }) => index + 1).join()} alone`)
     this.#isOver = true
     network.heal()
     const isSpared = ({ machine }: Station): boolean => spared.some(({ index }) => index === machine)
@@ -44,8 +44,8 @@ export class Adversary {
 
   /** Heals everything. */
   end(): void {
-    const { network, machines, world } = this.#cluster
-    world.trace('calm', 'for all')
+    const { network, machines, simulation } = this.#cluster
+    simulation.trace('calm', 'for all')
     this.#isOver = true
     network.heal()
     for (const machine of machines) this.#heal(machine)
@@ -53,7 +53,7 @@ export class Adversary {
 
   /** Reloads pages that have stopped, as a person would. */
   reloadStopped(pages: readonly SimPage[]): void {
-    for (const page of pages) if (page.life?.phase.at === 'stopped' || page.isTooOld) this.#reload(page, 20)
+    for (const page of pages) if (page.client?.phase.at === 'stopped' || page.isTooOld) this.#reload(page, 20)
   }
 
   #heal(machine: SimMachine): void {
@@ -158,7 +158,7 @@ export class Adversary {
     const soon = fault.lasts / 10
     const crash = (page: SimPage, back: number): void => {
       page.crash()
-      this.#cluster.world.after(back, () => this.#reopen(this.#cluster.machines[page.machine]!, page.seat))
+      this.#cluster.simulation.after(back, () => this.#reopen(this.#cluster.machines[page.machine]!, page.seat))
     }
     switch (kind) {
       case 'crash-leader':
@@ -198,7 +198,7 @@ export class Adversary {
 
   #reload(page: SimPage, after: number): void {
     page.leave()
-    this.#cluster.world.after(after, () => this.#reopen(this.#cluster.machines[page.machine]!, page.seat))
+    this.#cluster.simulation.after(after, () => this.#reopen(this.#cluster.machines[page.machine]!, page.seat))
   }
 
   #reopen(machine: SimMachine, seat: BrowserTab): void {
@@ -223,7 +223,7 @@ export class Adversary {
   }
 
   #say(what: string, isDone: boolean): void {
-    if (isDone) this.#cluster.world.trace('disk', `is ${what}`)
+    if (isDone) this.#cluster.simulation.trace('disk', `is ${what}`)
   }
 
   #throttle(page: SimPage, fault: Fault): void {
@@ -244,13 +244,13 @@ export class Adversary {
     this.#later(fault, () => {
       page.thaw()
       // A frozen browser fires `resume`. A stalled renderer does not tell.
-      if (fault.other < 0.5) page.deliver(() => page.life?.suspended())
+      if (fault.other < 0.5) page.deliver(() => page.client?.suspended())
     })
   }
 
   #jump(page: SimPage, { lasts, other }: Fault): void {
     page.clock.jump(lasts)
-    if (other < 0.5) page.deliver(() => page.life?.suspended())
+    if (other < 0.5) page.deliver(() => page.client?.suspended())
   }
 
   #troubleNetwork(kind: NetworkFault, fault: Fault): void {
@@ -293,7 +293,7 @@ export class Adversary {
   }
 
   #later({ lasts }: Fault, what: () => void): void {
-    this.#cluster.world.after(lasts, () => {
+    this.#cluster.simulation.after(lasts, () => {
       if (!this.#isOver) what()
     })
   }

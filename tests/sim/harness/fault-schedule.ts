@@ -1,7 +1,7 @@
 /** The faults of a run. They are drawn in advance as a list, so that the list of a failing run can be shortened. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { hashOf } from '../../../shared/sim/prng.ts'
-import type { Dice } from '../../../shared/sim/prng.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
 
 /** Faults of one page. */
@@ -63,32 +63,32 @@ export interface Fault {
 }
 
 /** Each run uses only some kinds, because a frequent fault can hide the effects of others (swarm testing). */
-export function drawFaults(dice: Dice, profile: Profile): readonly Fault[] {
+export function drawFaults(prng: Prng, profile: Profile): readonly Fault[] {
   const { quiet, chaos, faultEvery, moves, copies } = profile
-  const kinds = profile.isAtLeaders ? [...TO_LEADERS, 'crash-at-save' as const] : KINDS.filter(() => dice.chance(0.6))
-  const faults: Fault[] = [...drawArrivals(dice, profile)]
-  for (let at = quiet + dice.between(0, 500); at < quiet + chaos && kinds.length > 0; at += dice.between(0, 2 * faultEvery)) {
-    const lasts = dice.chance(0.5) ? dice.between(1, 400) : dice.between(200, 4_000)
-    faults.push({ at, kind: dice.pick(kinds), who: dice.next(), other: dice.next(), lasts })
+  const kinds = profile.isAtLeaders ? [...TO_LEADERS, 'crash-at-save' as const] : KINDS.filter(() => prng.chance(0.6))
+  const faults: Fault[] = [...drawArrivals(prng, profile)]
+  for (let at = quiet + prng.between(0, 500); at < quiet + chaos && kinds.length > 0; at += prng.between(0, 2 * faultEvery)) {
+    const lasts = prng.chance(0.5) ? prng.between(1, 400) : prng.between(200, 4_000)
+    faults.push({ at, kind: prng.pick(kinds), who: prng.next(), other: prng.next(), lasts })
   }
-  for (let count = dice.pick([0, 0, 1, 2, 3]); count > 0; count--) {
-    const at = quiet + dice.between(0, chaos)
-    faults.push({ at, kind: dice.pick(NOW_AND_THEN), who: dice.next(), other: dice.next(), lasts: dice.between(50, 2_000) })
+  for (let count = prng.pick([0, 0, 1, 2, 3]); count > 0; count--) {
+    const at = quiet + prng.between(0, chaos)
+    faults.push({ at, kind: prng.pick(NOW_AND_THEN), who: prng.next(), other: prng.next(), lasts: prng.between(50, 2_000) })
   }
   for (const kind of TO_PROFILES) {
     for (let count = kind === 'move' ? moves : copies; count > 0; count--) {
-      const at = quiet + dice.between(0, chaos)
-      faults.push({ at, kind, who: dice.next(), other: dice.next(), lasts: dice.between(50, 2_000) })
+      const at = quiet + prng.between(0, chaos)
+      faults.push({ at, kind, who: prng.next(), other: prng.next(), lasts: prng.between(50, 2_000) })
     }
   }
   return faults
 }
 
 /** Small clusters show little, so several tabs open first, on this machine and on others. */
-function drawArrivals(dice: Dice, { machinesMax, arrivals }: Profile): readonly Fault[] {
+function drawArrivals(prng: Prng, { machinesMax, arrivals }: Profile): readonly Fault[] {
   return Array.from({ length: arrivals }, (_, k) => {
-    const kind = machinesMax === 1 || dice.chance(0.4) ? 'open-tab' : 'new-machine'
-    return { at: 10 + 100 * k * dice.next(), kind, who: dice.next(), other: dice.next(), lasts: 0 }
+    const kind = machinesMax === 1 || prng.chance(0.4) ? 'open-tab' : 'new-machine'
+    return { at: 10 + 100 * k * prng.next(), kind, who: prng.next(), other: prng.next(), lasts: 0 }
   })
 }
 

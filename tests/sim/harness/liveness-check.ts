@@ -3,9 +3,9 @@ import type { Millis } from '../../../shared/host/ports.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import { isMember } from '../../../shared/raft/quorum.ts'
-import type { Adversary } from './fault-injector.ts'
+import type { FaultInjector } from './fault-injector.ts'
 import type { Cluster } from '../../../shared/sim/cluster.ts'
-import type { Dice } from '../../../shared/sim/prng.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 
 const STEP: Millis = 50
@@ -14,7 +14,7 @@ const SETTLE: Millis = 60_000
 /** Enough for a stopped page to be reloaded and connected, and for another copy of it to be detected. */
 const AFTER_COPIES: Millis = 5_000
 
-export async function demandAgreement(cluster: Cluster, adversary: Adversary): Promise<void> {
+export async function demandAgreement(cluster: Cluster, adversary: FaultInjector): Promise<void> {
   const { losses, machines } = cluster
   cluster.calm()
   if (cluster.copies.areLive) return demandToldCopies(cluster, adversary)
@@ -29,47 +29,47 @@ export async function demandAgreement(cluster: Cluster, adversary: Adversary): P
 }
 
 async function demandEquality(cluster: Cluster): Promise<void> {
-  const { world, oracle } = cluster
+  const { simulation, oracle } = cluster
   await waitFor(cluster, 'equal logs', () => haveEqualLogs(cluster))
-  if (world.violation !== null) return
+  if (simulation.violation !== null) return
   const leaders = cluster.pages.flatMap(({ nodes }) => nodes).filter(({ role }) => role.name === 'leader')
-  if (leaders.length !== 1) world.fail('one leader', leaders.map(({ id }) => id).join())
-  for (const page of cluster.pages) oracle.checkView(page.name, page.life!.replica)
+  if (leaders.length !== 1) simulation.fail('one leader', leaders.map(({ id }) => id).join())
+  for (const page of cluster.pages) oracle.checkView(page.name, page.client!.replica)
   oracle.checkNothingLost()
   demandLinearizable(cluster)
 }
 
-function demandLinearizable({ clients, oracle, world }: Cluster): void {
+function demandLinearizable({ clients, oracle, simulation }: Cluster): void {
   const unexplained = clients.history.check((id) => oracle.indexOf(id))
-  if (unexplained !== null) world.fail('linearizable', unexplained)
+  if (unexplained !== null) simulation.fail('linearizable', unexplained)
 }
 
 /**
  * All can reach each other, so no node may run twice for long, and no retired node may run again. If a majority of the voters was never
  * copied and no law of the whole cluster was broken, the other browsers must go on normally.
  */
-async function demandToldCopies(cluster: Cluster, adversary: Adversary): Promise<void> {
-  const { copies, machines, oracle, world } = cluster
+async function demandToldCopies(cluster: Cluster, adversary: FaultInjector): Promise<void> {
+  const { copies, machines, oracle, simulation } = cluster
   adversary.end()
   await waitFor(cluster, 'every copy is told', () => copies.twice.length === 0)
-  const end = world.now + AFTER_COPIES
+  const end = simulation.now + AFTER_COPIES
   await waitFor(cluster, 'the told ones start anew', () => {
     adversary.reloadStopped(cluster.pages)
-    return world.now >= end && copies.twice.length === 0
+    return simulation.now >= end && copies.twice.length === 0
   })
   copies.check()
   // A copy may lack entries that its original acked to this leader. It then waits for the next leader.
   const others = machines.filter(({ index }) => !copies.concern(index))
   await demandProgress(cluster, adversary, others, () => !copies.leaveAMajority)
   if (!copies.leaveAMajority) return
-  for (const page of others.flatMap(({ pages }) => pages)) oracle.checkView(page.name, page.life!.replica)
+  for (const page of others.flatMap(({ pages }) => pages)) oracle.checkView(page.name, page.client!.replica)
   demandLinearizable(cluster)
 }
 
 /** Everything that these browsers have pending must be agreed, and then one more command from each page, unless the page has to wait. */
 async function demandProgress(
   cluster: Cluster,
-  adversary: Adversary,
+  adversary: FaultInjector,
   machines: readonly SimMachine[],
   mustWait: () => boolean = () => false,
 ): Promise<void> {
@@ -98,28 +98,28 @@ async function demandProgress(
  * A random set of browsers whose disks hold a majority of the voters in every configuration that may be in force among them. With the
  * others away for ever, they must still make progress. All browsers if fewer are not enough.
  */
-function drawEnough({ machines, losses, world }: Cluster): readonly SimMachine[] {
+function drawEnough({ machines, losses, simulation }: Cluster): readonly SimMachine[] {
   const enough: SimMachine[] = []
-  for (const machine of shuffled(machines, world.dice('spared'))) {
+  for (const machine of shuffled(machines, simulation.prng('spared'))) {
     enough.push(machine)
     if (losses.areEnough(enough)) break
   }
   return enough
 }
 
-function shuffled<T>(all: readonly T[], dice: Dice): readonly T[] {
+function shuffled<T>(all: readonly T[], prng: Prng): readonly T[] {
   return all
-    .map((one) => ({ one, at: dice.next() }))
+    .map((one) => ({ one, at: prng.next() }))
     .toSorted((a, b) => a.at - b.at)
     .map(({ one }) => one)
 }
 
 async function waitFor(cluster: Cluster, what: string, isSo: () => boolean): Promise<void> {
-  const { world } = cluster
-  const end = world.now + SETTLE
-  while (world.violation === null && !isSo()) {
-    if (world.now >= end) return world.fail('progress once all is well', `never: ${what}\n${picture(cluster)}`)
-    await world.run(world.now + STEP)
+  const { simulation } = cluster
+  const end = simulation.now + SETTLE
+  while (simulation.violation === null && !isSo()) {
+    if (simulation.now >= end) return simulation.fail('progress once all is well', `never: ${what}\n${picture(cluster)}`)
+    await simulation.run(simulation.now + STEP)
   }
 }
 
@@ -127,20 +127,20 @@ async function waitFor(cluster: Cluster, what: string, isSo: () => boolean): Pro
 function isSettled(machines: readonly SimMachine[]): boolean {
   const pages = machines.flatMap((machine) => machine.pages)
   return (
-    pages.every(({ life }) => life?.phase.at === 'here' && life.host.main !== null && life.proposals.count === 0) &&
+    pages.every(({ client }) => client?.phase.at === 'here' && client.host.main !== null && client.proposals.count === 0) &&
     machines.every(({ storage }) => storage.unsettled === 0)
   )
 }
 
 /** Compares all running members. A removed node may not know of its removal yet. */
-function haveEqualLogs({ pages, laws, oracle }: Cluster): boolean {
+function haveEqualLogs({ pages, invariants, oracle }: Cluster): boolean {
   const nodes = pages.flatMap((page) => page.nodes)
   const leader = nodes.find(({ role }) => role.name === 'leader')
   if (leader === undefined) return false
-  const isEqual = (node: RaftNode): boolean => node.commitIndex === laws.lastCommitted && node.log.lastIndex === leader.log.lastIndex
+  const isEqual = (node: RaftNode): boolean => node.commitIndex === invariants.lastCommitted && node.log.lastIndex === leader.log.lastIndex
   const inForce = configurationOf(leader)
   const areMembersEqual = nodes.every((node) => !isMember(inForce, node.id) || isEqual(node))
-  return areMembersEqual && pages.every(({ life }) => life?.replica.lastApplied === oracle.lastApplied)
+  return areMembersEqual && pages.every(({ client }) => client?.replica.lastApplied === oracle.lastApplied)
 }
 
 /** Describes the state of all machines for people. */
@@ -148,9 +148,9 @@ function picture({ machines }: Cluster): string {
   return machines
     .flatMap(({ index, pages, storage }) => [
       `machine ${index + 1} stores ${[...storage.journals.keys()].join()}`,
-      ...pages.map(({ name, life, nodes }) => {
-        const status = life?.status
-        const phase = life === null ? 'loading' : JSON.stringify(life.phase)
+      ...pages.map(({ name, client, nodes }) => {
+        const status = client?.status
+        const phase = client === null ? 'loading' : JSON.stringify(client.phase)
         return `  ${name} ${phase} pending ${status?.pending} majority ${status?.majority} leader ${status?.leader} links ${status?.peers.length} ${nodes.map(describe).join('; ')}`
       }),
     ])

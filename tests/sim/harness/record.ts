@@ -3,8 +3,8 @@ import { Recorder, shifted } from '../../../shared/host/trace-recorder.ts'
 import type { NodeId } from '../../../shared/host/ports.ts'
 import type { Transition } from '../../../shared/host/transition.ts'
 import { wordsOf } from '../../../shared/list-client/command-labels.ts'
-import { Film, blankPicture } from '../../../client/visualizer/playback/timeline.ts'
-import type { Event, Recording, Sailor } from '../../../shared/trace/types.ts'
+import { RecordingTimeline, blankPicture } from '../../../client/visualizer/playback/timeline.ts'
+import type { Event, Recording, Participant } from '../../../shared/trace/types.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { runSeed } from './run.ts'
 import type { RunOptions, WholeVerdict } from './run.ts'
@@ -18,7 +18,7 @@ export async function recordSeed(options: RunOptions): Promise<{ readonly verdic
 
 class Logbook {
   readonly #recorder = new Recorder(wordsOf)
-  readonly #crew = new Map<NodeId, Sailor>()
+  readonly #crew = new Map<NodeId, Participant>()
   readonly #events: Event[] = []
   /** The pages that host each node, and whether they were frozen when last checked. */
   readonly #hosts = new Map<NodeId, { readonly page: SimPage; isFrozen: boolean }>()
@@ -48,7 +48,7 @@ class Logbook {
   }
 
   get recording(): Recording {
-    const film = new Film({ crew: [...this.#crew.values()], from: blankPicture(0), events: this.#events })
+    const film = new RecordingTimeline({ crew: [...this.#crew.values()], from: blankPicture(0), events: this.#events })
     return film.recording
   }
 }

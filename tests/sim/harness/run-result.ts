@@ -1,7 +1,7 @@
 import type { Violation } from '../../../shared/sim/simulation.ts'
 
 /** The result of a run, whole or bare. */
-export interface Verdict {
+export interface RunResult {
   readonly seed: number
   /** Null if all laws held. */
   readonly violation: Violation | null

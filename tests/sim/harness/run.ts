@@ -1,16 +1,16 @@
 /** One seed from beginning to verdict: first faults, then calm. */
-import { Adversary } from './fault-injector.ts'
+import { FaultInjector } from './fault-injector.ts'
 import { demandAgreement } from './liveness-check.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
 import type { Surround } from '../../../shared/sim/cluster.ts'
-import { Dice } from '../../../shared/sim/prng.ts'
+import { Prng } from '../../../shared/sim/prng.ts'
 import { describeFault, drawFaults } from './fault-schedule.ts'
 import type { Fault } from './fault-schedule.ts'
 import { drawProfile } from '../../../shared/sim/parameters.ts'
 import type { PageOwner } from '../../../shared/sim/page.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
-import type { Verdict } from './run-result.ts'
-import { World } from '../../../shared/sim/simulation.ts'
+import type { RunResult } from './run-result.ts'
+import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace, Violation } from '../../../shared/sim/simulation.ts'
 
 export interface RunOptions {
@@ -34,7 +34,7 @@ export interface Schedule {
   readonly faults: readonly Fault[]
 }
 
-export interface WholeVerdict extends Verdict {
+export interface WholeVerdict extends RunResult {
   /** The first law that was broken because a profile went on in two places. Null in all other worlds. */
   readonly tolerated: Violation | null
 }
@@ -43,27 +43,27 @@ const BUDGET = 400_000
 
 /** The profile and faults of a seed. Faults are drawn in advance, so removing one does not change the others. */
 export function scheduleOf(seed: number, given: Pick<RunOptions, 'profile' | 'faults'> = {}): Schedule {
-  const profile = { ...drawProfile(new Dice(seed, 'profile')), ...given.profile }
-  return { seed, profile, faults: given.faults ?? drawFaults(new Dice(seed, 'plan'), profile) }
+  const profile = { ...drawProfile(new Prng(seed, 'profile')), ...given.profile }
+  return { seed, profile, faults: given.faults ?? drawFaults(new Prng(seed, 'plan'), profile) }
 }
 
 export async function runSeed({ seed, trace, drain, transition, surround, ...given }: RunOptions): Promise<WholeVerdict> {
-  const world = new World({ seed, budget: BUDGET, trace: trace ?? null, ...(drain === undefined ? {} : { drain }) })
+  const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null, ...(drain === undefined ? {} : { drain }) })
   const { profile, faults } = scheduleOf(seed, given)
-  if (world.isTracing) {
-    world.trace('seed', `${seed} ${JSON.stringify(profile)}`)
-    for (const fault of faults) world.trace('plan', describeFault(fault))
+  if (simulation.isTracing) {
+    simulation.trace('seed', `${seed} ${JSON.stringify(profile)}`)
+    for (const fault of faults) simulation.trace('plan', describeFault(fault))
   }
-  const cluster = new Cluster(world, profile, transition, surround)
-  const adversary = new Adversary(cluster)
-  void cluster.foundList(cluster.newMachine())
+  const cluster = new Cluster(simulation, profile, transition, surround)
+  const adversary = new FaultInjector(cluster)
+  void cluster.createList(cluster.newMachine())
   adversary.plan(faults)
   const end = profile.quiet + profile.chaos
   cluster.clients.type(() => cluster.pages, profile.commandEvery, end)
   cluster.readers.look(() => cluster.pages, 2 * profile.commandEvery, end)
-  await world.run(end)
-  if (world.violation === null) await demandAgreement(cluster, adversary)
-  const { violation, tolerated, steps } = world
-  const { laws, oracle } = cluster
-  return { seed, violation, tolerated, steps, commits: laws.lastCommitted, reigns: laws.reigns, answered: oracle.answered }
+  await simulation.run(end)
+  if (simulation.violation === null) await demandAgreement(cluster, adversary)
+  const { violation, tolerated, steps } = simulation
+  const { invariants, oracle } = cluster
+  return { seed, violation, tolerated, steps, commits: invariants.lastCommitted, reigns: invariants.reigns, answered: oracle.answered }
 }

@@ -27,7 +27,7 @@ export async function shrink(
   const keeps = async (smaller: Schedule): Promise<boolean> => {
     if (best.events >= eventsMax) return false
     const verdict = await run(smaller)
-    const isSame = verdict.violation?.law === best.violation.law
+    const isSame = verdict.violation?.invariant === best.violation.invariant
     best = { ...best, runs: best.runs + 1, events: best.events + verdict.steps }
     if (isSame && verdict.violation !== null) {
       best = { ...best, schedule: smaller, violation: verdict.violation }
@@ -121,7 +121,7 @@ export function asTest({ schedule, violation }: Pick<Shrunk, 'schedule' | 'viola
     ([key, value]) => JSON.stringify(value) !== JSON.stringify(drawn.profile[key as keyof Profile]),
   )
   const lines = [
-    `test(${quoted(`seed ${seed}: ${violation.law}`)}, async () => {`,
+    `test(${quoted(`seed ${seed}: ${violation.invariant}`)}, async () => {`,
     '  const { violation } = await runSeed({',
     `    seed: ${seed},`,
     ...(changed.length > 0 ? ['    profile: {', ...changed.map(([key, value]) => `      ${key}: ${literal(value)},`), '    },'] : []),

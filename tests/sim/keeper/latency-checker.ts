@@ -13,7 +13,7 @@ const LOOK: Millis = 250
 const TOGETHER: Millis = 2_000
 
 export class Patience {
-  readonly #fleet: Browsers
+  readonly #browsers: Browsers
   readonly #keeper: SimMachine
   /** Since when each page has had something that waits while it was linked with the keeper. */
   readonly #waiting = new Map<SimPage, Millis>()
@@ -24,8 +24,8 @@ export class Patience {
   looked = 0
   paired = 0
 
-  constructor(fleet: Browsers, keeper: SimMachine) {
-    this.#fleet = fleet
+  constructor(browsers: Browsers, keeper: SimMachine) {
+    this.#browsers = browsers
     this.#keeper = keeper
     this.#look()
   }
@@ -36,12 +36,12 @@ export class Patience {
 
   /** A phone is lost, with or without a word. */
   vanish(page: SimPage, how: () => void): void {
-    const { now } = this.#fleet.world
+    const { now } = this.#browsers.simulation
     const [kept] = this.#keeper.pages
     const isVoting = kept?.nodes.some((node) => page.nodes.some(({ id }) => isVoter(configurationOf(node), id))) === true
     if (isVoting) this.#vanished = [...this.#vanished.filter((at) => now - at < TOGETHER), now]
     this.#isExcused ||= this.#vanished.length > 1
-    this.#fleet.world.trace(page.name, `vanishes${isVoting ? ' with a vote' : ''}`)
+    this.#browsers.simulation.trace(page.name, `vanishes${isVoting ? ' with a vote' : ''}`)
     how()
   }
 
@@ -52,20 +52,20 @@ export class Patience {
 
   #look(): void {
     if (this.#hasEnded) return
-    const { world, pages } = this.#fleet
+    const { simulation, pages } = this.#browsers
     const [kept] = this.#keeper.pages
     const leading = kept?.nodes.find(({ role }) => role.name === 'leader')
     if (leading !== undefined && configurationOf(leading).voters.length > 1) this.paired++
     // The keeper may not have noticed yet that somebody vanished.
-    const isOver = world.now - (this.#vanished.at(-1) ?? 0) > 2 * TOGETHER
+    const isOver = simulation.now - (this.#vanished.at(-1) ?? 0) > 2 * TOGETHER
     if (isOver && leading !== undefined && leading.commitIndex === leading.log.lastIndex) this.#isExcused = false
     for (const page of pages) {
-      const { life } = page
-      const isLinked = kept !== undefined && life?.host.routes.peer(kept.tab) !== null && kept.life?.host.routes.peer(page.tab) !== null
-      if (!isLinked || page.isFrozen || this.#isExcused || life === null || life.proposals.count === 0) this.#waiting.delete(page)
-      else this.#check(page, world.now)
+      const { client } = page
+      const isLinked = kept !== undefined && client?.host.routes.peer(kept.tab) !== null && kept.client?.host.routes.peer(page.tab) !== null
+      if (!isLinked || page.isFrozen || this.#isExcused || client === null || client.proposals.count === 0) this.#waiting.delete(page)
+      else this.#check(page, simulation.now)
     }
-    world.after(LOOK, () => this.#look())
+    simulation.after(LOOK, () => this.#look())
   }
 
   #check(page: SimPage, now: Millis): void {
@@ -73,6 +73,6 @@ export class Patience {
     this.#waiting.set(page, since)
     this.looked++
     if (now - since < WITHIN) return
-    this.#fleet.world.fail('nobody waits beside a keeper', `${page.name} has waited since ${since}: ${picture(this.#fleet)}`)
+    this.#browsers.simulation.fail('nobody waits beside a keeper', `${page.name} has waited since ${since}: ${picture(this.#browsers)}`)
   }
 }

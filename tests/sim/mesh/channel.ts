@@ -2,11 +2,11 @@
 import { DIRECT_CAPACITY, DRAINED_BYTES, type Channel, type ChannelEvents, type ChannelSignal } from '../../../shared/mesh/types.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { Station } from '../../../shared/sim/transport.ts'
-import type { World } from '../../../shared/sim/simulation.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { describe, endOf } from '../../support/descriptions.ts'
 
 export interface Air {
-  readonly world: World
+  readonly simulation: Simulation
   /** All that are open or may be. */
   readonly channels: Set<SimChannel>
   passes(from: Station, to: Station): boolean
@@ -60,11 +60,11 @@ export class SimChannel implements Channel {
     const other = [...this.#air.channels].find((one) => one.#number === endOf(signal.sdp))
     if (other === undefined) return
     if (signal.type === 'offer') this.#later(1, () => this.#events.signal({ type: 'answer', sdp: describe(this.#number) }))
-    else this.#air.world.after(this.#air.handshake(), () => this.#meet(other))
+    else this.#air.simulation.after(this.#air.handshake(), () => this.#meet(other))
   }
 
   isConnected(): boolean {
-    return this.#other !== null && (this.#cutSince === null || this.#air.world.now - this.#cutSince < ICE.missedAfter)
+    return this.#other !== null && (this.#cutSince === null || this.#air.simulation.now - this.#cutSince < ICE.missedAfter)
   }
 
   destroy(): void {
@@ -86,8 +86,8 @@ export class SimChannel implements Channel {
     const isCut = !other.station.isAlive || !this.#air.passes(this.station, other.station) || !this.#air.passes(other.station, this.station)
     if (!isCut) this.#cutSince = null
     else if (this.#cutSince === null) {
-      const since = (this.#cutSince = this.#air.world.now)
-      this.#air.world.after(ICE.lostAfter, () => this.#cutSince === since && this.station.deliver(() => this.#close()))
+      const since = (this.#cutSince = this.#air.simulation.now)
+      this.#air.simulation.after(ICE.lostAfter, () => this.#cutSince === since && this.station.deliver(() => this.#close()))
     }
   }
 
@@ -96,7 +96,7 @@ export class SimChannel implements Channel {
     if (this.#isOver || other.#isOver || !this.station.isAlive || !other.station.isAlive) return
     const ends = [this.station, other.station] as const
     if (!this.#air.passes(...ends) || !this.#air.passes(ends[1], ends[0]))
-      return void this.#air.world.after(CHECK_EVERY, () => this.#meet(other))
+      return void this.#air.simulation.after(CHECK_EVERY, () => this.#meet(other))
     this.#other = other
     other.#other = this
     for (const end of [this, other]) end.#later(0, () => end.#events.opened())
@@ -104,17 +104,17 @@ export class SimChannel implements Channel {
 
   #put(bytes: number, arrive: () => void): void {
     if (this.isMute) return
-    const at = Math.max(this.#lastAt, this.#air.world.now + this.#air.delay(this.station, this.#other!.station))
+    const at = Math.max(this.#lastAt, this.#air.simulation.now + this.#air.delay(this.station, this.#other!.station))
     this.#lastAt = at
     this.#load += bytes
     this.#waiting.push({ at, bytes, arrive })
-    this.#air.world.at(at, () => this.#flow())
+    this.#air.simulation.at(at, () => this.#flow())
   }
 
   #flow(): void {
     const { station } = this.#other!
     const before = this.#load
-    while (this.#waiting.length > 0 && this.#waiting[0]!.at <= this.#air.world.now && this.#air.passes(this.station, station)) {
+    while (this.#waiting.length > 0 && this.#waiting[0]!.at <= this.#air.simulation.now && this.#air.passes(this.station, station)) {
       const { bytes, arrive } = this.#waiting.shift()!
       this.#load -= bytes
       station.deliver(arrive)
@@ -123,7 +123,7 @@ export class SimChannel implements Channel {
   }
 
   #later(delay: Millis, tell: () => void): void {
-    this.#air.world.after(delay, () => this.station.deliver(() => !this.#isOver && tell()))
+    this.#air.simulation.after(delay, () => this.station.deliver(() => !this.#isOver && tell()))
   }
 
   /** The browser gives it up. */

@@ -4,14 +4,14 @@ import type { CrowdRules } from '../../../shared/mesh/topology.ts'
 import type { MeshOptions } from '../../../shared/mesh/options.ts'
 import { framesIn } from '../../../shared/mesh/server-relay.ts'
 import { Seal } from '../../../shared/mesh/encryption.ts'
-import type { Introducer, IntroducerEvents, Near, NearEvents } from '../../../shared/mesh/types.ts'
+import type { SignalingClient, IntroducerEvents, LocalChannel, NearEvents } from '../../../shared/mesh/types.ts'
 import type { Clock, Millis, TabId, Transport } from '../../../shared/host/ports.ts'
 import { LIMITS } from '../../../shared/limits.ts'
 import { Barriers, type OnSent } from '../../../shared/sim/network.ts'
-import type { Dice } from '../../../shared/sim/prng.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
 import type { NetworkProfile } from '../../../shared/sim/parameters.ts'
-import type { Barrier, Station, WorldNetwork } from '../../../shared/sim/transport.ts'
-import type { World } from '../../../shared/sim/simulation.ts'
+import type { Barrier, Station, SimulationNetwork } from '../../../shared/sim/transport.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { SimChannel, type Air } from './channel.ts'
 
 /** From one page over the signaling server to another. */
@@ -30,9 +30,9 @@ interface Post {
   newsAt: Millis
 }
 
-export class MeshNetwork implements WorldNetwork, Air {
-  readonly world: World
-  readonly dice: Dice
+export class MeshNetwork implements SimulationNetwork, Air {
+  readonly simulation: Simulation
+  readonly prng: Prng
   readonly channels = new Set<SimChannel>()
   /** Signals with frames in them. */
   byServer = 0
@@ -47,14 +47,14 @@ export class MeshNetwork implements WorldNetwork, Air {
   #isUp = true
 
   constructor(
-    world: World,
+    simulation: Simulation,
     profile: () => NetworkProfile,
     sent: OnSent,
     scar: Barrier = () => false,
     linkedTabs: number = LIMITS.linkedTabs,
   ) {
-    this.world = world
-    this.dice = world.dice('network')
+    this.simulation = simulation
+    this.prng = simulation.prng('network')
     this.#profile = profile
     this.#sent = sent
     this.#scar = scar
@@ -76,7 +76,7 @@ export class MeshNetwork implements WorldNetwork, Air {
       introduce: (events) => this.#introduce(post, events),
     }
     const leaving = (): void => {
-      for (const one of this.channels) if (one.station === station) one.isMute = this.dice.chance(this.#profile().farewellLoss)
+      for (const one of this.channels) if (one.station === station) one.isMute = this.prng.chance(this.#profile().farewellLoss)
     }
     const mesh = new OverheardMesh(options, (tab, message) => this.#say(station, tab, message), leaving)
     this.#meshes.push(mesh)
@@ -134,15 +134,15 @@ export class MeshNetwork implements WorldNetwork, Air {
 
   delay(from: Station, to: Station): Millis {
     const { delayMin = 0.5, delayMax, spike, spikeMax } = this.#profile()
-    const late = this.dice.chance(spike) ? this.dice.between(0, spikeMax) : 0
-    return this.dice.between(delayMin, from.machine === to.machine ? 1 : delayMax) + this.#barriers.delay(from, to) + late
+    const late = this.prng.chance(spike) ? this.prng.between(0, spikeMax) : 0
+    return this.prng.between(delayMin, from.machine === to.machine ? 1 : delayMax) + this.#barriers.delay(from, to) + late
   }
 
   handshake(): Millis {
-    return this.dice.between(...this.#profile().handshake)
+    return this.prng.between(...this.#profile().handshake)
   }
 
-  #introduce(post: Post, events: IntroducerEvents): Introducer {
+  #introduce(post: Post, events: IntroducerEvents): SignalingClient {
     post.events = events
     this.#join(post)
     return {
@@ -153,13 +153,13 @@ export class MeshNetwork implements WorldNetwork, Air {
         if (framesIn(copy) !== null) this.byServer++
         this.#news(other, (events) => events.signal(post.station.tab, copy))
       },
-      hurry: () => {},
+      retryNow: () => {},
       close: () => this.#leave(post),
     }
   }
 
   #join(post: Post): void {
-    this.world.after(this.dice.between(...NEWS), () => {
+    this.simulation.after(this.prng.between(...NEWS), () => {
       if (!this.#isUp || post.isIntroduced || post.events === null || !post.station.isAlive) return
       const others = [...this.#posts.values()].filter(({ isIntroduced }) => isIntroduced)
       post.isIntroduced = true
@@ -170,13 +170,13 @@ export class MeshNetwork implements WorldNetwork, Air {
 
   /** In order. */
   #news(post: Post, tell: (events: IntroducerEvents) => void): void {
-    post.newsAt = Math.max(post.newsAt, this.world.now + this.dice.between(...NEWS))
-    this.world.at(post.newsAt, () => post.station.deliver(() => tell(post.events!)))
+    post.newsAt = Math.max(post.newsAt, this.simulation.now + this.prng.between(...NEWS))
+    this.simulation.at(post.newsAt, () => post.station.deliver(() => tell(post.events!)))
   }
 
   #died(post: Post): void {
     this.#posts.delete(post.station.tab)
-    if (post.isIntroduced) this.world.after(this.dice.chance(0.8) ? 0 : this.dice.between(0, MISSED_AFTER), () => this.#leave(post))
+    if (post.isIntroduced) this.simulation.after(this.prng.chance(0.8) ? 0 : this.prng.between(0, MISSED_AFTER), () => this.#leave(post))
   }
 
   #leave(post: Post): void {
@@ -185,7 +185,7 @@ export class MeshNetwork implements WorldNetwork, Air {
     for (const other of this.#posts.values()) if (other.isIntroduced) this.#news(other, (events) => events.left(post.station.tab))
   }
 
-  #openNear(post: Post, events: NearEvents): Near {
+  #openNear(post: Post, events: NearEvents): LocalChannel {
     const { tab, machine } = post.station
     post.near = events
     const neighbours = (to: TabId | null): readonly Post[] =>
@@ -193,7 +193,7 @@ export class MeshNetwork implements WorldNetwork, Air {
         ({ station }) => station.machine === machine && station.tab !== tab && (to ?? station.tab) === station.tab,
       )
     const tell = ({ station, near }: Post, what: (events: NearEvents) => void): void => {
-      if (near !== null) this.world.after(1, () => station.deliver(() => what(near)))
+      if (near !== null) this.simulation.after(1, () => station.deliver(() => what(near)))
     }
     return {
       call(to) {

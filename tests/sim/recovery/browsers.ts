@@ -7,28 +7,28 @@ import type { RaftNode } from '../../../shared/raft/node.ts'
 import { isMember } from '../../../shared/raft/quorum.ts'
 import type { ClusterId } from '../../../shared/wire/envelope.ts'
 import { decodeRecord } from '../../../shared/wire/journal-record.ts'
-import { Laws } from '../../../shared/sim/safety-checker.ts'
+import { SafetyChecker } from '../../../shared/sim/safety-checker.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
 import { overhear, type Station } from '../../../shared/sim/transport.ts'
 import { SimPage, ROOM, type PageOwner, type BrowserTab } from '../../../shared/sim/page.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
 import type { Storage } from '../../../shared/sim/storage.ts'
-import type { World } from '../../../shared/sim/simulation.ts'
-import { Sights } from './visibility-checker.ts'
-import { Truth } from './edit-checker.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
+import { VisibilityChecker } from './visibility-checker.ts'
+import { HistoryChecker } from './edit-checker.ts'
 
 /** An id in the middle of the range, so that there are smaller and greater ones. */
 export const FIRST: ClusterId = `8${'0'.repeat(31)}`
 
 export class Browsers implements PageOwner {
-  readonly world: World
+  readonly simulation: Simulation
   readonly profile: Profile
   readonly settings: Profile['settings']
   readonly network: Network
-  readonly dice
-  readonly truth = new Truth()
-  readonly sights = new Sights(this)
+  readonly prng
+  readonly truth = new HistoryChecker()
+  readonly sights = new VisibilityChecker(this)
   readonly machines: SimMachine[] = []
   readonly transition = undefined
   readonly goesOn = {
@@ -37,7 +37,7 @@ export class Browsers implements PageOwner {
   }
   /** This browser is lost as soon as another one has stored its next edit. It shows the edit as agreed, but nobody else learns that. */
   doomed: SimMachine | null = null
-  readonly #laws = new Map<ClusterId, Laws>()
+  readonly #invariants = new Map<ClusterId, SafetyChecker>()
   /** Clusters in which a disk forgot what it had stored. Raft promises nothing there. */
   readonly #lawless = new Set<ClusterId>()
   readonly #backups = new Map<SimMachine, Storage>()
@@ -47,13 +47,13 @@ export class Browsers implements PageOwner {
   borrowed = 0
   readonly #clusterOf = new Map<NodeId, ClusterId>()
 
-  constructor(world: World, profile: Profile) {
-    this.world = world
+  constructor(simulation: Simulation, profile: Profile) {
+    this.simulation = simulation
     this.profile = profile
     this.settings = profile.settings
-    this.dice = { clock: world.dice('clock'), disk: world.dice('disk'), machines: world.dice('machines') }
+    this.prng = { clock: simulation.prng('clock'), disk: simulation.prng('disk'), machines: simulation.prng('machines') }
     this.network = new Network(
-      world,
+      simulation,
       () => this.profile.network,
       (from, to, message) => this.#sent(from, to, message),
     )
@@ -69,8 +69,8 @@ export class Browsers implements PageOwner {
   }
 
   newMachine(isGuest = false): SimMachine {
-    const clock = { rate: 1, rounding: 0, wallOffset: this.dice.machines.between(0, 1_000) }
-    const machine = new SimMachine(this.world, this.machines.length, clock, isGuest)
+    const clock = { rate: 1, rounding: 0, wallOffset: this.prng.machines.between(0, 1_000) }
+    const machine = new SimMachine(this.simulation, this.machines.length, clock, isGuest)
     this.machines.push(machine)
     return machine
   }
@@ -78,13 +78,13 @@ export class Browsers implements PageOwner {
   /** People reload pages that ask for it. In the end they reload all that are older, too. Reloaded pages are of the current build. */
   reloadAsked(areOlderToo = false): void {
     for (const page of this.pages) {
-      const { seat, life } = page
-      const isTooOld = seat.isOlder === true && (areOlderToo || page.isTooOld || life?.host.refusedBy === 'protocol')
-      if (!isTooOld && life?.phase.at !== 'stopped') continue
+      const { seat, client } = page
+      const isTooOld = seat.isOlder === true && (areOlderToo || page.isTooOld || client?.host.refusedBy === 'protocol')
+      if (!isTooOld && client?.phase.at !== 'stopped') continue
       // Nobody is quicker. Until then, the page stores why it stopped.
-      this.world.after(1_000, () => {
+      this.simulation.after(1_000, () => {
         if (!page.isAlive) return
-        this.world.trace(page.name, 'is reloaded')
+        this.simulation.trace(page.name, 'is reloaded')
         seat.isOlder = false
         this.reload(page)
       })
@@ -92,19 +92,19 @@ export class Browsers implements PageOwner {
   }
 
   /** "New list", as the client does it. Then its page opens. */
-  async foundList(machine: SimMachine): Promise<void> {
+  async createList(machine: SimMachine): Promise<void> {
     const seat = machine.newTab(null)
     const page = new SimPage(this, machine, seat)
-    const { disk, registry, clock, mintId } = page.options
-    const node = mintId()
-    this.world.answered()
+    const { disk, registry, clock, randomId } = page.options
+    const node = randomId()
+    this.simulation.answered()
     const founded = await found(
       disk,
-      { node, machine: machine.id, cluster: FIRST, nonce: mintId(), at: clock.wall() },
+      { node, machine: machine.id, cluster: FIRST, nonce: randomId(), at: clock.wall() },
       'the list',
-      mintId(),
+      randomId(),
     )
-    if (!founded.ok) return this.foundList(machine)
+    if (!founded.ok) return this.createList(machine)
     await registry.putNode({ node, room: ROOM, lastTerm: 1, lastIndex: 3, incarnation: 1, retired: false })
     page.crash()
     founded.value.journal.close()
@@ -117,7 +117,7 @@ export class Browsers implements PageOwner {
     const page = new SimPage(this, machine, seat)
     machine.keep(seat)
     seat.page = page
-    this.world.trace(page.name, 'opens')
+    this.simulation.trace(page.name, 'opens')
     this.load(page)
   }
 
@@ -136,21 +136,21 @@ export class Browsers implements PageOwner {
     if (read.ok && (read.value.kind === 'birth' || read.value.kind === 'compacted' || read.value.kind === 'base')) {
       const { cluster, node } = read.value
       this.#clusterOf.set(node, cluster)
-      if (!this.#laws.has(cluster) && !this.#lawless.has(cluster)) {
-        const laws = new Laws(this.world, () => {})
-        this.#laws.set(cluster, laws)
-        if (read.value.kind === 'compacted') laws.begin(read.value.covered)
+      if (!this.#invariants.has(cluster) && !this.#lawless.has(cluster)) {
+        const invariants = new SafetyChecker(this.simulation, () => {})
+        this.#invariants.set(cluster, invariants)
+        if (read.value.kind === 'compacted') invariants.begin(read.value.covered)
       }
       if (read.value.kind === 'compacted' && !isMember(read.value.covered.configuration.configuration, node)) this.borrowed++
     }
-    this.#lawsOf(place)?.journals.landed(place, number, record, replaces)
+    this.#invariantsOf(place)?.journals.landed(place, number, record, replaces)
     const hasEdit = read.ok && read.value.kind === 'save' && read.value.entries.some(({ body }) => body.type === 'command')
     const keeper = this.machines.find(({ storage }) => storage.journals.has(place))
     if (hasEdit && this.doomed !== null && keeper !== this.doomed && keeper?.isGuest === false) this.#lose(this.doomed)
   }
 
   wipe(machine: SimMachine): void {
-    this.world.trace(`machine ${machine.index + 1}`, 'is wiped')
+    this.simulation.trace(`machine ${machine.index + 1}`, 'is wiped')
     for (const page of machine.pages) page.crash()
     this.hearListed(machine)
     machine.wipe()
@@ -158,7 +158,7 @@ export class Browsers implements PageOwner {
 
   /** The browser deletes the databases of its nodes, and keeps the one of the origin. */
   loseJournals(machine: SimMachine): void {
-    this.world.trace(`machine ${machine.index + 1}`, 'loses its journals')
+    this.simulation.trace(`machine ${machine.index + 1}`, 'loses its journals')
     for (const page of machine.pages) page.crash()
     machine.storage.journals.clear()
     this.sights.forget(machine.storage)
@@ -172,7 +172,7 @@ export class Browsers implements PageOwner {
   restore(machine: SimMachine): void {
     const backup = this.#backups.get(machine)
     if (backup === undefined) return
-    this.world.trace(`machine ${machine.index + 1}`, 'is restored from a backup')
+    this.simulation.trace(`machine ${machine.index + 1}`, 'is restored from a backup')
     this.restored++
     for (const page of machine.pages) page.crash()
     this.hearListed(machine)
@@ -186,7 +186,7 @@ export class Browsers implements PageOwner {
     this.restored++
     this.distrust(machine.storage)
     const twin = this.newMachine()
-    this.world.trace(`machine ${twin.index + 1}`, `is a copy of machine ${machine.index + 1}`)
+    this.simulation.trace(`machine ${twin.index + 1}`, `is a copy of machine ${machine.index + 1}`)
     twin.id = machine.id
     twin.restore(machine.storage.copy(''))
     this.open(twin)
@@ -198,18 +198,18 @@ export class Browsers implements PageOwner {
 
   /** This storage may lose or repeat what it has promised, so the invariants of Raft no longer hold in the clusters of its nodes. */
   protected distrust({ journals }: Storage): void {
-    for (const node of journals.keys()) this.#forgetLaws(this.#clusterOf.get(node))
+    for (const node of journals.keys()) this.#forgetInvariants(this.#clusterOf.get(node))
   }
 
-  #forgetLaws(cluster: ClusterId | undefined): void {
+  #forgetInvariants(cluster: ClusterId | undefined): void {
     if (cluster === undefined) return
-    this.#laws.delete(cluster)
+    this.#invariants.delete(cluster)
     this.#lawless.add(cluster)
   }
 
   /** Notes what this browser and its list keep for somebody to decide. It may be lost before it could show them. */
   hearListed({ storage, pages }: SimMachine): void {
-    for (const { life } of pages) this.truth.list(life?.replica.conflicts.open ?? [])
+    for (const { client } of pages) this.truth.list(client?.replica.conflicts.open ?? [])
     this.truth.list(conflictsIn([...storage.nodes.values()].map((record) => ({ ...record, isIn: true }))))
   }
 
@@ -217,7 +217,7 @@ export class Browsers implements PageOwner {
     this.doomed = null
     const isMuted = (from: Station): boolean => from.machine === machine.index
     this.network.block(isMuted)
-    this.world.after(100, () => {
+    this.simulation.after(100, () => {
       this.wipe(machine)
       this.network.free(isMuted)
     })
@@ -226,16 +226,19 @@ export class Browsers implements PageOwner {
   retired(page: SimPage, node: NodeId): void {
     // The others may have seen a newer start of it.
     if (this.restored > 0) return
-    this.world.fail('no node is retired', `${page.name} gave up ${node}: ${JSON.stringify(page.life?.phase)}`)
+    this.simulation.fail('no node is retired', `${page.name} gave up ${node}: ${JSON.stringify(page.client?.phase)}`)
   }
 
   stopped(page: SimPage, node: NodeId): void {
-    this.world.after(1, () => {
-      const phase = page.life?.phase
+    this.simulation.after(1, () => {
+      const phase = page.client?.phase
       if (phase?.at !== 'stopped') return
       const { why } = phase
       if (this.restored > 0 && why.why === 'copied') return
-      this.world.fail('no page stops', `${page.name} stopped ${node}: ${why.why === 'broken' ? String(why.error) : JSON.stringify(why)}`)
+      this.simulation.fail(
+        'no page stops',
+        `${page.name} stopped ${node}: ${why.why === 'broken' ? String(why.error) : JSON.stringify(why)}`,
+      )
     })
   }
 
@@ -244,29 +247,29 @@ export class Browsers implements PageOwner {
   settled(): void {}
 
   changed(page: SimPage, nodes: readonly RaftNode[]): void {
-    for (const [cluster, laws] of this.#laws) {
+    for (const [cluster, invariants] of this.#invariants) {
       const those = nodes.filter(({ id }) => this.#clusterOf.get(id) === cluster)
-      laws.look(page, those)
+      invariants.look(page, those)
     }
     this.sights.look()
   }
 
   died(page: SimPage): void {
-    this.world.trace(page.name, 'is gone')
-    for (const laws of this.#laws.values()) laws.forget(page)
+    this.simulation.trace(page.name, 'is gone')
+    for (const invariants of this.#invariants.values()) invariants.forget(page)
   }
 
   crashAtSave(): void {}
 
-  #lawsOf(node: NodeId): Laws | undefined {
-    return this.#laws.get(this.#clusterOf.get(node) ?? '')
+  #invariantsOf(node: NodeId): SafetyChecker | undefined {
+    return this.#invariants.get(this.#clusterOf.get(node) ?? '')
   }
 
   #sent(from: Station, to: Station, bytes: Uint8Array): void {
     for (const message of overhear(bytes)) {
-      this.#lawsOf(message.from)?.sent(message)
-      if (this.world.isTracing && message.type !== 'AppendEntries' && message.type !== 'AppendEntriesReply')
-        this.world.trace(from.name, `-> ${to.name} ${message.type} of ${message.from} to ${message.to} t${message.term}`)
+      this.#invariantsOf(message.from)?.sent(message)
+      if (this.simulation.isTracing && message.type !== 'AppendEntries' && message.type !== 'AppendEntriesReply')
+        this.simulation.trace(from.name, `-> ${to.name} ${message.type} of ${message.from} to ${message.to} t${message.term}`)
     }
   }
 }

@@ -8,7 +8,7 @@ import type { Writer } from './value-checker.ts'
 
 type Edit = Extract<Command, { type: 'edit' }>
 
-export class Truth {
+export class HistoryChecker {
   /** Commands that a page has shown as agreed, by name. */
   readonly #shown = new Map<string, Command>()
   readonly #edits = new Map<string, Edit>()

@@ -1,5 +1,5 @@
 /** What people do to the list in these worlds: the commands that the page would send for it. */
-import { ListLives } from '../../../shared/list-client/list-client.ts'
+import { ListClient } from '../../../shared/list-client/list-client.ts'
 import { underWay } from '../../../shared/list-client/pending-commands.ts'
 import { CONDITION_LEVEL, TAKE_LEVEL } from '../../../shared/limits.ts'
 import { commandId, END, forLevel } from '../../../shared/list/commands.ts'
@@ -9,7 +9,7 @@ import type { Item, List } from '../../../shared/list/list.ts'
 import { overlay } from '../../../shared/list/optimistic.ts'
 import { inverse } from '../../../shared/list/undo.ts'
 import { packCommand } from '../../../shared/wire/commands.ts'
-import type { Dice } from '../../../shared/sim/prng.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import type { Browsers } from './browsers.ts'
 
@@ -22,41 +22,41 @@ interface Steps {
 const stepsOf = new WeakMap<SimPage, Steps>()
 
 /** Somebody changes something in this page, or undoes or redoes the last change. */
-export function edit(fleet: Browsers, page: SimPage, dice: Dice, text: string): void {
+export function edit(browsers: Browsers, page: SimPage, prng: Prng, text: string): void {
   page.deliver(() => {
-    const { life } = page
-    if (life === null || life.host.main === null) return
-    const { level } = life.replica
-    const seen = overlay(level, life.replica.agreed, underWay(life)).list
+    const { client } = page
+    if (client === null || client.host.main === null) return
+    const { level } = client.replica
+    const seen = overlay(level, client.replica.agreed, underWay(client)).list
     const steps = stepsOf.get(page) ?? { undo: [], redo: [] }
     stepsOf.set(page, steps)
-    const wish = dice.below(12)
+    const wish = prng.below(12)
     const back = wish === 0 ? steps.undo.pop() : wish === 1 ? steps.redo.pop() : undefined
-    const command = forLevel(level, back ?? withCondition(drawn(seen, level, dice, text), seen, life.replica.levels.max))
-    const undo = inverse(seen, command, submit(fleet, page, life, command))
+    const command = forLevel(level, back ?? withCondition(drawn(seen, level, prng, text), seen, client.replica.levels.max))
+    const undo = inverse(seen, command, submit(browsers, page, client, command))
     if (undo !== null) (back !== undefined && wish === 0 ? steps.redo : steps.undo).push(undo)
     if (back === undefined) steps.redo.length = 0
   })
 }
 
-function submit({ truth, world }: Browsers, page: SimPage, life: NonNullable<SimPage['life']>, command: Command): CommandId {
-  const { replica, proposals } = life
+function submit({ truth, simulation }: Browsers, page: SimPage, client: NonNullable<SimPage['client']>, command: Command): CommandId {
+  const { replica, proposals } = client
   const id = commandId(proposals.session, proposals.nextSeq)
   truth.given(id, command, { page: page.tab, replica })
-  if (world.isTracing) world.trace(page.name, `gives ${id} ${JSON.stringify(command)}`)
-  void life.submit(packCommand(forLevel(replica.level, { ...command, at: Math.floor(world.now / 60_000) })))
+  if (simulation.isTracing) simulation.trace(page.name, `gives ${id} ${JSON.stringify(command)}`)
+  void client.submit(packCommand(forLevel(replica.level, { ...command, at: Math.floor(simulation.now / 60_000) })))
   return id
 }
 
-function drawn(seen: List, level: number, dice: Dice, text: string): Command {
+function drawn(seen: List, level: number, prng: Prng, text: string): Command {
   const { items, name } = seen.view()
-  const kind = dice.below(level < TAKE_LEVEL ? 24 : 28)
+  const kind = prng.below(level < TAKE_LEVEL ? 24 : 28)
   if (kind === 0) return { type: 'rename', name: `${name.split(' ')[0]} ${text}` }
   const deleted = [...seen.tombstones]
-  if (kind === 1 && deleted.length > 0) return { type: 'restore', id: dice.pick(deleted) }
-  const item = items.length === 0 ? null : dice.pick(items)
-  if (item === null || kind < 10) return { type: 'add', after: dice.pick([END, null, item?.id ?? null]), text }
-  return changeOf(item, kind, dice.pick(items), text)
+  if (kind === 1 && deleted.length > 0) return { type: 'restore', id: prng.pick(deleted) }
+  const item = items.length === 0 ? null : prng.pick(items)
+  if (item === null || kind < 10) return { type: 'add', after: prng.pick([END, null, item?.id ?? null]), text }
+  return changeOf(item, kind, prng.pick(items), text)
 }
 
 /** The page deletes an item that is done only if it still is, with the same text (C30). */
@@ -75,28 +75,28 @@ function changeOf(item: Item, kind: number, other: Item, text: string): Command 
 }
 
 /** Somebody reads about a conflict, and uses the other version or keeps the current one. */
-export function decide(fleet: Browsers, page: SimPage, dice: Dice): void {
+export function decide(browsers: Browsers, page: SimPage, prng: Prng): void {
   page.deliver(() => {
-    const { life } = page
-    if (!(life instanceof ListLives) || life.conflicts.length === 0 || life.host.main === null) return
-    const conflict = dice.pick(life.conflicts)
-    fleet.truth.list([conflict])
-    const isUsed = dice.chance(0.5)
+    const { client } = page
+    if (!(client instanceof ListClient) || client.conflicts.length === 0 || client.host.main === null) return
+    const conflict = prng.pick(client.conflicts)
+    browsers.truth.list([conflict])
+    const isUsed = prng.chance(0.5)
     for (const wanted of isUsed ? conflict.use : []) {
-      const { replica } = life
+      const { replica } = client
       const item = wanted.type === 'edit' ? replica.agreed.order.find(wanted.id)?.item : undefined
       const newest = wanted.type !== 'edit' || item === undefined ? wanted : { ...wanted, revision: item.revision, was: item.text }
-      submit(fleet, page, life, newest)
+      submit(browsers, page, client, newest)
     }
-    void life.decide(conflict.id, isUsed)
+    void client.decide(conflict.id, isUsed)
   })
 }
 
 /** A person decides to go on without the others, if the page offers it. */
-export function goOn({ world }: Browsers, page: SimPage): void {
+export function goOn({ simulation }: Browsers, page: SimPage): void {
   page.deliver(() => {
-    if (!(page.life instanceof ListLives) || !page.life.canGoOn) return
-    world.trace(page.name, 'goes on without the others')
-    void page.life.goOn()
+    if (!(page.client instanceof ListClient) || !page.client.canForceNewCluster) return
+    simulation.trace(page.name, 'goes on without the others')
+    void page.client.forceNewCluster()
   })
 }

@@ -1,10 +1,10 @@
 /** The browsers and servers of one list. */
 import { retireNodes } from '../../../shared/recovery/retire-nodes.ts'
 import type { MachineId, Millis } from '../../../shared/host/ports.ts'
-import type { ListLives } from '../../../shared/list-client/list-client.ts'
+import type { ListClient } from '../../../shared/list-client/list-client.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
-import type { Dice } from '../../../shared/sim/prng.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { Storage } from '../../../shared/sim/storage.ts'
@@ -43,29 +43,29 @@ export class Deployment extends CheckedBrowsers {
     this.#exchangeDecisions()
     for (const page of this.tabs) {
       this.#clients.get(page)?.tick()
-      if (page.life?.phase.at !== 'stopped' || this.#stopped.has(page)) continue
+      if (page.client?.phase.at !== 'stopped' || this.#stopped.has(page)) continue
       this.#stopped.add(page)
-      const disagrees = page.life.phase.why.why === 'disagrees'
-      this.world.after(RELOADS_AFTER, () => page.isAlive && (disagrees ? this.getFreshCopy(page) : this.reload(page)))
+      const disagrees = page.client.phase.why.why === 'disagrees'
+      this.simulation.after(RELOADS_AFTER, () => page.isAlive && (disagrees ? this.getFreshCopy(page) : this.reload(page)))
     }
   }
 
   /** The user presses "Get a fresh copy", which leaves the list, retires the stored nodes and reloads the page. */
   getFreshCopy(page: SimPage): void {
     page.deliver(() => {
-      const { life, options } = page
-      if (life === null) return
-      this.world.trace(page.name, 'gets a fresh copy')
+      const { client, options } = page
+      if (client === null) return
+      this.simulation.trace(page.name, 'gets a fresh copy')
       // From here on, nodes may be retired and pages may stop.
       this.restored++
       this.storageFaults++
-      life.leave()
-      void retireNodes(options, options.room, life.host.cluster).then(() => this.reload(page))
+      client.leave()
+      void retireNodes(options, options.room, client.host.cluster).then(() => this.reload(page))
     })
   }
 
   /** Flips a bit in a journal of a machine that is not running, or deletes a record, the last records or the journal. */
-  damage(machine: SimMachine, dice: Dice): void {
+  damage(machine: SimMachine, prng: Prng): void {
     if (machine.storage.journals.size === 0) return
     this.storageFaults++
     this.damaged++
@@ -75,21 +75,21 @@ export class Deployment extends CheckedBrowsers {
       // Writes of the process that has ended must not land afterwards.
       machine.restore(machine.storage.copy(''))
       const { journals } = machine.storage
-      const [node, records] = dice.pick([...journals])
-      const [number, bytes] = dice.pick([...records])
-      const kind = dice.pick(['bit', 'bit', 'record', 'tail', 'journal'] as const)
-      const at = dice.below(bytes.length)
-      if (kind === 'bit') records.set(number, bytes.with(at, bytes[at]! ^ (1 << dice.below(8))))
+      const [node, records] = prng.pick([...journals])
+      const [number, bytes] = prng.pick([...records])
+      const kind = prng.pick(['bit', 'bit', 'record', 'tail', 'journal'] as const)
+      const at = prng.below(bytes.length)
+      if (kind === 'bit') records.set(number, bytes.with(at, bytes[at]! ^ (1 << prng.below(8))))
       else
         for (const one of records.keys()) if (kind === 'journal' || one === number || (kind === 'tail' && one > number)) records.delete(one)
       if (records.size === 0) journals.delete(node)
-      this.world.trace(`machine ${machine.index + 1}`, `has damage (${kind}) at record ${number} of ${node}`)
+      this.simulation.trace(`machine ${machine.index + 1}`, `has damage (${kind}) at record ${number} of ${node}`)
     })
   }
 
   /** A server deletes the list after Stop. */
   deleteList(machine: SimMachine): void {
-    this.world.trace(`machine ${machine.index + 1}`, 'deletes the list')
+    this.simulation.trace(`machine ${machine.index + 1}`, 'deletes the list')
     const { decision } = machine.storage
     this.destroy(() => machine.restore(new Storage()))
     machine.storage.decision = decision
@@ -100,11 +100,11 @@ export class Deployment extends CheckedBrowsers {
     const inside = new Set(machines.map(({ index }) => index))
     const names = [...inside].map((index) => index + 1).join()
     const barrier = (from: Station, to: Station): boolean => inside.has(from.machine) !== inside.has(to.machine)
-    this.world.trace('network', `cuts off machines ${names}`)
+    this.simulation.trace('network', `cuts off machines ${names}`)
     this.network.block(barrier)
     this.#partitions.add(inside)
     return () => {
-      this.world.trace('network', `connects machines ${names}`)
+      this.simulation.trace('network', `connects machines ${names}`)
       this.network.free(barrier)
       this.#partitions.delete(inside)
     }
@@ -130,16 +130,16 @@ export class Deployment extends CheckedBrowsers {
     this.#keeperOf(page)?.update()
   }
 
-  protected override openList(page: SimPage, open: (changed: () => void) => Promise<ListLives>): void {
+  protected override openList(page: SimPage, open: (changed: () => void) => Promise<ListClient>): void {
     const keeper = this.#keeperOf(page)
     if (keeper !== undefined) {
       this.serverIds.add(page.home.id)
       return keeper.load(page, open)
     }
     for (const one of this.keepers) one.open()
-    page.load(open, (life) => {
-      page.life = life
-      this.#clients.set(page, new KeepClient(this, page, life))
+    page.load(open, (client) => {
+      page.client = client
+      this.#clients.set(page, new KeepClient(this, page, client))
     })
   }
 

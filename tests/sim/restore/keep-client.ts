@@ -2,16 +2,16 @@
 import type { MachineId, NodeId } from '../../../shared/host/ports.ts'
 import { decideOn } from '../../../shared/keeper/decision.ts'
 import { KeepRequests, type RememberedStop } from '../../../shared/keeper/keep-requests.ts'
-import type { ListLives } from '../../../shared/list-client/list-client.ts'
+import type { ListClient } from '../../../shared/list-client/list-client.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import { membersOf } from '../../../shared/raft/quorum.ts'
 import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../../shared/signaling.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
-import type { World } from '../../../shared/sim/simulation.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
 import type { SimKeeper } from './keeper.ts'
 
 interface Servers {
-  readonly world: World
+  readonly simulation: Simulation
   readonly keepers: readonly SimKeeper[]
   readonly serverIds: ReadonlySet<MachineId>
   reaches(from: number, to: number): boolean
@@ -21,14 +21,14 @@ export class KeepClient {
   keepStatus: KeepStatus = {}
   readonly #deployment: Servers
   readonly #page: SimPage
-  readonly #life: ListLives
+  readonly #client: ListClient
   readonly #requests: KeepRequests
   #server: SimKeeper | null = null
 
-  constructor(deployment: Servers, page: SimPage, life: ListLives) {
+  constructor(deployment: Servers, page: SimPage, client: ListClient) {
     this.#deployment = deployment
     this.#page = page
-    this.#life = life
+    this.#client = client
     const { clock, storage } = page
     const stop = {
       get value(): RememberedStop | null {
@@ -38,7 +38,7 @@ export class KeepClient {
         storage.stop = value
       },
     }
-    this.#requests = new KeepRequests({ clock, life, server: this, secret: '', stop })
+    this.#requests = new KeepRequests({ clock, client, server: this, secret: '', stop })
   }
 
   /** The user presses Stop if the server keeps the list, and otherwise Keep. With `isKeepOnly`, never Stop. */
@@ -46,21 +46,21 @@ export class KeepClient {
     this.#page.deliver(() => {
       const { keeps } = this.keepStatus
       if (this.#server === null || (keeps === true && isKeepOnly)) return
-      const { routes } = this.#life.host
-      this.#deployment.world.trace(this.#page.name, keeps === true ? 'presses Stop' : 'presses Keep')
+      const { routes } = this.#client.host
+      this.#deployment.simulation.trace(this.#page.name, keeps === true ? 'presses Stop' : 'presses Keep')
       const nodes = this.#keeperNodes()
       void (keeps === true ? this.#requests.stop(nodes) : this.#requests.keep(nodes.filter((node) => routes.tabOf(node) === null)))
     })
   }
 
   keep(request: KeepRequest): Promise<SignalingRefusal | null> {
-    const { world } = this.#deployment
+    const { simulation } = this.#deployment
     const server = this.#server
     return new Promise((resolve) => {
       const answer = (refusal: SignalingRefusal | null): void => this.#page.answer(() => resolve(refusal))
       const handle = (): void => {
         if (server?.isRunning !== true) return answer('not-stored')
-        if (!server.isReady) return void world.after(50, handle)
+        if (!server.isReady) return void simulation.after(50, handle)
         const decision = decideOn(request, server.decision, this.#page.clock.wall())
         if (decision !== null) server.apply(decision)
         this.tick()
@@ -68,10 +68,10 @@ export class KeepClient {
       }
       const answerWhenDone = (): void => {
         if (server!.isReady) answer(null)
-        else if (server!.isRunning) world.after(50, answerWhenDone)
+        else if (server!.isRunning) simulation.after(50, answerWhenDone)
         else answer('not-stored')
       }
-      world.after(10, handle)
+      simulation.after(10, handle)
     })
   }
 
@@ -91,7 +91,7 @@ export class KeepClient {
   }
 
   #keeperNodes(): readonly NodeId[] {
-    const { main } = this.#life.host
+    const { main } = this.#client.host
     const members = main === null ? [] : membersOf(configurationOf(main))
     return members.filter(({ machine }) => this.#deployment.serverIds.has(machine)).map(({ node }) => node)
   }

@@ -6,12 +6,12 @@ import type { Millis } from '../../../shared/host/ports.ts'
 import { isNewer, type KeepDecision } from '../../../shared/keeper/decision.ts'
 import { HAND_OVER_WITHIN, HeadlessMember, STOP_WITHIN, type ReasonToClose } from '../../../shared/keeper/headless-member.ts'
 import { ListRepair } from '../../../shared/keeper/list-repair.ts'
-import type { ListLives } from '../../../shared/list-client/list-client.ts'
+import type { ListClient } from '../../../shared/list-client/list-client.ts'
 import type { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 
-interface Surroundings extends Pick<CheckedBrowsers, 'world' | 'tabs' | 'open'> {
+interface Surroundings extends Pick<CheckedBrowsers, 'simulation' | 'tabs' | 'open'> {
   deleteList(machine: SimMachine): void
 }
 
@@ -23,7 +23,7 @@ export class SimKeeper {
   readonly name: string
   isRunning = true
   readonly #deployment: Surroundings
-  #member: HeadlessMember<ListLives> | null = null
+  #member: HeadlessMember<ListClient> | null = null
   #repair: ListRepair | null = null
   /** When a tab was last in the room. */
   #usedAt: Millis = 0
@@ -59,7 +59,7 @@ export class SimKeeper {
   /** Stores a decision of a tab or of the other server if it is newer, and carries it out. */
   apply(decision: KeepDecision): void {
     if (!this.isReady || !isNewer(decision, this.decision)) return
-    this.#deployment.world.trace(this.name, decision.on ? 'keeps the list' : 'stops keeping the list')
+    this.#deployment.simulation.trace(this.name, decision.on ? 'keeps the list' : 'stops keeping the list')
     this.machine.storage.decision = decision
     if (decision.on) this.open()
     else this.#close(STOP_WITHIN, () => this.#deployment.deleteList(this.machine))
@@ -71,29 +71,29 @@ export class SimKeeper {
     const seat = this.machine.tabs[0]!
     seat.isHidden = false
     this.#member = null
-    this.#usedAt = this.#deployment.world.now
+    this.#usedAt = this.#deployment.simulation.now
     this.#deployment.open(this.machine, seat)
   }
 
   /** Loads the list in this page, as `serveList` does. */
-  load(page: SimPage, open: (changed: () => void) => Promise<ListLives>): void {
-    const { world } = this.#deployment
-    const reports = { report: (_: string, why: string) => world.trace(this.name, `reports that ${why}`), resolve() {} }
+  load(page: SimPage, open: (changed: () => void) => Promise<ListClient>): void {
+    const { simulation } = this.#deployment
+    const reports = { report: (_: string, why: string) => simulation.trace(this.name, `reports that ${why}`), resolve() {} }
     const repair = new ListRepair(page.options, reports, page.options.room)
     this.#repair = repair
     page.load(
       (changed) => repair.inspect().then(() => open(changed)),
-      (life) => this.#supervise(page, life),
+      (client) => this.#supervise(page, client),
     )
   }
 
-  #supervise(page: SimPage, life: ListLives): void {
-    page.life = life
-    this.#member = new HeadlessMember(life, {
+  #supervise(page: SimPage, client: ListClient): void {
+    page.client = client
+    this.#member = new HeadlessMember(client, {
       clock: page.clock,
       beginLeaving: () => void (page.seat.isHidden = true),
       leave: () => this.#left(page),
-      inTrouble: (trouble) => this.#deployment.world.after(0, () => this.#giveUp(page, trouble)),
+      inTrouble: (trouble) => this.#deployment.simulation.after(0, () => this.#giveUp(page, trouble)),
     })
     this.#member.update()
     if (this.#wasRestored) this.#member.goOn()
@@ -110,7 +110,7 @@ export class SimKeeper {
 
   shutDown(isGraceful: boolean, onStopped: () => void): void {
     if (!this.isRunning) return
-    this.#deployment.world.trace(this.name, isGraceful ? 'shuts down' : 'is killed')
+    this.#deployment.simulation.trace(this.name, isGraceful ? 'shuts down' : 'is killed')
     this.isRunning = this.#wasRestored = false
     if (isGraceful && this.#onClosed === null) return this.#close(HAND_OVER_WITHIN, onStopped)
     this.#onClosed = null
@@ -120,7 +120,7 @@ export class SimKeeper {
 
   start(): void {
     if (this.isRunning) return
-    this.#deployment.world.trace(this.name, 'starts')
+    this.#deployment.simulation.trace(this.name, 'starts')
     this.isRunning = true
     this.machine.tabs[0]!.remembered = null
     if (!this.keeps && this.machine.storage.journals.size > 0) this.#deployment.deleteList(this.machine)
@@ -128,17 +128,17 @@ export class SimKeeper {
   }
 
   tick(): void {
-    const { world, tabs } = this.#deployment
-    if (tabs.length > 0) this.#usedAt = world.now
-    if (this.isReady && world.now - this.#usedAt >= CLOSE_AFTER) this.#page?.leave()
+    const { simulation, tabs } = this.#deployment
+    if (tabs.length > 0) this.#usedAt = simulation.now
+    if (this.isReady && simulation.now - this.#usedAt >= CLOSE_AFTER) this.#page?.leave()
   }
 
   #giveUp(page: SimPage, trouble: ReasonToClose): void {
     if (!page.isAlive) return
-    this.#deployment.world.trace(this.name, `closes the list: ${trouble}`)
+    this.#deployment.simulation.trace(this.name, `closes the list: ${trouble}`)
     this.#wasRestored = trouble === 'copied'
     this.#left(page)
-    this.#deployment.world.after(this.#wasRestored ? 50 : RETRY_AFTER, () => this.open())
+    this.#deployment.simulation.after(this.#wasRestored ? 50 : RETRY_AFTER, () => this.open())
   }
 
   #close(timeout: Millis, onClosed: () => void): void {

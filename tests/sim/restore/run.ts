@@ -5,12 +5,12 @@
 import { isLed } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import { REPLICA } from '../../../shared/limits.ts'
-import { ListLives } from '../../../shared/list-client/list-client.ts'
+import { ListClient } from '../../../shared/list-client/list-client.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { edit, goOn } from '../recovery/workload.ts'
 import { picture, profileOf } from '../recovery/run.ts'
 import type { PartedVerdict } from '../recovery/run.ts'
-import { World } from '../../../shared/sim/simulation.ts'
+import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { Deployment } from './deployment.ts'
 import { drawScenario, type Scenario } from './scenario.ts'
@@ -40,80 +40,81 @@ const UNITED_WITHIN: Millis = 240_000
 const SHOWN_WITHIN: Millis = 6_000
 
 export async function runRecoverySeed({ seed, trace, fixed }: RecoveryOptions): Promise<RecoveryResult> {
-  const world = new World({ seed, budget: BUDGET, trace: trace ?? null })
+  const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   // The product's settings. More frequent checksums would find a divergence that it does not.
   const profile = { ...profileOf(seed), ...REPLICA, restAfter: 10_000 }
-  const deployment = new Deployment(world, profile)
-  const dice = world.dice('people')
-  const scenario = { ...drawScenario(world.dice('scenario')), ...fixed }
-  world.trace('run', JSON.stringify(scenario))
-  void deployment.foundList(deployment.newMachine())
+  const deployment = new Deployment(simulation, profile)
+  const prng = simulation.prng('people')
+  const scenario = { ...drawScenario(simulation.prng('scenario')), ...fixed }
+  simulation.trace('run', JSON.stringify(scenario))
+  void deployment.createList(deployment.newMachine())
   for (let k = scenario.servers; k > 0; k--) deployment.addKeeper()
   watch(deployment, new Map())
-  await world.run(1_000)
-  const workload = new Workload(deployment, scenario, dice)
-  for (let k = 1; k <= 3; k++) edit(deployment, deployment.tabs[0]!, dice, `first${k}`)
+  await simulation.run(1_000)
+  const workload = new Workload(deployment, scenario, prng)
+  for (let k = 1; k <= 3; k++) edit(deployment, deployment.tabs[0]!, prng, `first${k}`)
   if (scenario.isKeptAtOnce) workload.keep()
-  if (dice.chance(0.5)) deployment.open(deployment.newMachine())
-  await world.run(5_000)
-  await (scenario.usersMeet ? workload.together(50_000) : workload.visits(4 + dice.below(8)))
+  if (prng.chance(0.5)) deployment.open(deployment.newMachine())
+  await simulation.run(5_000)
+  await (scenario.usersMeet ? workload.together(50_000) : workload.visits(4 + prng.below(8)))
   await checkReunion(deployment)
   const { clusters, unions, borrowed, truth, states, storageFaults: restored } = deployment
   const counts = { clusters, survivors: truth.required.length, unions, listed: truth.listed, restored, borrowed }
-  return { seed, violation: world.violation, steps: world.steps, diverged: states.tolerated, ...counts }
+  return { seed, violation: simulation.violation, steps: simulation.steps, diverged: states.tolerated, ...counts }
 }
 
 /** `waiting`: since when the oldest command of each page has waited beside a leader. */
 function watch(deployment: Deployment, waiting: ReadonlyMap<string, Millis>): void {
-  const { world, tabs } = deployment
+  const { simulation, tabs } = deployment
   deployment.tick()
   const still = new Map<string, Millis>()
-  for (const { name, tab, life, isFrozen } of tabs) {
-    const [oldest] = life?.proposals.pending() ?? []
-    if (oldest === undefined || isFrozen || !isLed(life!.host.main)) continue
+  for (const { name, tab, client, isFrozen } of tabs) {
+    const [oldest] = client?.proposals.pending() ?? []
+    if (oldest === undefined || isFrozen || !isLed(client!.host.main)) continue
     const command = `${oldest.session}.${oldest.seq} of ${name} (${tab})`
-    const since = waiting.get(command) ?? world.now
+    const since = waiting.get(command) ?? simulation.now
     still.set(command, since)
-    if (world.now - since >= AGREED_WITHIN) world.fail('no edit is stuck', `${command} waits beside a leader\n${picture(deployment)}`)
+    if (simulation.now - since >= AGREED_WITHIN)
+      simulation.fail('no edit is stuck', `${command} waits beside a leader\n${picture(deployment)}`)
   }
-  world.after(TICK, () => watch(deployment, still))
+  simulation.after(TICK, () => watch(deployment, still))
 }
 
 /** All machines are up and connected. They must unite by themselves, unless there is no leader at all. */
 async function checkReunion(deployment: Deployment): Promise<void> {
-  const { world, browsers } = deployment
+  const { simulation, browsers } = deployment
   // A server that is shutting down may still be restored.
-  await world.run(world.now + 3_000)
-  if (world.violation !== null) return
-  world.trace('run', 'everybody opens the list')
+  await simulation.run(simulation.now + 3_000)
+  if (simulation.violation !== null) return
+  simulation.trace('run', 'everybody opens the list')
   deployment.heal()
   for (const page of deployment.pages) page.thaw()
   for (const machine of browsers) if (machine.pages.length === 0) deployment.open(machine, machine.tabs[0])
   if (!(await unite(deployment))) return
-  const dice = world.dice('last edits')
-  for (const page of deployment.tabs) edit(deployment, page, dice, `last${page.tab}w`)
-  await world.run(world.now + SHOWN_WITHIN)
+  const prng = simulation.prng('last edits')
+  for (const page of deployment.tabs) edit(deployment, page, prng, `last${page.tab}w`)
+  await simulation.run(simulation.now + SHOWN_WITHIN)
   if (await unite(deployment)) deployment.checkEdits()
 }
 
 /** False after a violation, and if faults have destroyed every copy of the list. */
 async function unite(deployment: Deployment): Promise<boolean> {
-  const { world } = deployment
-  const end = world.now + UNITED_WITHIN
-  let ledAt = world.now
-  while (world.violation === null && !isUnited(deployment)) {
-    if (deployment.pages.some(leads)) ledAt = world.now
-    if (world.now - ledAt >= LEADERLESS) {
+  const { simulation } = deployment
+  const end = simulation.now + UNITED_WITHIN
+  let ledAt = simulation.now
+  while (simulation.violation === null && !isUnited(deployment)) {
+    if (deployment.pages.some(leads)) ledAt = simulation.now
+    if (simulation.now - ledAt >= LEADERLESS) {
       if (deployment.copies.length === 0 && deployment.truth.required.length === 0) return false
-      if (isIntact(deployment)) world.fail('a leader without a press', picture(deployment))
-      const page = deployment.tabs.find(({ life }) => life instanceof ListLives && life.canGoOn)
+      if (isIntact(deployment)) simulation.fail('a leader without a press', picture(deployment))
+      const page = deployment.tabs.find(({ client }) => client instanceof ListClient && client.canForceNewCluster)
       if (page !== undefined) goOn(deployment, page)
-      ledAt = world.now
+      ledAt = simulation.now
     }
-    if (world.now >= end) world.fail('all unite', picture(deployment))
-    await world.run(world.now + TICK)
+    if (simulation.now >= end) simulation.fail('all unite', picture(deployment))
+    await simulation.run(simulation.now + TICK)
   }
-  return world.violation === null
+  return simulation.violation === null
 }
 
 /** Every voter is here, or was a keeper that is stopped (K12) or damaged (K20). A guest forgets that it pressed Stop. */
@@ -122,12 +123,12 @@ function isIntact({ storageFaults, damaged, browsers }: Deployment): boolean {
 }
 
 function isUnited({ pages, keepers }: Deployment): boolean {
-  const isSettled = ({ life }: SimPage): boolean =>
-    life instanceof ListLives && life.phase.at === 'here' && life.proposals.count === 0 && life.areCopiesIn
+  const isSettled = ({ client }: SimPage): boolean =>
+    client instanceof ListClient && client.phase.at === 'here' && client.proposals.count === 0 && client.areCopiesIn
   return (
     keepers.every(({ isReady, keeps, machine }) => isReady && keeps === machine.pages.length > 0) &&
     pages.every(isSettled) &&
-    new Set(pages.map(({ life }) => `${life?.host.cluster} ${life?.replica.lastApplied}`)).size === 1 &&
+    new Set(pages.map(({ client }) => `${client?.host.cluster} ${client?.replica.lastApplied}`)).size === 1 &&
     pages.filter(leads).length === 1
   )
 }

@@ -1,5 +1,5 @@
 /** What one recovery simulation consists of. Each has only some kinds of fault, so that rare orders of them come up. */
-import type { Dice } from '../../../shared/sim/prng.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
 
 const FAULTS = [
   'restore server',
@@ -26,17 +26,17 @@ export interface Scenario {
   readonly hasGuests: boolean
 }
 
-export function drawScenario(dice: Dice): Scenario {
-  const servers = dice.pick([0, 1, 1, 1, 2])
+export function drawScenario(prng: Prng): Scenario {
+  const servers = prng.pick([0, 1, 1, 1, 2])
   const possible = FAULTS.filter((fault) => servers > 0 || !/server|keep/.test(fault))
   const restore = servers > 0 ? 'restore server' : 'restore browser'
-  const certain = dice.pick([restore, restore, 'partition', dice.pick(possible)])
+  const certain = prng.pick([restore, restore, 'partition', prng.pick(possible)])
   return {
     servers,
-    faults: possible.filter((fault) => fault === certain || dice.chance(0.25)),
-    usersMeet: dice.chance(0.4),
-    isKeptAtOnce: dice.chance(0.6),
-    impatience: dice.pick([0, 0.3, 1, 1]),
-    hasGuests: dice.chance(0.15),
+    faults: possible.filter((fault) => fault === certain || prng.chance(0.25)),
+    usersMeet: prng.chance(0.4),
+    isKeptAtOnce: prng.chance(0.6),
+    impatience: prng.pick([0, 0.3, 1, 1]),
+    hasGuests: prng.chance(0.15),
   }
 }

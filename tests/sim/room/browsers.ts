@@ -1,5 +1,5 @@
 /** Browsers with a room whose only command counts. While there is one history, each number may be given once (O1). */
-import { Lives } from '../../../shared/recovery/cluster-client.ts'
+import { ClusterClient } from '../../../shared/recovery/cluster-client.ts'
 import { isLed } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
 import { beginWith, storeFounder } from '../../../shared/supervisor/create-node.ts'
@@ -19,11 +19,11 @@ const COMPARE_EVERY: Millis = 250
 /** A page gives no more commands while this many wait. */
 const WAITING_MAX = 20
 
-export class Hall extends Browsers {
+export class RoomBrowsers extends Browsers {
   readonly answers = new Set<unknown>()
-  readonly commands = new CommandChecker(this.world, this.machines, () => this.#replicaWith(() => 0))
-  readonly #divergence = new DivergenceChecker(this.world)
-  readonly #lives = new WeakMap<SimPage, Lives<RoomAnswer, RoomReplica>>()
+  readonly commands = new CommandChecker(this.simulation, this.machines, () => this.#replicaWith(() => 0))
+  readonly #divergence = new DivergenceChecker(this.simulation)
+  readonly #lives = new WeakMap<SimPage, ClusterClient<RoomAnswer, RoomReplica>>()
   /** The commands whose callers are still waiting. */
   readonly #unanswered = new Map<string, SimPage>()
   #given = 0
@@ -34,7 +34,7 @@ export class Hall extends Browsers {
     const { disk, clock } = page.options
     const state = this.#replicaWith(() => clock.wall())
     state.begin(START, Math.round(clock.wall()))
-    this.world.answered()
+    this.simulation.answered()
     await storeFounder(page.options, { cluster: FIRST }, (minting) => beginWith(disk, minting, state))
     page.crash()
     this.open(machine, seat)
@@ -44,26 +44,26 @@ export class Hall extends Browsers {
   /** Somebody gives the command in this page. */
   add(page: SimPage): void {
     page.deliver(() => {
-      const life = this.lifeOf(page)
-      if (life === null || life.proposals.count >= WAITING_MAX) return
+      const client = this.lifeOf(page)
+      if (client === null || client.proposals.count >= WAITING_MAX) return
       const id = `c${++this.#given}`
-      this.world.trace(page.name, `gives ${id} as ${life.proposals.session}.${life.proposals.nextSeq}`)
+      this.simulation.trace(page.name, `gives ${id} as ${client.proposals.session}.${client.proposals.nextSeq}`)
       this.#unanswered.set(id, page)
-      void life.submit(addCommand(id)).then((answer) => this.#answered(page, id, answer))
+      void client.submit(addCommand(id)).then((answer) => this.#answered(page, id, answer))
     })
   }
 
   /** The app calls `goOn` in this page. */
   forceNewCluster(page: SimPage): void {
     page.deliver(() => {
-      const life = this.lifeOf(page)
-      if (life?.canGoOn !== true) return
-      this.world.trace(page.name, 'forces a new cluster')
-      void life.goOn()
+      const client = this.lifeOf(page)
+      if (client?.canForceNewCluster !== true) return
+      this.simulation.trace(page.name, 'forces a new cluster')
+      void client.forceNewCluster()
     })
   }
 
-  lifeOf(page: SimPage): Lives<RoomAnswer, RoomReplica> | null {
+  lifeOf(page: SimPage): ClusterClient<RoomAnswer, RoomReplica> | null {
     return this.#lives.get(page) ?? null
   }
 
@@ -88,36 +88,36 @@ export class Hall extends Browsers {
   }
 
   override stopped(page: SimPage, node: NodeId): void {
-    this.world.after(1, () => {
+    this.simulation.after(1, () => {
       const phase = this.lifeOf(page)?.phase
       if (phase?.at !== 'stopped' || (this.restored > 0 && phase.why.why === 'copied')) return
-      this.world.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
+      this.simulation.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
     })
   }
 
   protected override load(page: SimPage): void {
     const [replication, rules] = [this.#replication, rulesWith(() => page.clock.wall())]
     page.load(
-      (changed) => new Lives({ ...page.options, replication }, roomKind(replication, rules, page.name), { changed }).begin(),
-      (life) => this.#lives.set(page, life),
+      (changed) => new ClusterClient({ ...page.options, replication }, roomKind(replication, rules, page.name), { changed }).begin(),
+      (client) => this.#lives.set(page, client),
     )
   }
 
   #compareStates(): void {
     const members = this.pages.flatMap((page): readonly ActiveMember[] => {
-      const life = this.lifeOf(page)
-      if (life === null || life.isMoving || page.isFrozen) return []
-      const { cluster, main, routes } = life.host
-      return [{ page, cluster, replica: life.replica, peers: routes.peers.map(({ tab }) => tab), hasLeader: isLed(main) }]
+      const client = this.lifeOf(page)
+      if (client === null || client.isMoving || page.isFrozen) return []
+      const { cluster, main, routes } = client.host
+      return [{ page, cluster, replica: client.replica, peers: routes.peers.map(({ tab }) => tab), hasLeader: isLed(main) }]
     })
     this.#divergence.check(members, this.restored > 0)
-    this.world.after(COMPARE_EVERY, () => this.#compareStates())
+    this.simulation.after(COMPARE_EVERY, () => this.#compareStates())
   }
 
   #answered(page: SimPage, id: string, [isRefused, answer]: RoomAnswer): void {
     this.#unanswered.delete(id)
     if (isRefused === 1) return
-    if (this.answers.has(answer)) this.world.fail(UNIQUE_ANSWERS, `${page.name} was given ${String(answer)}, too`)
+    if (this.answers.has(answer)) this.simulation.fail(UNIQUE_ANSWERS, `${page.name} was given ${String(answer)}, too`)
     this.answers.add(answer)
   }
 

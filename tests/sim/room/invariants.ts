@@ -1,11 +1,11 @@
 /** The two invariants of every room simulation: members do not diverge, and no agreed command is lost or run twice. */
 import type { Millis } from '../../../shared/host/ports.ts'
-import { afterLog, agreedLog, storedLog, type KeptLog } from '../../../shared/supervisor/stored-log.ts'
+import { afterLog, agreedLog, storedLog, type StoredLog } from '../../../shared/supervisor/stored-log.ts'
 import type { RoomReplica } from '../../../shared/room/room-replica.ts'
 import { replay, type Replayed } from '../../../shared/wire/journal-replay.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
-import type { World } from '../../../shared/sim/simulation.ts'
+import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { counterOf, type Counter } from './counter.ts'
 
 const SAME_STATE = 'connected members that have applied the same index have the same state'
@@ -25,16 +25,16 @@ export interface ActiveMember {
 }
 
 export class DivergenceChecker {
-  readonly #world: World
+  readonly #simulation: Simulation
   #differsSince: ReadonlyMap<string, Millis> = new Map()
 
-  constructor(world: World) {
-    this.#world = world
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation
   }
 
   /** Call repeatedly. `wasRestored`: a disk went back in time, so two histories may exist until a leader compares them. */
   check(members: readonly ActiveMember[], wasRestored: boolean): void {
-    const { now } = this.#world
+    const { now } = this.#simulation
     const differsSince = new Map<string, Millis>()
     for (const [k, a] of members.entries()) {
       for (const b of members.slice(k + 1)) {
@@ -43,7 +43,7 @@ export class DivergenceChecker {
         const since = this.#differsSince.get(pair) ?? now
         differsSince.set(pair, since)
         if (!wasRestored || now - since >= DETECTED_WITHIN)
-          this.#world.fail(SAME_STATE, `${a.page.name} and ${b.page.name} differ at index ${a.replica.lastApplied}`)
+          this.#simulation.fail(SAME_STATE, `${a.page.name} and ${b.page.name} differ at index ${a.replica.lastApplied}`)
       }
     }
     this.#differsSince = differsSince
@@ -60,7 +60,7 @@ function differ(a: ActiveMember, b: ActiveMember): boolean {
  * the code under test discards stays owed.
  */
 export class CommandChecker {
-  readonly #world: World
+  readonly #simulation: Simulation
   readonly #machines: readonly SimMachine[]
   readonly #empty: () => RoomReplica
   readonly #agreed = new Set<string>()
@@ -68,8 +68,8 @@ export class CommandChecker {
   /** What each open page has in memory. For a guest that is everything it has ever shown, because it stores nothing. */
   readonly #inMemory = new Map<SimPage, { readonly state: Readonly<Counter>; readonly ids: Set<string> }>()
 
-  constructor(world: World, machines: readonly SimMachine[], empty: () => RoomReplica) {
-    this.#world = world
+  constructor(simulation: Simulation, machines: readonly SimMachine[], empty: () => RoomReplica) {
+    this.#simulation = simulation
     this.#machines = machines
     this.#empty = empty
   }
@@ -83,7 +83,7 @@ export class CommandChecker {
     if (before?.state === state) return
     const ids = page.home.isGuest === true ? (before?.ids ?? new Set<string>()) : new Set<string>()
     for (const [id, runs] of Object.entries(state.runs)) {
-      if (runs > 1) this.#world.fail(RUN_ONCE, `${page.name} ran ${id} ${runs} times`)
+      if (runs > 1) this.#simulation.fail(RUN_ONCE, `${page.name} ran ${id} ${runs} times`)
       ids.add(id)
       this.#agreed.add(id)
       this.#excused.delete(id)
@@ -107,7 +107,7 @@ export class CommandChecker {
 
   checkFinal(state: Readonly<Counter>): void {
     const lost = this.owed.filter((id) => state.runs[id] === undefined)
-    if (lost.length > 0) this.#world.fail(NONE_LOST, `missing: ${lost.join()}`)
+    if (lost.length > 0) this.#simulation.fail(NONE_LOST, `missing: ${lost.join()}`)
   }
 
   /** An entry that its holder does not know to be committed is no copy: a restored leader may overwrite it, as Raft allows. */
@@ -119,11 +119,11 @@ export class CommandChecker {
       const stored = this.#storedIn(machine, agreedLog)
       missing = missing.filter((id) => !stored.has(id))
     }
-    if (missing.length > 0) this.#world.trace('checker', `no copy is left of ${missing.join()}`)
+    if (missing.length > 0) this.#simulation.trace('checker', `no copy is left of ${missing.join()}`)
     for (const id of missing) this.#excused.add(id)
   }
 
-  #storedIn({ isGuest, storage }: SimMachine, logOf: (journal: Replayed) => KeptLog): ReadonlySet<string> {
+  #storedIn({ isGuest, storage }: SimMachine, logOf: (journal: Replayed) => StoredLog): ReadonlySet<string> {
     const ids = new Set<string>()
     for (const [node, records] of isGuest ? [] : storage.journals) {
       const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))

@@ -1,5 +1,5 @@
 /** A page with only a mesh, which tests control through `probe`. Bytes are passed as base64. */
-import { openMeshLater, type LaterMesh } from '../../../client/network/lazy-mesh.ts'
+import { openMeshLater, type LazyMesh } from '../../../client/network/lazy-mesh.ts'
 import { openLoaded } from '../../../client/network/load-mesh.ts'
 import type { Clock } from '../../../shared/host/ports.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
@@ -25,7 +25,7 @@ export interface ProbeOptions {
 // These tests count network links, so tabs must not connect within the browser.
 Reflect.deleteProperty(globalThis, 'BroadcastChannel')
 
-let opened: { readonly mesh: LaterMesh; readonly recorder: Recorder } | null = null
+let opened: { readonly mesh: LazyMesh; readonly recorder: Recorder } | null = null
 
 const probe = {
   open({ secret, ...options }: ProbeOptions): void {
@@ -35,7 +35,7 @@ const probe = {
   call: (name: string, args: readonly unknown[]): void => opened!.recorder.call(name, args),
   events: (after: number): Promise<readonly TransportEvent[]> => opened!.recorder.events(after),
   counts: (): Readonly<Record<string, number>> => opened!.mesh.counts,
-  links: (): ReturnType<LaterMesh['links']> => opened!.mesh.links(),
+  links: (): ReturnType<LazyMesh['links']> => opened!.mesh.links(),
 }
 
 export type Probe = typeof probe

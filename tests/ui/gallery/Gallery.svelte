@@ -1,7 +1,7 @@
 <script lang="ts">
   import App from '../../../client/ui/App.svelte'
   import ListPage from '../../../client/ui/list/ListPage.svelte'
-  import type { Screen, Wish } from '../../../client/view.ts'
+  import type { Screen, Action } from '../../../client/view.ts'
   import { FakeList } from './fake-list.ts'
 
   let { first, agreeAfter, onfake }: { first: Screen; agreeAfter: number; onfake: (fake: FakeList) => void } = $props()
@@ -34,7 +34,7 @@
     practice: never,
     cluster: () => new Promise<never>(() => {}),
   }
-  const onwish = (wish: Wish) => fake.wish(wish)
+  const onaction = (action: Action) => fake.action(action)
 </script>
 
-<App {screen} {onwish} {parts} listPage={() => ListPage} />
+<App {screen} {onaction} {parts} listPage={() => ListPage} />

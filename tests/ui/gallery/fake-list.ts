@@ -2,7 +2,7 @@
  * A list in memory that answers wishes as a cluster would: the own edit at once and pending, agreed a moment later. It is
  * no Raft: just enough for hands to try the page.
  */
-import type { GoingOn, Caret, Item, ItemId, ListScreen, NewItem, News, Screen, View, Wish } from '../../../client/view.ts'
+import type { RecoveryView, Caret, Item, ItemId, ListScreen, NewItem, ActivityEntry, Screen, View, Action } from '../../../client/view.ts'
 import { fleetOfOne } from './people.ts'
 import { AGREED, heldBy, LINK, list } from './screens.ts'
 
@@ -10,7 +10,7 @@ type Change = (items: readonly Item[]) => readonly Item[]
 
 export class FakeList {
   screen: Screen
-  readonly wishes: Wish[] = []
+  readonly actions: Action[] = []
   /** Where the user types, as others would see it. */
   caret: Caret | null = null
   readonly #publish: (screen: Screen) => void
@@ -28,61 +28,61 @@ export class FakeList {
     this.#publish = publish
   }
 
-  readonly wish = (wish: Wish): void => {
-    if (wish.do === 'caret') {
-      this.caret = wish.at
+  readonly action = (action: Action): void => {
+    if (action.do === 'caret') {
+      this.caret = action.at
       return
     }
-    this.wishes.push(wish)
-    if (this.screen.at === 'front') return this.#onFront(wish)
-    switch (wish.do) {
+    this.actions.push(action)
+    if (this.screen.at === 'front') return this.#onFront(action)
+    switch (action.do) {
       case 'add':
         return this.#add(
-          wish.follows === true && this.#items.some(({ id }) => id === this.#added) ? this.#added : wish.after,
-          wish.items,
-          wish.stood,
+          action.follows === true && this.#items.some(({ id }) => id === this.#added) ? this.#added : action.after,
+          action.items,
+          action.stood,
         )
       case 'paste':
-        return this.#paste(wish.id, wish.items)
+        return this.#paste(action.id, action.items)
       case 'join':
-        return this.#join(wish)
+        return this.#join(action)
       case 'edit':
-        return this.#own(wish.id, (item) => ({ ...item, text: wish.text, revision: item.revision + 1 }))
+        return this.#own(action.id, (item) => ({ ...item, text: action.text, revision: item.revision + 1 }))
       case 'check':
-        return this.#own(wish.id, (item) => ({ ...item, done: wish.done }))
+        return this.#own(action.id, (item) => ({ ...item, done: action.done }))
       case 'take':
-        return this.#own(wish.id, (item) => ({ ...item, holder: heldBy(this.#list.view.me, true) }))
+        return this.#own(action.id, (item) => ({ ...item, holder: heldBy(this.#list.view.me, true) }))
       case 'give-back':
-        return this.#own(wish.id, withoutHolder)
+        return this.#own(action.id, withoutHolder)
       case 'seen-first':
         return this.#set({
           items: this.#items.map((item) => (item.holder ? { ...item, holder: { ...item.holder, wasFirst: false } } : item)),
         })
       case 'move':
-        return this.#own(wish.id, (item) => item, moving(wish.id, wish.after))
+        return this.#own(action.id, (item) => item, moving(action.id, action.after))
       case 'delete':
-        return this.#delete(wish.id)
+        return this.#delete(action.id)
       case 'bring-back': {
-        const { text } = wish
-        if (text !== undefined && this.#items.some(({ id }) => id === wish.id)) return this.#own(wish.id, (item) => ({ ...item, text }))
-        return this.#add(null, [{ text: text ?? this.#list.view.deleted().find(({ id }) => id === wish.id)!.text, done: false }])
+        const { text } = action
+        if (text !== undefined && this.#items.some(({ id }) => id === action.id)) return this.#own(action.id, (item) => ({ ...item, text }))
+        return this.#add(null, [{ text: text ?? this.#list.view.deleted().find(({ id }) => id === action.id)!.text, done: false }])
       }
       case 'again':
       case 'dismiss':
-        return this.#own(wish.id, (item) => ({ ...item, standing: AGREED }))
+        return this.#own(action.id, (item) => ({ ...item, standing: AGREED }))
       case 'use-other':
-        return this.#own(wish.id, ({ other, ...item }) => ({ ...item, text: other!.text, revision: item.revision + 1 }))
+        return this.#own(action.id, ({ other, ...item }) => ({ ...item, text: other!.text, revision: item.revision + 1 }))
       case 'keep-this':
-        return this.#set({ items: this.#items.map(({ other, ...item }) => (item.id === wish.id || !other ? item : { ...item, other })) })
+        return this.#set({ items: this.#items.map(({ other, ...item }) => (item.id === action.id || !other ? item : { ...item, other })) })
       case 'go-on':
         return this.#view({ goingOn: null, fleet: fleetOfOne() })
       case 'seen-back':
         return this.#goingOn({ back: null })
       case 'use-that':
       case 'fine':
-        return this.#decide(wish)
+        return this.#decide(action)
       case 'rename':
-        return this.#set({ name: wish.name })
+        return this.#set({ name: action.name })
       case 'untick-done':
         return this.#change((items) => items.map((item) => ({ ...item, done: false })))
       case 'delete-done':
@@ -93,14 +93,14 @@ export class FakeList {
         return this.#redo()
       case 'send-again':
       case 'dismiss-toast':
-        return this.#view({ toasts: this.#list.view.toasts.filter((toast) => toast.id !== wish.toast) })
+        return this.#view({ toasts: this.#list.view.toasts.filter((toast) => toast.id !== action.toast) })
       case 'dismiss-notice':
-        return this.#view({ notices: this.#list.view.notices.filter((notice) => notice.is !== wish.notice) })
+        return this.#view({ notices: this.#list.view.notices.filter((notice) => notice.is !== action.notice) })
       case 'panel':
-        this.screen = { ...this.#list, panel: wish.open }
+        this.screen = { ...this.#list, panel: action.open }
         return this.#soon()
       case 'keep-on-server':
-        return this.#view({ onServer: { is: wish.on ? 'on' : 'off', problem: null } })
+        return this.#view({ onServer: { is: action.on ? 'on' : 'off', problem: null } })
       case 'end-lab':
         return this.#view({ notices: this.#list.view.notices.filter(({ is }) => is !== 'lab') })
       case 'forget':
@@ -119,7 +119,7 @@ export class FakeList {
   }
 
   /** What somebody else does. */
-  remote(change: Change, news: Omit<News, 'number'> | null = null): void {
+  remote(change: Change, news: Omit<ActivityEntry, 'number'> | null = null): void {
     const { view } = this.#list
     if (news !== null) this.#view({ news: [...view.news, { ...news, number: (view.news.at(-1)?.number ?? 0) + 1 }] })
     this.#set({ items: change(this.#items) })
@@ -140,11 +140,11 @@ export class FakeList {
     return 'items' in at ? at.items : []
   }
 
-  #onFront(wish: Wish): void {
-    if (wish.do === 'create') this.show({ ...list({ list: { at: 'here', name: wish.name, items: [] } }), link: `${LINK}2` })
-    if (wish.do === 'open' && this.screen.at === 'front') this.show({ ...this.screen, problem: 'not-a-link' })
-    if (wish.do === 'forget' && this.screen.at === 'front') {
-      this.show({ ...this.screen, lists: this.screen.lists?.filter((one) => one.id !== wish.list) ?? null })
+  #onFront(action: Action): void {
+    if (action.do === 'create') this.show({ ...list({ list: { at: 'here', name: action.name, items: [] } }), link: `${LINK}2` })
+    if (action.do === 'open' && this.screen.at === 'front') this.show({ ...this.screen, problem: 'not-a-link' })
+    if (action.do === 'forget' && this.screen.at === 'front') {
+      this.show({ ...this.screen, lists: this.screen.lists?.filter((one) => one.id !== action.list) ?? null })
     }
   }
 
@@ -168,7 +168,7 @@ export class FakeList {
     this.#past.pop()
   }
 
-  #join({ id, to, text }: Extract<Wish, { do: 'join' }>): void {
+  #join({ id, to, text }: Extract<Action, { do: 'join' }>): void {
     this.#own(
       to,
       (item) => ({ ...item, text, revision: item.revision + 1 }),
@@ -187,12 +187,12 @@ export class FakeList {
     this.#agree([id])
   }
 
-  #goingOn(change: Partial<GoingOn>): void {
+  #goingOn(change: Partial<RecoveryView>): void {
     const { goingOn } = this.#list.view
     if (goingOn !== null) this.#view({ goingOn: { ...goingOn, ...change } })
   }
 
-  #decide({ do: act, conflict: id }: Extract<Wish, { do: 'use-that' | 'fine' }>): void {
+  #decide({ do: act, conflict: id }: Extract<Action, { do: 'use-that' | 'fine' }>): void {
     const conflicts = this.#list.view.goingOn?.conflicts ?? []
     const conflict = conflicts.find((one) => one.id === id)
     this.#goingOn({ conflicts: conflicts.filter((one) => one !== conflict) })

@@ -1,5 +1,5 @@
 /** The people and tabs of the sample lists. */
-import type { Fleet, Flag, Person, Tab } from '../../../client/view.ts'
+import type { ClusterView, Flag, Person, Tab } from '../../../client/view.ts'
 
 function person(id: string, name: string, hue: Flag['hue'], pattern: Flag['pattern']): Person {
   return { id, name, flag: { hue, pattern } }
@@ -32,7 +32,7 @@ export function tab(id: string, of: Person, more: Partial<Tab> = {}): Tab {
 }
 
 /** Five tabs: the first is this one, and Ben's leads. The last `lost` of them are not connected. */
-export function fleetOfFive(lost = 0): Fleet {
+export function fleetOfFive(lost = 0): ClusterView {
   const tabs = CREW.map((of, i) => {
     const away = i >= CREW.length - lost
     return tab(`${'abcde'[i]}3f9q`, of, {
@@ -46,6 +46,6 @@ export function fleetOfFive(lost = 0): Fleet {
   return { tabs, inTouch: tabs.length - lost, leader: lost < 3 ? tabs[2]!.id : null, sending: 0, mood: lost < 3 ? 'agree' : 'too-few' }
 }
 
-export function fleetOfOne(): Fleet {
+export function fleetOfOne(): ClusterView {
   return { tabs: [tab('a3f9q', ANA, { me: true, role: 'leader' })], inTouch: 1, leader: 'a3f9q', sending: 0, mood: 'alone' }
 }

@@ -1,5 +1,5 @@
 /** Two people who take turns. One is alone, goes on without the other's phone, and sees its changes once it is back. */
-import type { ShownConflict, GoingOn, Fleet, Item, ListScreen, Notice, Person, Standing } from '../../../client/view.ts'
+import type { ShownConflict, RecoveryView, ClusterView, Item, ListScreen, Notice, Person, ItemStatus } from '../../../client/view.ts'
 import { ANA, BEN, tab } from './people.ts'
 import { AGREED, items, list } from './screens.ts'
 
@@ -7,26 +7,26 @@ const TEXTS = ['Tomatoes, the small ones', '+Sourdough', 'Oat milk × 2', 'Basil
 const DAY_MS = 86_400_000
 const ROSE: Person = { id: 'rose', name: 'Rose', flag: { hue: 'plum', pattern: 'disc' } }
 
-const TOGETHER: GoingOn = { copy: null, offer: null, isUnderWay: false, conflicts: [], back: null }
+const TOGETHER: RecoveryView = { copy: null, offer: null, isUnderWay: false, conflicts: [], back: null }
 
-const market = (standings: { readonly [text: string]: Standing } = {}): readonly Item[] =>
+const market = (standings: { readonly [text: string]: ItemStatus } = {}): readonly Item[] =>
   TEXTS.map((said, i) => {
     const text = said.replace(/^\+/, '')
     return { id: `m.${i}`, text, revision: 1, done: said.startsWith('+'), standing: standings[text] ?? AGREED }
   })
 
-const kept = (days: number): Standing => ({ is: 'pending', since: Date.now() - days * DAY_MS, storedIn: 1, needed: 2, of: 2 })
+const kept = (days: number): ItemStatus => ({ is: 'pending', since: Date.now() - days * DAY_MS, storedIn: 1, needed: 2, of: 2 })
 const waiting = (days: number) => market({ 'Oat milk × 2': kept(days), 'Dark chocolate': kept(days) })
 const here = (items: readonly Item[]) => ({ at: 'here', name: 'Saturday market', items }) as const
 
 /** Ben's phone is not connected. */
-function apart(days: number): Fleet {
+function apart(days: number): ClusterView {
   const lost = tab('b3f9q', BEN, { device: 'phone', reach: 'lost', lastHere: Date.now() - days * DAY_MS, term: null, log: null })
   return { tabs: [tab('a3f9q', ANA, { me: true }), lost], inTouch: 1, leader: null, sending: 2, mood: 'too-few' }
 }
 
 /** The phone was last connected `days` ago. */
-function apartFor(days: number, isDue = false): GoingOn {
+function apartFor(days: number, isDue = false): RecoveryView {
   const missing = apart(days).tabs.slice(1)
   return { ...TOGETHER, copy: { asOf: Date.now() - days * DAY_MS, waitsFor: missing }, offer: { missing, isDue } }
 }

@@ -9,7 +9,7 @@ import type {
   Person,
   EditRefusal,
   Screen,
-  Standing,
+  ItemStatus,
   SummaryBoat,
   Typist,
   View,
@@ -34,9 +34,9 @@ const TEXTS = [
   '+Sunscreen',
   'Oats, raisins, honey',
 ]
-export const AGREED: Standing = { is: 'agreed' }
+export const AGREED: ItemStatus = { is: 'agreed' }
 
-export function items(standings: { readonly [at: number]: Standing } = {}): readonly Item[] {
+export function items(standings: { readonly [at: number]: ItemStatus } = {}): readonly Item[] {
   return TEXTS.map((text, i) => ({
     id: `s1.${i + 1}`,
     text: text.replace(/^\+/, ''),
@@ -50,7 +50,7 @@ export function heldBy(by: Person, me = false, more: Partial<Holder> = {}): Hold
   return { take: `${by.name}.1`, by, me, asked: false, wasFirst: false, ...more }
 }
 
-export function pending(storedIn: number, ago = 60_000): Standing {
+export function pending(storedIn: number, ago = 60_000): ItemStatus {
   return { is: 'pending', since: Date.now() - ago, storedIn, needed: 3, of: 5 }
 }
 
@@ -151,7 +151,7 @@ export const SUMMARIES: readonly ListSummary[] = [
 ]
 
 const notice = (one: Notice) => () => list({ notices: [one] })
-const refused = (why: EditRefusal): Standing => ({ is: 'refused', why, by: why === 'deleted' ? BEN : null })
+const refused = (why: EditRefusal): ItemStatus => ({ is: 'refused', why, by: why === 'deleted' ? BEN : null })
 
 const TYPING: readonly Typist[] = [
   { tab: 'd', by: CHI, me: false, item: 's1.1', at: 4 },

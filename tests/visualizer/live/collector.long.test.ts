@@ -2,18 +2,18 @@
 import { expect, test } from 'vitest'
 import { RealTabs } from '../../../client/visualizer/live/collector.ts'
 import { Story } from '../../../client/visualizer/story.ts'
-import type { Film } from '../../../client/visualizer/playback/timeline.ts'
+import type { RecordingTimeline } from '../../../client/visualizer/playback/timeline.ts'
 import { portraitOf } from '../../../shared/trace/node-view.ts'
 import { tellAll } from '../../support/told.ts'
-import type { Event, Sailor } from '../../../shared/trace/types.ts'
+import type { Event, Participant } from '../../../shared/trace/types.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { decodeSeen, encodeSeen } from '../../../shared/wire/trace-frames.ts'
 import { SimTabs } from './fixture.ts'
 
-const sailor = (node: string): Sailor => ({ node, person: node, name: node })
+const sailor = (node: string): Participant => ({ node, person: node, name: node })
 
 function look(page: SimPage): RealTabs {
-  return new RealTabs(page.life!.host, page.clock, sailor, () => {})
+  return new RealTabs(page.client!.host, page.clock, sailor, () => {})
 }
 
 function told({ film }: RealTabs): readonly string[] {
@@ -131,11 +131,11 @@ test('while the panel is open its picture is that of the nodes, and a leader tha
 /** The sentences of an open panel, read while the film grows. */
 function readAlong(
   page: SimPage,
-  changed?: (film: Film, texts: readonly string[]) => void,
+  changed?: (film: RecordingTimeline, texts: readonly string[]) => void,
 ): { readonly real: RealTabs; readonly sentences: () => readonly string[] } {
-  let film: Film | null = null
+  let film: RecordingTimeline | null = null
   let story: Story | null = null
-  const real = new RealTabs(page.life!.host, page.clock, sailor, (now) => {
+  const real = new RealTabs(page.client!.host, page.clock, sailor, (now) => {
     if (now.film !== film) [film, story] = [now.film, new Story(now.film, null)]
     story!.read()
     changed?.(now.film, textsOf(story!))
@@ -245,8 +245,8 @@ test('elections that a tab reports again, as it does after a lost link, are told
   await tabs.pass(5_000)
   const before = told(real)
   expect(before.join()).toContain('It leads term')
-  for (const { life } of tabs.pages.filter((page) => page !== viewer)) {
-    const close = life!.host.watching.open((from, seen) => {
+  for (const { client } of tabs.pages.filter((page) => page !== viewer)) {
+    const close = client!.host.watching.open((from, seen) => {
       const read = decodeSeen(encodeSeen(seen))
       if (read.ok && seen.of === 'past') real.film.hear(from, read.value, viewer.clock.now())
     })
@@ -273,7 +273,7 @@ test('a closed panel gets no more reports, and other tabs stop sending them', as
 
 test('K8: whoever opens a panel wakes the tabs. Left open it lets them rest, and misses nothing after that', async () => {
   const tabs = await SimTabs.open(1, 3, 'one and another', 10_000)
-  const areResting = (): boolean => tabs.pages.every((page) => page.life!.host.resting.isResting)
+  const areResting = (): boolean => tabs.pages.every((page) => page.client!.host.resting.isResting)
   const [page, other] = tabs.pages
   await tabs.pass(20_000)
   expect(areResting()).toBe(true)
@@ -282,7 +282,7 @@ test('K8: whoever opens a panel wakes the tabs. Left open it lets them rest, and
   expect(areResting()).toBe(false)
   await tabs.pass(40_000)
   expect(areResting()).toBe(true)
-  other!.deliver(() => void other!.life!.submit(new Uint8Array(1)))
+  other!.deliver(() => void other!.client!.submit(new Uint8Array(1)))
   await tabs.pass(2_000)
   const { commitIndex } = tabs.leader!.node
   const { film } = real.film
@@ -293,7 +293,7 @@ test('K8: whoever opens a panel wakes the tabs. Left open it lets them rest, and
 })
 
 async function bytesPerSecond(tabs: SimTabs): Promise<number> {
-  const sent = (): number => tabs.pages.reduce((sum, page) => sum + page.life!.status.bytes.sent, 0)
+  const sent = (): number => tabs.pages.reduce((sum, page) => sum + page.client!.status.bytes.sent, 0)
   const before = sent()
   await tabs.pass(2_000)
   return (sent() - before) / 2

@@ -4,7 +4,7 @@ import type { RaftNode } from '../../../shared/raft/node.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { drawProfile, ORDINARY } from '../../../shared/sim/parameters.ts'
-import { World } from '../../../shared/sim/simulation.ts'
+import { Simulation } from '../../../shared/sim/simulation.ts'
 import { ROOMY } from '../../support/settings.ts'
 
 /** In which browser the nth tab is. */
@@ -16,13 +16,13 @@ const BROWSERS = {
 } as const
 
 export class SimTabs {
-  readonly world: World
+  readonly simulation: Simulation
   readonly cluster: Cluster
 
   constructor(seed: number, restAfter: number, [saveMin, saveMax]: readonly [number, number]) {
-    this.world = new World({ seed, budget: 3_000_000, trace: null })
-    const drawn = drawProfile(this.world.dice('profile'))
-    this.cluster = new Cluster(this.world, {
+    this.simulation = new Simulation({ seed, budget: 3_000_000, trace: null })
+    const drawn = drawProfile(this.simulation.prng('profile'))
+    this.cluster = new Cluster(this.simulation, {
       ...drawn,
       settings: ROOMY,
       network: { ...drawn.network, delayMax: 5, handshake: [20, 60] },
@@ -51,7 +51,7 @@ export class SimTabs {
     const all = Array.from({ length: Math.max(...places) + 1 }, () => tabs.cluster.newMachine())
     const machines = places.map((place) => all[place]!)
     const voting = browsers === 'one for all' ? count : all.length
-    void tabs.cluster.foundList(machines[0]!)
+    void tabs.cluster.createList(machines[0]!)
     await tabs.until('a first leader', () => tabs.leader !== null)
     for (const machine of machines.slice(1)) {
       tabs.cluster.openTab(machine, null)
@@ -72,8 +72,8 @@ export class SimTabs {
   }
 
   async pass(ms: number): Promise<void> {
-    await this.world.run(this.world.now + ms)
-    if (this.world.violation !== null) throw new Error(JSON.stringify(this.world.violation))
+    await this.simulation.run(this.simulation.now + ms)
+    if (this.simulation.violation !== null) throw new Error(JSON.stringify(this.simulation.violation))
   }
 
   async until(what: string, holds: () => boolean): Promise<void> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { RealTabs } from '../../../client/visualizer/live/collector.ts'
-import type { Portrait } from '../../../shared/trace/types.ts'
+import type { NodeView } from '../../../shared/trace/types.ts'
 import { frameKind } from '../../../shared/wire/envelope.ts'
 import { encodeHello } from '../../../shared/wire/hello.ts'
 import { encodeSeen } from '../../../shared/wire/trace-frames.ts'
@@ -8,7 +8,7 @@ import { encodeReport } from '../../../shared/wire/report.ts'
 import { CLUSTER, first, Scene } from '../../host/fixture.ts'
 
 test('a tab of an older build is asked for nothing, and drawn from its report', async () => {
-  const scene = new Scene('n1')
+  const fixture = new Scene('n1')
   const old = {
     tab: 't2',
     machine: 't2',
@@ -18,18 +18,18 @@ test('a tab of an older build is asked for nothing, and drawn from its report', 
     levels: { min: 1, max: 1 },
     late: false,
   }
-  scene.listener.up('t2', encodeHello({ ...old, protocol: { min: 1, max: 3 }, cluster: CLUSTER, hosted: [first('n2')] }))
-  scene.meet('t3', CLUSTER, first('n3'))
+  fixture.listener.up('t2', encodeHello({ ...old, protocol: { min: 1, max: 3 }, cluster: CLUSTER, hosted: [first('n2')] }))
+  fixture.meet('t3', CLUSTER, first('n3'))
   const report = { node: 'n2', role: 'leader', term: 7, leader: 'n2', logLength: 40, commitIndex: 39 } as const
-  scene.listener.message('t2', encodeReport({ cluster: CLUSTER, nodes: [report] }))
+  fixture.listener.message('t2', encodeReport({ cluster: CLUSTER, nodes: [report] }))
   const real = new RealTabs(
-    scene.host,
-    scene.clock,
+    fixture.host,
+    fixture.clock,
     (node) => ({ node, person: node, name: node }),
     () => {},
   )
-  await scene.pass(1_000)
-  expect(scene.sent.filter((frame) => frameKind(frame) === 'watch')).toHaveLength(1)
+  await fixture.pass(1_000)
+  expect(fixture.sent.filter((frame) => frameKind(frame) === 'watch')).toHaveLength(1)
   const { film } = real.film
   const drawn = film.pictureAt(film.ends).nodes.find(({ id }) => id === 'n2')
   expect(drawn).toMatchObject({ state: 'up', role: 'leader', term: 7, commitIndex: 39, log: { first: 41, cells: [] } })
@@ -37,33 +37,33 @@ test('a tab of an older build is asked for nothing, and drawn from its report', 
 })
 
 test('a tab whose link was lost for a moment is asked again at once, and drawn from its next whole state on', async () => {
-  const scene = new Scene('n1')
+  const fixture = new Scene('n1')
   const whole = { role: 'follower', votedFor: null, leader: null, votes: [], deadline: null, voters: ['n1', 'n2'] } as const
-  const report = (now: Partial<Portrait>): void => {
-    const until = scene.clock.now()
+  const report = (now: Partial<NodeView>): void => {
+    const until = fixture.clock.now()
     const event = { is: 'turn', at: until, node: 'n2', heard: [], said: [], now } as const
-    scene.listener.message('t2', encodeSeen({ cluster: CLUSTER, of: 'now', until, events: [event] }))
+    fixture.listener.message('t2', encodeSeen({ cluster: CLUSTER, of: 'now', until, events: [event] }))
   }
-  scene.meet('t2', CLUSTER, first('n2'))
+  fixture.meet('t2', CLUSTER, first('n2'))
   const real = new RealTabs(
-    scene.host,
-    scene.clock,
+    fixture.host,
+    fixture.clock,
     (node) => ({ node, person: node, name: node }),
     () => {},
   )
   const drawn = async () => {
-    await scene.pass(600)
+    await fixture.pass(600)
     const { film } = real.film
     return film.pictureAt(film.ends).nodes.find(({ id }) => id === 'n2')
   }
   report({ ...whole, term: 2, log: { first: 1, cells: [] }, commitIndex: 9 })
   expect(await drawn()).toMatchObject({ term: 2, commitIndex: 9 })
-  scene.listener.down('t2')
-  scene.meet('t2', CLUSTER, first('n2'))
+  fixture.listener.down('t2')
+  fixture.meet('t2', CLUSTER, first('n2'))
   // That the term is 3 was lost with the link.
   report({ commitIndex: 10 })
   expect(await drawn()).toMatchObject({ term: 2, commitIndex: 9 })
-  expect(scene.sent.filter((frame) => frameKind(frame) === 'watch')).toHaveLength(2)
+  expect(fixture.sent.filter((frame) => frameKind(frame) === 'watch')).toHaveLength(2)
   report({ ...whole, term: 3, log: { first: 1, cells: [] }, commitIndex: 11 })
   expect(await drawn()).toMatchObject({ term: 3, commitIndex: 11 })
   real.close()

@@ -1,12 +1,12 @@
 /** What follows for a panel from elections that only some tabs report. */
 import { expect, test } from 'vitest'
 import { electionsOf } from '../../../client/visualizer/live/past-elections.ts'
-import type { Event, Portrait } from '../../../shared/trace/types.ts'
+import type { Event, NodeView } from '../../../shared/trace/types.ts'
 import { drawn } from '../fixture.ts'
 
 const NOBODY = { there: new Set<string>(), awaited: new Set<string>() }
 
-function turn(node: string, at: number, now: Partial<Portrait> = {}, from: readonly string[] = []): Event {
+function turn(node: string, at: number, now: Partial<NodeView> = {}, from: readonly string[] = []): Event {
   const heard = from.map((one) => ({ type: 'RequestVote', from: one, to: node, term: 1, key: `${at}`, entries: 0, yes: null }) as const)
   return { is: 'turn', at, node, heard, said: [], now }
 }

@@ -1,8 +1,8 @@
 /** What a picture shows of a node, for comparison with the node itself. */
 import type { NodeId } from '../../../shared/raft/types.ts'
-import type { Picture, Portrait } from '../../../shared/trace/types.ts'
+import type { ClusterFrame, NodeView } from '../../../shared/trace/types.ts'
 
-export function drawnIn({ nodes }: Picture, id: NodeId): Portrait | null {
+export function drawnIn({ nodes }: ClusterFrame, id: NodeId): NodeView | null {
   const node = nodes.find((one) => one.id === id)
   if (node === undefined) return null
   const { role, term, votedFor, leader, votes, deadline, log, commitIndex, voters } = node

@@ -3,19 +3,19 @@ import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../shared/host/trace-recorder.ts'
 import type { Transition } from '../../../shared/host/transition.ts'
 import type { NodeId } from '../../../shared/raft/types.ts'
-import { Film, blankPicture, pictureAt } from '../../../client/visualizer/playback/timeline.ts'
+import { RecordingTimeline, blankPicture, pictureAt } from '../../../client/visualizer/playback/timeline.ts'
 import { portraitOf } from '../../../shared/trace/node-view.ts'
-import type { Portrait } from '../../../shared/trace/types.ts'
+import type { NodeView } from '../../../shared/trace/types.ts'
 import { runSeed } from '../../sim/harness/run.ts'
 import { drawnIn } from './events.ts'
 
 const words = (bytes: Uint8Array): string => `${bytes.length} bytes`
 
 /** A world with many faults: crashes, lost profiles, tiny snapshots. The clocks are not adjusted. */
-async function film(seed: number): Promise<{ readonly film: Film; readonly truth: readonly (readonly [NodeId, Portrait])[] }> {
-  const film = new Film({ crew: [], from: blankPicture(0), events: [] })
+async function film(seed: number): Promise<{ readonly film: RecordingTimeline; readonly truth: readonly (readonly [NodeId, NodeView])[] }> {
+  const film = new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] })
   const recorder = new Recorder(words)
-  const truth: (readonly [NodeId, Portrait])[] = []
+  const truth: (readonly [NodeId, NodeView])[] = []
   const look = (transition: Transition): void => {
     if (transition.type !== 'started' && transition.type !== 'stepped') return film.add(recorder.hear(transition, truth.length))
     truth.push([transition.node, portraitOf(transition.after, words)])

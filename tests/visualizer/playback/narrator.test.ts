@@ -8,7 +8,7 @@ import { stagesOf } from '../../../client/visualizer/practice/scenario-progress.
 import type { Scenario } from '../../../client/visualizer/practice/scenario-steps.ts'
 import type { Sentence } from '../../../client/visualizer/playback/narrator.ts'
 import { tellAll } from '../../support/told.ts'
-import type { PracticeDeed, Recording } from '../../../shared/trace/types.ts'
+import type { UserAction, Recording } from '../../../shared/trace/types.ts'
 import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
 import { CREW, recordPractice, type Practice } from '../../../client/visualizer/practice/simulation.ts'
 import { drawn, pictureOf } from '../fixture.ts'
@@ -22,7 +22,7 @@ async function told(practice: Partial<Practice>, until: number): Promise<readonl
   return sentences.flatMap(({ kind, text }) => (kind === 'heartbeat' ? [] : [text]))
 }
 
-const at = (time: number, deed: PracticeDeed): Practice['deeds'][number] => ({ at: time, deed })
+const at = (time: number, deed: UserAction): Practice['deeds'][number] => ({ at: time, deed })
 
 /** A scenario in which these deeds are done some time after its beginning at `at`. Whoever leads first is called Ana. */
 async function recorded(

@@ -1,13 +1,13 @@
 /** The reasons that sentences give, from turns made by hand. */
 import { expect, test } from 'vitest'
 import { tellAll } from '../../support/told.ts'
-import type { Event, Note, Portrait } from '../../../shared/trace/types.ts'
+import type { Event, MessageSummary, NodeView } from '../../../shared/trace/types.ts'
 import { CREW } from '../../../client/visualizer/practice/simulation.ts'
 import { drawn, pictureOf } from '../fixture.ts'
 
 test('M9: a leader that is no voter any more is not said to be unanswered', () => {
   const ana = drawn('ana', { role: 'leader', leader: 'ana', deadline: null })
-  const turn = (now: Partial<Portrait>): Event => ({ is: 'turn', at: 5, node: 'ana', heard: [], said: [], now })
+  const turn = (now: Partial<NodeView>): Event => ({ is: 'turn', at: 5, node: 'ana', heard: [], said: [], now })
   const textOf = (event: Event): string =>
     tellAll({ version: 1, crew: CREW, from: pictureOf({ nodes: [ana, drawn('ben')] }), events: [event] })[0]!.text
   expect(textOf(turn({ role: 'follower', leader: null, voters: ['ben', 'chi'] }))).toBe('Ana is no voter any more, and becomes a follower.')
@@ -44,7 +44,7 @@ test('a learner that hears its leader again is mentioned once in a term, and a v
 
 test('a leader that stepped down misses one since then, and asks again in vain once, also if it gives way in between', () => {
   const asks = { type: 'RequestVote', from: 'ana', to: 'ben', term: 2, key: 'pre 2', entries: 0, yes: null } as const
-  const turn = (at: number, now: Partial<Portrait>, said: readonly Note[] = []): Event => ({
+  const turn = (at: number, now: Partial<NodeView>, said: readonly MessageSummary[] = []): Event => ({
     is: 'turn',
     at,
     node: 'ana',
@@ -129,7 +129,7 @@ test('what a tab had before somebody watched it is not told as if it happened th
   const { id: _, timerSince: _since, state: _state, ...whole } = from.nodes[0]!
   const log = { first: 1, cells: [rope] }
   const turn = { is: 'turn', at: 5_000, node: 'ana', heard: [], said: [] } as const
-  const textsOf = (now: Partial<Portrait>): readonly string[] =>
+  const textsOf = (now: Partial<NodeView>): readonly string[] =>
     tellAll({ version: 1, crew: CREW, from, events: [{ ...turn, now }] }).map(({ text }) => text)
   expect(textsOf({ ...whole, log, commitIndex: 1 })).toEqual([])
   expect(textsOf({ log, commitIndex: 1 })[0]).toContain('Ana writes “Rope” into its log')

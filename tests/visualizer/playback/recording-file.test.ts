@@ -5,7 +5,7 @@ import { readRecording, withoutWords, writeRecording } from '../../../client/vis
 import { pictureAt } from '../../../client/visualizer/playback/timeline.ts'
 import { tellAll } from '../../support/told.ts'
 import type { Recording } from '../../../shared/trace/types.ts'
-import { Dice } from '../../../shared/sim/prng.ts'
+import { Prng } from '../../../shared/sim/prng.ts'
 import { recordPractice } from '../../../client/visualizer/practice/simulation.ts'
 import { recordSeed } from '../../sim/harness/record.ts'
 import { runSeed } from '../../sim/harness/run.ts'
@@ -56,12 +56,12 @@ function withFirst(good: Recording, now: unknown): unknown {
 
 test('a damaged file is refused, or can be shown and told like any', () => {
   const text = writeRecording(recording)
-  const dice = new Dice(1, 'damage')
+  const prng = new Prng(1, 'damage')
   let opened = 0
   for (let round = 0; round < 300; round++) {
-    const at = dice.below(text.length)
-    const other = dice.below(text.length)
-    const damaged = text.slice(0, at) + dice.pick(['', '0', '9', '-', 'x', '"', text.slice(other, other + 1)]) + text.slice(at + 1)
+    const at = prng.below(text.length)
+    const other = prng.below(text.length)
+    const damaged = text.slice(0, at) + prng.pick(['', '0', '9', '-', 'x', '"', text.slice(other, other + 1)]) + text.slice(at + 1)
     const read = readRecording(damaged)
     if (!read.ok) continue
     opened++

@@ -1,15 +1,15 @@
 /** A growing recording: messages under way, late events, and old events that are merged. */
 import { describe, expect, test } from 'vitest'
-import { Film, blankPicture, pictureAt } from '../../../client/visualizer/playback/timeline.ts'
-import type { Event, Note } from '../../../shared/trace/types.ts'
+import { RecordingTimeline, blankPicture, pictureAt } from '../../../client/visualizer/playback/timeline.ts'
+import type { Event, MessageSummary } from '../../../shared/trace/types.ts'
 import { recordPractice } from '../../../client/visualizer/practice/simulation.ts'
 
-const beat = (key: string): Note => ({ type: 'AppendEntries', from: 'ana', to: 'ben', term: 1, key, entries: 0, yes: null })
+const beat = (key: string): MessageSummary => ({ type: 'AppendEntries', from: 'ana', to: 'ben', term: 1, key, entries: 0, yes: null })
 const turn = (at: number, node: string, notes: Partial<Pick<Extract<Event, { is: 'turn' }>, 'heard' | 'said' | 'now'>>): Event => {
   return { at, is: 'turn', node, heard: [], said: [], now: {}, ...notes }
 }
-const filmOf = (...events: readonly Event[]): Film => new Film({ crew: [], from: blankPicture(0), events })
-const flights = (film: Film, at: number): readonly string[] =>
+const filmOf = (...events: readonly Event[]): RecordingTimeline => new RecordingTimeline({ crew: [], from: blankPicture(0), events })
+const flights = (film: RecordingTimeline, at: number): readonly string[] =>
   film.pictureAt(at).flights.map(({ key, left, arrives }) => `${key}: ${left} to ${arrives}`)
 
 describe('messages', () => {
@@ -52,7 +52,7 @@ test('a folded recording shows the same from there on, and goes on growing', asy
   const deeds = [{ at: 250, deed: { do: 'slow', node: 'chi', by: 60 } as const }]
   const recording = await recordPractice({ seed: 3, nodes: 5, rules: 'paper', deeds }, 900)
   const middle = recording.events.findIndex(({ at }) => at > 600)
-  const film = new Film({ ...recording, events: recording.events.slice(0, middle) })
+  const film = new RecordingTimeline({ ...recording, events: recording.events.slice(0, middle) })
   film.foldTo(390)
   film.add(recording.events.slice(middle))
   const saved = JSON.parse(JSON.stringify(film.recording))

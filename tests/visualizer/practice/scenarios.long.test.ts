@@ -6,7 +6,7 @@ import { SCENARIOS } from '../../../client/visualizer/practice/scenarios.ts'
 import type { Scenario } from '../../../client/visualizer/practice/scenario-steps.ts'
 import { stagesOf } from '../../../client/visualizer/practice/scenario-progress.ts'
 import type { Stage } from '../../../client/visualizer/practice/scenario-progress.ts'
-import type { PracticeDeed } from '../../../shared/trace/types.ts'
+import type { UserAction } from '../../../shared/trace/types.ts'
 import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
 import type { Beginning } from '../../../client/visualizer/practice/find-seed.ts'
 import { recordPractice, withDeeds } from '../../../client/visualizer/practice/simulation.ts'
@@ -74,7 +74,7 @@ async function begin(id: Scenario['id']): Promise<Begun> {
 /** The text of a scenario after something was done at its beginning, and then something else at other times. */
 async function textAfter(
   { scenario, beginning }: Begun,
-  ...done: readonly (readonly [after: number, deed: PracticeDeed])[]
+  ...done: readonly (readonly [after: number, deed: UserAction])[]
 ): Promise<string> {
   const { practice, at } = beginning
   const changed = done.reduce((sum, [after, deed]) => withDeeds(sum, at + after, [deed]), practice)
@@ -85,7 +85,7 @@ async function textAfter(
 test('a leader is gone however it went, and back however it came', async () => {
   const begun = await begin('leader-gone')
   const [node = '', ...others] = begun.nodes
-  const cutOff: PracticeDeed = { do: 'cut', some: [node], others }
+  const cutOff: UserAction = { do: 'cut', some: [node], others }
   expect(await textAfter(begun, [0, { do: 'crash', node: others[0]! }])).toMatch(/^1: \w+ leads for/)
   for (const deed of [{ do: 'pause', node }, { do: 'leave', node }, cutOff] as const)
     expect(await textAfter(begun, [0, deed])).toMatch(/^4: \w+ leads term \d\. Bring \w+ back\.$/)
@@ -108,7 +108,7 @@ test('a vote that is not split after all, and a cut that is mended early, end th
   expect(await textAfter(await begin('split-vote'), [0, { do: 'crash', node: 'ben' }])).toMatch(/^4: \w+ won term 1 at once/)
   const begun = await begin('cut-in-two')
   const [leader = '', ...others] = begun.nodes
-  const cutOff: PracticeDeed = { do: 'cut', some: [leader], others }
+  const cutOff: UserAction = { do: 'cut', some: [leader], others }
   expect(await textAfter(begun, [0, cutOff])).toMatch(/^3: Two leaders/)
   expect(await textAfter(begun, [0, cutOff], [50, { do: 'mend' }])).toMatch(/^7: .*\w+ still does\.$/)
   expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(/^7: All follow one leader again/)

@@ -4,23 +4,23 @@ import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { leaderIn } from '../../../client/visualizer/playback/queries.ts'
 import { KEPT_LIST } from '../../../client/visualizer/practice/scenarios.ts'
 import { pictureAt } from '../../../client/visualizer/playback/timeline.ts'
-import type { PracticeDeed, Flight } from '../../../shared/trace/types.ts'
-import { Dice } from '../../../shared/sim/prng.ts'
+import type { UserAction, Flight } from '../../../shared/trace/types.ts'
+import { Prng } from '../../../shared/sim/prng.ts'
 import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
-import { CREW, PracticeWorld, recordPractice, withDeeds, type Practice } from '../../../client/visualizer/practice/simulation.ts'
+import { CREW, PracticeSimulation, recordPractice, withDeeds, type Practice } from '../../../client/visualizer/practice/simulation.ts'
 import { drawnIn } from '../playback/events.ts'
 
 /** Anything that a person can do, to any node. */
-function drawDeed(dice: Dice): PracticeDeed {
-  const node = dice.pick(CREW).node
-  const some = CREW.flatMap((one) => (dice.chance(0.5) ? [one.node] : []))
-  return dice.pick<PracticeDeed>([
+function drawDeed(prng: Prng): UserAction {
+  const node = prng.pick(CREW).node
+  const some = CREW.flatMap((one) => (prng.chance(0.5) ? [one.node] : []))
+  return prng.pick<UserAction>([
     { do: 'cut', some, others: CREW.flatMap((one) => (some.includes(one.node) ? [] : [one.node])) },
     { do: 'mend' },
     { do: 'pause', node },
     { do: 'resume', node },
-    { do: 'slow', node, by: dice.between(0, 100) },
-    { do: 'lose', share: dice.between(0, 0.4) },
+    { do: 'slow', node, by: prng.between(0, 100) },
+    { do: 'lose', share: prng.between(0, 0.4) },
     { do: 'crash', node },
     { do: 'leave', node },
     { do: 'open', node },
@@ -31,16 +31,16 @@ function drawDeed(dice: Dice): PracticeDeed {
 }
 
 function drawPractice(seed: number): Practice {
-  const dice = new Dice(seed, 'deeds')
-  const times = Array.from({ length: 12 }, () => dice.between(0, 1_000)).toSorted((a, b) => a - b)
-  const deeds = times.map((at) => ({ at, deed: drawDeed(dice) }))
-  return { seed, nodes: 5, rules: dice.pick(['paper', 'ours']), deeds }
+  const prng = new Prng(seed, 'deeds')
+  const times = Array.from({ length: 12 }, () => prng.between(0, 1_000)).toSorted((a, b) => a - b)
+  const deeds = times.map((at) => ({ at, deed: drawDeed(prng) }))
+  return { seed, nodes: 5, rules: prng.pick(['paper', 'ours']), deeds }
 }
 
 describe('a practice', () => {
   test('E2: begins with whole election timeouts, as its first scenario says', async () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const { film } = await PracticeWorld.begin({ seed, nodes: 5, rules: 'paper', deeds: [] })
+      const { film } = await PracticeSimulation.begin({ seed, nodes: 5, rules: 'paper', deeds: [] })
       const left = film.pictureAt(0).nodes.map(({ deadline }) => deadline!)
       expect(left).toHaveLength(5)
       expect(Math.min(...left), `seed ${seed}`).toBeGreaterThan(148)
@@ -51,11 +51,11 @@ describe('a practice', () => {
   test('shows what its nodes are, whatever is done to them, and breaks no law', async () => {
     let looks = 0
     for (let seed = 1; seed <= 30; seed++) {
-      const world = await PracticeWorld.begin(drawPractice(seed))
+      const simulation = await PracticeSimulation.begin(drawPractice(seed))
       for (const at of [300, 700, 1_200]) {
-        await world.runTo(at)
-        expect(world.violation, `seed ${seed}`).toBeNull()
-        const { portraits, film } = world
+        await simulation.runTo(at)
+        expect(simulation.violation, `seed ${seed}`).toBeNull()
+        const { portraits, film } = simulation
         const shown = film.pictureAt(film.ends)
         for (const [node, portrait] of portraits) expect(drawnIn(shown, node), `seed ${seed} at ${film.ends}: ${node}`).toEqual(portrait)
         for (const { id, state } of shown.nodes) if (state !== 'up') expect(portraits.has(id), `${state} ${id}`).toBe(state === 'paused')
@@ -92,7 +92,7 @@ describe('a practice', () => {
     const stateOfAna = async (practice: Practice): Promise<string | undefined> =>
       pictureAt(await recordPractice(practice, 400), 400).nodes.find(({ id }) => id === 'ana')?.state
     expect(await stateOfAna(crashed)).toBe('gone')
-    const add: PracticeDeed = { do: 'add', node: 'ben', text: 'Rope' }
+    const add: UserAction = { do: 'add', node: 'ben', text: 'Rope' }
     expect(await stateOfAna(withDeeds(crashed, 300, [add]))).toBe('up')
     // The crash has happened at the moment at which it is shown.
     const seen = (await recordPractice(crashed, 400)).events.find(({ is }) => is === 'gone')!.at
