@@ -14,7 +14,7 @@ const CHROMIUM = {
   ],
 }
 
-/** Chromium without windows. It uses a third less processor time. */
+/** Chromium's headless shell, which uses a third less processor time than the full browser. */
 const SHELL = {
   debian: 'chromium-headless-shell',
   variable: 'CHROMIUM_SHELL_PATH',
@@ -29,7 +29,7 @@ const FIREFOX = {
   places: ['/Applications/Firefox.app/Contents/MacOS/firefox', 'C:\\Program Files\\Mozilla Firefox\\firefox.exe'],
 }
 
-/** Tests that need them look for them. WebKit needs a screen. */
+/** Optional programs, which the tests that need them detect. WebKit needs a display. */
 const OTHERS = [
   { debian: 'webkit2gtk-driver', program: '/usr/bin/WebKitWebDriver' },
   { debian: 'xvfb', program: '/usr/bin/Xvfb' },
@@ -44,8 +44,8 @@ export const HOW_TO_GET_CHROMIUM = [
 ].join('\n')
 
 /**
- * The paths of the browsers; null for those that are neither installed nor available. With `fetch`, missing ones are downloaded. Chromium
- * replaces the shell if there is none, or if a Chromium was given.
+ * Returns the path of each browser, or null if it is unavailable. With `fetch`, missing ones are installed. The full Chromium stands in for
+ * the headless shell if there is no shell, or if CHROMIUM_PATH is set.
  */
 export async function findBrowsers({ fetch }) {
   const wanted = isGiven(CHROMIUM) ? [CHROMIUM, FIREFOX] : [CHROMIUM, SHELL, FIREFOX]
@@ -94,12 +94,12 @@ function isDebianAsRoot() {
 }
 
 async function aptInstall(browsers) {
-  const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, limitMs: 10 * 60_000 }
+  const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, capture: true, limitMs: 10 * 60_000 }
   await run(['apt-get', 'update', '-qq'], options)
-  // One at a time, so that one that is not available does not prevent the other.
+  // One package at a time, so that an unavailable one does not block the others.
   for (const { debian } of browsers) {
     console.log(`Installing ${debian} (apt-get) ...`)
-    await run(['apt-get', 'install', '-y', '-qq', '--no-install-recommends', debian], options)
+    const { code, output } = await run(['apt-get', 'install', '-y', '-qq', '--no-install-recommends', debian], options); if (code !== 0) console.error(output)
   }
 }
 

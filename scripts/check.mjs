@@ -28,11 +28,11 @@ const CHECKS = [
   ['format', 'oxfmt', ['--check']],
 ]
 
-/** Runs every check, prints the output of those that fail, and returns how many passed and failed. */
-export async function check() {
+/** Runs every check, prints the output of those that fail, and returns the counts. With `quiet`, checks that pass print nothing. */
+export async function check({ quiet = false } = {}) {
   const jobs = CHECKS.map(([name, ...command]) => async () => {
     const result = await run(tool(...command), { capture: true, limitMs: LIMIT_MS })
-    report(name, result)
+    if (!quiet || result.code !== 0) report(name, result)
     return result.code === 0
   })
   const results = await inParallel(jobs, WIDTH)
@@ -43,7 +43,7 @@ export async function check() {
 function report(name, { code, late, output, seconds }) {
   const verdict = code === 0 ? 'ok' : late ? 'TOOK TOO LONG' : 'FAILED'
   console.log(`  ${name.padEnd(16)} ${verdict} (${seconds.toFixed(1)} s)`)
-  if (code !== 0) console.log(`\n${output.trimEnd()}\n`)
+  if (code !== 0) console.log(`\n${output.trimEnd()}\nTo repeat: npm run check\n`)
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

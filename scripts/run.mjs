@@ -20,10 +20,10 @@ export function tool(name, args, packageName = name) {
 }
 
 /**
- * Runs one program to its end. `capture` returns its output instead of printing it. `patient` lowers its priority. After `limitMs` its
- * whole process group is killed. Never throws; a program that cannot be started has code 127.
+ * Runs a program until it exits. `capture` returns its output instead of printing it, and also passes each chunk to `onOutput`. `patient`
+ * lowers its priority. After `limitMs` its whole process group is killed. Never throws; a program that cannot be started has code 127.
  */
-export function run([command, ...args], { env = {}, capture = false, patient = false, limitMs = null, shell = false } = {}) {
+export function run([command, ...args], { env = {}, capture = false, onOutput, patient = false, limitMs = null, shell = false } = {}) {
   const startedAt = performance.now()
   const child = spawn(command, args, {
     cwd: ROOT,
@@ -34,9 +34,13 @@ export function run([command, ...args], { env = {}, capture = false, patient = f
   })
   watch(child)
   if (patient && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL)
-  const said = []
-  child.stdout?.on('data', (chunk) => said.push(chunk))
-  child.stderr?.on('data', (chunk) => said.push(chunk))
+  const chunks = []
+  for (const stream of [child.stdout, child.stderr]) {
+    stream?.on('data', (chunk) => {
+      chunks.push(chunk)
+      onOutput?.(chunk)
+    })
+  }
 
   return new Promise((resolve) => {
     let late = false
@@ -44,9 +48,9 @@ export function run([command, ...args], { env = {}, capture = false, patient = f
     const done = (code) => {
       clearTimeout(limit)
       forget(child)
-      resolve({ code, late, output: Buffer.concat(said).toString('utf8'), seconds: (performance.now() - startedAt) / 1_000 })
+      resolve({ code, late, output: Buffer.concat(chunks).toString('utf8'), seconds: (performance.now() - startedAt) / 1_000 })
     }
-    child.once('error', (error) => (said.push(Buffer.from(`${command}: ${error.message}\n`)), done(127)))
+    child.once('error', (error) => (chunks.push(Buffer.from(`${command}: ${error.message}\n`)), done(127)))
     // A grandchild may keep the pipes open, so a captured program ends when its pipes close.
     child.once('close', (code, signal) => done(code ?? 128 + constants.signals[signal]))
   })

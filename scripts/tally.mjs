@@ -1,41 +1,45 @@
-// A reporter for Vitest. It writes the counts of each project, and the failures, to the file that FLOTILLA_TALLY names.
+// A Vitest reporter. It writes each project's counts, and the failures, to the file that FLOTILLA_TALLY names.
 import { writeFileSync } from 'node:fs'
 
-const WORDS_MAX = 2_000
+const DETAILS_MAX = 2_000
 
 export default class Tally {
   onTestRunEnd(modules, unhandledErrors) {
     const projects = {}
     const failures = []
     for (const module of modules) {
-      const counts = (projects[module.project.name] ??= { passed: 0, failed: 0, skipped: 0 })
-      for (const test of module.children.allTests()) {
-        const outcome = outcomeOf(test)
-        counts[outcome] += 1
-        if (outcome === 'failed') failures.push(`${module.relativeModuleId} > ${test.fullName}\n${wordsOf(test.result().errors)}`)
-      }
-      for (const { name, errors } of brokenAround(module)) {
+      const project = module.project.name
+      const counts = (projects[project] ??= { passed: 0, failed: 0, skipped: 0 })
+      const fail = (title, errors) => {
         counts.failed += 1
-        failures.push(`${module.relativeModuleId}${name}\n${wordsOf(errors)}`)
+        const file = module.relativeModuleId
+        failures.push(`${file}${title}\n${describeErrors(errors)}\nTo repeat: npm test -- --only ${project} ${file}`)
       }
+      for (const test of module.children.allTests()) {
+        const { state, errors } = test.result()
+        // A test that never finished counts as failed.
+        if (state === 'passed' || state === 'skipped') counts[state] += 1
+        else fail(` > ${test.fullName}`, errors)
+      }
+      for (const { name, errors } of errorsOutsideTests(module)) fail(name, errors)
     }
-    const tally = { projects, failures, unhandled: unhandledErrors.length }
-    writeFileSync(process.env.FLOTILLA_TALLY, JSON.stringify(tally))
+    const unhandled = unhandledErrors.map((error) => `an error outside any test\n${describeErrors([error])}`)
+    writeFileSync(process.env.FLOTILLA_TALLY, JSON.stringify({ projects, failures, unhandled }))
   }
 }
 
-/** A test that did not end has failed. */
-function outcomeOf(test) {
-  const { state } = test.result()
-  return state === 'passed' || state === 'skipped' ? state : 'failed'
+/** Each error's message, its diff, and the innermost place in this repository. */
+function describeErrors(errors = []) {
+  return errors
+    .flatMap(({ message, diff, stacks = [] }) => {
+      const frame = stacks.find(({ file }) => !file.includes('node_modules'))
+      return [message, diff, frame && `at ${frame.file}:${frame.line}`].filter(Boolean).map((text) => text.slice(0, DETAILS_MAX))
+    })
+    .join('\n')
 }
 
-function wordsOf(errors = []) {
-  return errors.map(({ message }) => message.slice(0, WORDS_MAX)).join('\n')
-}
-
-/** Files that failed to load, and hooks that threw. No test of theirs failed, but some never ran. */
-function brokenAround(module) {
+/** Files that failed to load and hooks that threw. None of their tests failed, but some never ran. */
+function errorsOutsideTests(module) {
   const suites = [...module.children.allSuites()].map((suite) => ({ name: ` > ${suite.fullName}`, errors: suite.errors() }))
   return [{ name: '', errors: module.errors() }, ...suites].filter(({ errors }) => errors.length > 0)
 }
