@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { ratiosOf } from './bench/compare-commits.ts'
-import { withFigures } from './bench/readme-figures.ts'
-import { PAGE, README, pageOf, readResults } from './bench/results.ts'
+import { PAGE, README, readResults } from './bench/results.ts'
+import { withFigures, withResults } from './bench/tables.ts'
 
-test('docs/benchmark-results.md shows the newest results as they were kept', () => {
-  expect(readFileSync(PAGE, 'utf8')).toBe(pageOf(readResults()))
+test('docs/benchmarks.md shows the newest stored results', () => {
+  const page = readFileSync(PAGE, 'utf8')
+  expect(page, '`npm run bench` writes the table of results').toBe(withResults(page, readResults()))
 })
 
 test('the README has the figures of the newest results', () => {
@@ -13,7 +14,7 @@ test('the README has the figures of the newest results', () => {
   expect(readme, '`npm run bench` writes the section on figures').toBe(withFigures(readme, readResults()))
 })
 
-test('two commits are compared round by round, by the figures that both have', () => {
+test('comparing two commits gives a ratio for each round, for the figures that both report', () => {
   const rounds = [
     { theirs: { edit_ms: 2, elections: 0 }, ours: { edit_ms: 3, elections: 1, newest: 7 } },
     { theirs: { edit_ms: 4, elections: 0 }, ours: { edit_ms: 4, elections: 1, newest: 7 } },

@@ -69,7 +69,7 @@ async function measureBoth(folders: Readonly<Record<string, string>>, part: Part
   return rounds
 }
 
-/** Of the figures that both have. One that is zero in the other commit has no ratio. */
+/** The ratio of each figure that both commits report. A figure that is zero in the other commit is left out. */
 export function ratiosOf(rounds: readonly Round[]): Readonly<Record<string, Ratio>> {
   const names = Object.keys(rounds[0]!.ours).filter((name) => rounds.every(({ theirs }) => (theirs[name] ?? 0) !== 0))
   return Object.fromEntries(

@@ -12,7 +12,7 @@ const EDITS = 100
 const GAP_MS = 40
 const BURST = 2_000
 
-/** From an edit in one tab until another has it. */
+/** Latencies in ms, from an edit in one tab until another tab has it. */
 interface Times {
   readonly pending: number[]
   readonly agreed: number[]

@@ -4,7 +4,7 @@ import { p50, round } from './figures.ts'
 import type { Figures } from './figures.ts'
 import type * as Core from './core.ts'
 
-/** Half of what may be under way at the same time. */
+/** Half of the limit of proposals in flight. */
 const BATCH = 500
 /** Each round has a new cluster, so that a growing heap is not measured. */
 const ROUNDS = 15
@@ -29,7 +29,7 @@ export async function coreSpeed(): Promise<Figures> {
   }
 }
 
-/** The median round. */
+/** The throughput of the median round. */
 function commitsPerSecond({ CoreCluster, commandsOf }: typeof Core, total: number, batch: number): number {
   const commands = commandsOf('bench', total)
   const batches = Array.from({ length: total / batch }, (_, k) => commands.slice(k * batch, (k + 1) * batch))

@@ -19,7 +19,7 @@ interface Server {
 export class CoreCluster {
   readonly #servers: ReadonlyMap<NodeId, Server>
   readonly #leader: Server
-  /** The turns of all nodes so far. */
+  /** The number of steps that all nodes have taken. */
   steps = 0
 
   constructor(entries: number) {
@@ -37,7 +37,7 @@ export class CoreCluster {
     return this.#leader.node.commitIndex
   }
 
-  /** Proposes these in one turn, and continues until no node has anything left to do. */
+  /** Proposes these commands in one step, and runs until no node has any input left. */
   commit(commands: readonly Command[]): void {
     this.#leader.inbox.push({ type: 'proposal', commands })
     this.#settle()
@@ -49,19 +49,19 @@ export class CoreCluster {
       for (const server of this.#servers.values()) {
         if (server.inbox.length === 0) continue
         isBusy = true
-        this.#turn(server)
+        this.#step(server)
       }
     }
   }
 
-  /** As a runner does it: sends what waited for the save, then tells the core that it is done. */
-  #turn(server: Server): void {
+  /** Like `NodeRunner`, but saves complete instantly. */
+  #step(server: Server): void {
     const { inbox } = server
     server.inbox = []
     const { node, output } = step(server.node, inbox, MOMENT)
     this.steps++
     server.node = node
-    // No save is in flight at the beginning of a turn, so everything may be sent now.
+    // No save is in flight at the start of a step, so every message may be sent now.
     this.#send(output.send)
     if (output.save !== null) server.inbox.push({ type: 'saved', number: output.save.number })
     if (output.apply.length > 0) server.inbox.push({ type: 'applied', index: output.apply.at(-1)!.index })

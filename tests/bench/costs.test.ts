@@ -1,4 +1,6 @@
-/** What needs no clock: how often and how much a cluster sends, saves, computes and draws. docs/costs.md has the numbers. */
+/**
+ * Exact cost counts in virtual time: how often and how much a cluster sends, saves, steps and renders. costs.md has the expected numbers.
+ */
 import { expect, test } from 'vitest'
 import { CountedSimulation } from './counted-tabs.ts'
 import type { Costs, CountedTab } from './counted-tabs.ts'
@@ -7,10 +9,10 @@ const ITEMS = 100
 const MANY = 100
 const SECOND = 1_000
 const MINUTE = 60 * SECOND
-/** Longer than a cluster waits before it rests. */
-const UNTIL_REST = 20 * SECOND
+/** Longer than the time after which a cluster goes idle. */
+const UNTIL_IDLE = 20 * SECOND
 
-const CHANGED = `The costs in docs/costs.md have changed. If that is intended, run \`npm run costs\` and commit the file with your change.`
+const CHANGED = `The costs in tests/bench/costs.md have changed. If that is intended, run \`npm run costs\` and commit the file with your change.`
 
 const HEAD = `# Costs
 
@@ -29,27 +31,27 @@ each and drawing takes none. The numbers are exact, so a test compares them (\`t
 An edit costs what a second with it has more than a second without.
 `
 
-/** One row for each tab. */
-interface Act {
+/** One measured scenario, with a row for each tab. */
+interface CostRow {
   readonly title: string
   readonly costs: readonly Costs[]
   readonly ms: readonly number[]
 }
 
-test('an edit, a newcomer and a rest cost what docs/costs.md says', async () => {
-  const acts = [...(await actsOfThree()), await newcomer()]
-  await expect(pageOf(acts), CHANGED).toMatchFileSnapshot('../../docs/costs.md')
+test('an edit, a newcomer and an idle minute cost exactly what costs.md records', async () => {
+  const scenarios = [...(await scenariosOfThree()), await newcomer()]
+  await expect(pageOf(scenarios), CHANGED).toMatchFileSnapshot('./costs.md')
 })
 
-async function actsOfThree(): Promise<readonly Act[]> {
+async function scenariosOfThree(): Promise<readonly CostRow[]> {
   const { simulation, tabs } = await settled()
   const [leader, follower] = tabs as [CountedTab, CountedTab]
-  const second = await spent(tabs, () => simulation.clock.pass(SECOND))
-  const edits = async (title: string, tab: CountedTab, count: number): Promise<Act> => {
+  const second = await costsDuring(tabs, () => simulation.clock.pass(SECOND))
+  const edits = async (title: string, tab: CountedTab, count: number): Promise<CostRow> => {
     const ms: number[] = []
     // All edits are made at the same moment between two frames.
     await simulation.clock.pass(SECOND - (simulation.clock.now() % SECOND))
-    const all = await spent(tabs, async () => {
+    const all = await costsDuring(tabs, async () => {
       const [startedAt, before] = [simulation.clock.now(), leader.applied]
       for (let k = 0; k < count; k++) tab.page!.action({ do: 'add', after: null, items: [{ text: `Map ${k}`, done: false }] })
       while (simulation.clock.now() < startedAt + SECOND) {
@@ -57,27 +59,27 @@ async function actsOfThree(): Promise<readonly Act[]> {
         for (const [k, { applied }] of tabs.entries()) if (applied >= before + count) ms[k] ??= simulation.clock.now() - startedAt
       }
     })
-    return { title, ms, costs: all.map((costs, k) => less(costs, second[k]!)) }
+    return { title, ms, costs: all.map((costs, k) => subtract(costs, second[k]!)) }
   }
   const edited = [
     await edits("an edit in the leader's tab", leader, 1),
     await edits('an edit in the second tab', follower, 1),
     await edits(`${MANY} edits at once in the second tab`, follower, MANY),
   ]
-  await simulation.clock.pass(UNTIL_REST)
-  const rest = await spent(tabs, () => simulation.clock.pass(MINUTE))
+  await simulation.clock.pass(UNTIL_IDLE)
+  const rest = await costsDuring(tabs, () => simulation.clock.pass(MINUTE))
   return [...edited, { title: 'a second without edits', costs: second, ms: [] }, { title: 'a minute of rest', costs: rest, ms: [] }]
 }
 
-async function newcomer(): Promise<Act> {
+async function newcomer(): Promise<CostRow> {
   const { simulation, tabs } = await settled()
   const startedAt = simulation.clock.now()
   const all = [...tabs, await simulation.open()]
-  const costs = await spent(all, () => simulation.until(() => all.every(({ voters }) => voters === all.length)))
+  const costs = await costsDuring(all, () => simulation.until(() => all.every(({ voters }) => voters === all.length)))
   return { title: `a newcomer to ${ITEMS} items, until it votes`, costs, ms: [...tabs.map(() => NaN), simulation.clock.now() - startedAt] }
 }
 
-/** Three tabs that vote, the first of which leads. */
+/** Returns three voting tabs, the leader first. */
 async function settled(): Promise<{ readonly simulation: CountedSimulation; readonly tabs: readonly CountedTab[] }> {
   const simulation = new CountedSimulation()
   const tabs = [await simulation.found(Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))]
@@ -89,20 +91,20 @@ async function settled(): Promise<{ readonly simulation: CountedSimulation; read
   return { simulation, tabs }
 }
 
-async function spent(tabs: readonly CountedTab[], work: () => Promise<void>): Promise<readonly Costs[]> {
+async function costsDuring(tabs: readonly CountedTab[], work: () => Promise<void>): Promise<readonly Costs[]> {
   const before = tabs.map(({ costs }) => costs)
   await work()
-  return tabs.map(({ costs }, k) => less(costs, before[k]!))
+  return tabs.map(({ costs }, k) => subtract(costs, before[k]!))
 }
 
-function less(costs: Costs, other: Costs): Costs {
+function subtract(costs: Costs, other: Costs): Costs {
   return Object.fromEntries(Object.entries(costs).map(([name, count]) => [name, count - other[name as keyof Costs]])) as unknown as Costs
 }
 
-function pageOf(acts: readonly Act[]): string {
+function pageOf(scenarios: readonly CostRow[]): string {
   const row = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`
-  const names = Object.keys(acts[0]!.costs[0]!)
-  const rows = acts.flatMap(({ title, costs, ms }) =>
+  const names = Object.keys(scenarios[0]!.costs[0]!)
+  const rows = scenarios.flatMap(({ title, costs, ms }) =>
     costs.map((of, k) => row([k === 0 ? title : '', TABS[k]!, ...Object.values(of), Number.isFinite(ms[k]) ? ms[k]! : ''])),
   )
   return [HEAD, row(['', 'tab', ...names, 'ms']), row(['---', '---', ...names.map(() => '--:'), '--:']), ...rows, ''].join('\n')

@@ -33,7 +33,7 @@ export interface Costs {
 }
 
 const SAVE_MS = 1
-/** Whole seconds begin with a frame. */
+/** Divides a second, so that every second begins with an animation frame. */
 const FRAME_MS = 20
 
 /** The tab that is being opened. */
@@ -54,7 +54,7 @@ export class CountedSimulation {
   readonly #air = new MemoryAir(this.clock)
 
   constructor() {
-    // Nothing is left to chance, so that an additional random number changes no other count.
+    // A constant, so that one more random draw in the code changes no other count.
     this.clock.random = () => 0.5
     this.#air.crowd = { ...this.#air.crowd, isSparing: () => true }
     stubBrowser(this.clock)
@@ -189,7 +189,7 @@ export class CountedTab {
   }
 }
 
-/** Calls `count` before each method with such a name. */
+/** Wraps a port, and calls `count` before each method whose name matches. */
 function counted<T extends object>(port: T, names: RegExp, count: () => void): T {
   return new Proxy(port, {
     get(target, name) {
@@ -203,7 +203,7 @@ function counted<T extends object>(port: T, names: RegExp, count: () => void): T
   })
 }
 
-/** The globals that the page uses, by this clock. Drawing takes no time. */
+/** Stubs the browser globals that the page uses, on the given clock. Rendering takes no time. */
 function stubBrowser(clock: MemoryClock): void {
   const stored = new Map<string, string>()
   const timer = (work: () => void, ms = 0): (() => void) => clock.wake(clock.now() + ms, work)

@@ -19,9 +19,9 @@ const dist = join(import.meta.dirname, '../../dist')
 export async function crashes(base: string, count: number): Promise<Figures> {
   return {
     ...wideSpread('handoff_ms', await handOffs(base, count)),
-    ...wideSpread('crash_local_ms', await inTheSame(base, count)),
-    ...wideSpread('crash_told_ms', await elsewhere(Math.ceil(count / 3), true)),
-    ...wideSpread('crash_remote_ms', await elsewhere(count, false)),
+    ...wideSpread('crash_local_ms', await rendererCrashes(base, count)),
+    ...wideSpread('crash_told_ms', await browserKills(Math.ceil(count / 3), true)),
+    ...wideSpread('crash_remote_ms', await browserKills(count, false)),
   }
 }
 
@@ -35,8 +35,8 @@ async function handOffs(base: string, count: number): Promise<readonly number[]>
   })
 }
 
-/** The renderer of the tab crashes. The browser, which the others share, releases its locks. */
-async function inTheSame(base: string, count: number): Promise<readonly number[]> {
+/** Crashes the leader's renderer. The tabs share one browser, which releases the crashed tab's locks. */
+async function rendererCrashes(base: string, count: number): Promise<readonly number[]> {
   return inOneBrowser(async (context) => {
     let pages = await openCluster(
       Array.from({ length: TABS }, () => context),
@@ -56,10 +56,10 @@ async function inTheSame(base: string, count: number): Promise<readonly number[]
 }
 
 /**
- * Each tab has a browser of its own, and the leader's is killed. The signaling server reports that, or it was stopped before and only
- * missing heartbeats show it.
+ * Kills the leader's browser; each tab has its own. With `isReported`, the signaling server reports the loss. Otherwise it is stopped
+ * first, and only missing heartbeats reveal the crash.
  */
-async function elsewhere(count: number, isTold: boolean): Promise<readonly number[]> {
+async function browserKills(count: number, isReported: boolean): Promise<readonly number[]> {
   let server = await startServer({ port: 0, dist })
   const { port } = server
   const machines = new Map<BrowserContext, Machine>()
@@ -76,7 +76,7 @@ async function elsewhere(count: number, isTold: boolean): Promise<readonly numbe
     const times: number[] = []
     for (let k = 0; k < count; k++) {
       await untilSignaling(pages, 'up')
-      if (!isTold) {
+      if (!isReported) {
         await inTouch(pages)
         await server.close()
         await untilSignaling(pages, 'down')
@@ -85,7 +85,7 @@ async function elsewhere(count: number, isTold: boolean): Promise<readonly numbe
       const machine = machines.get(leader.context())!
       const killedAt = await killMachine(machine)
       times.push((await nextLeaderKnownAt(others, id)) - killedAt)
-      if (!isTold) server = await startServer({ port, dist })
+      if (!isReported) server = await startServer({ port, dist })
       machines.delete(machine.context)
       pages = [...others, await openTab(await start(machine.profile), url)]
     }
@@ -100,7 +100,7 @@ async function untilSignaling(pages: readonly Page[], state: 'up' | 'down'): Pro
   for (const page of pages) await page.waitForFunction((wanted) => window.flotilla.status()!.signaling === wanted, state)
 }
 
-/** Returns the time of the crash, including the way to the renderer. */
+/** Returns the time at which the crash was requested. */
 async function crash(page: Page): Promise<number> {
   const session = await page.context().newCDPSession(page)
   const crashed = page.waitForEvent('crash')

@@ -1,4 +1,4 @@
-/** Edits compared with the limit of the browser: one after the other, and all at once. */
+/** Edit latency and throughput, compared with the browser's own lower bounds. */
 import type { Page } from 'playwright-core'
 import { p50, p99, round, spread } from './figures.ts'
 import type { Figures } from './figures.ts'

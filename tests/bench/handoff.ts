@@ -25,14 +25,14 @@ export async function closings(pages: readonly Page[], url: string, count: numbe
   return { times, open }
 }
 
-/** Rarely, because by default the check runs before every frame and makes the tab draw. */
-const LOOK_MS = 250
+/** A slow polling interval, because by default the check runs before every frame and forces the tab to render. */
+const POLL_MS = 250
 
-/** When the last of these tabs learned of another leader than this one. */
+/** The time at which the last of these tabs learned of a leader other than `old`. */
 export async function nextLeaderKnownAt(pages: readonly Page[], old: string): Promise<number> {
   for (const page of pages)
     await page.waitForFunction((id) => (window.bench.leaderAt?.leader ?? id) !== id && window.flotilla.status()!.leader !== null, old, {
-      polling: LOOK_MS,
+      polling: POLL_MS,
     })
   return Math.max(...(await Promise.all(pages.map((page) => page.evaluate(() => window.bench.leaderAt!.at)))))
 }

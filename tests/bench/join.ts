@@ -1,4 +1,4 @@
-/** A full list with a long log: a new tab becomes a voter while somebody edits, and the list is reopened by a single tab. */
+/** A full list with a long log: the time until a new tab votes while another one edits, and until a single tab has reopened the list. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { LIMITS } from '../../shared/limits.ts'
 import { p50, p99, round, suffixed } from './figures.ts'
@@ -9,7 +9,7 @@ import { LATEST_MS, closeTabs, createList, inOneBrowser, leaderFirst, openTab, p
 
 /** The time between two edits while the new tab joins. */
 const EDIT_EVERY_MS = 100
-/** Longer than a commit hint takes, so that a single tab knows what was agreed. */
+/** Longer than storing the commit index takes, so that a lone tab knows what was agreed. */
 const REST_MS = 3_000
 const REOPENINGS = 10
 /** The browser has finished closing the last tab by then. */
@@ -27,8 +27,8 @@ export interface Size {
 export async function joinOneMachine(base: string, entries: number): Promise<Figures> {
   const measured = (at: string, items: number): Promise<Figures> =>
     inOneBrowser((context) => joinAndReopen([context, context, context], context, at, { items, entries }))
-  const roomy = await withRoomFor(MANY_ITEMS, (at) => measured(at, MANY_ITEMS))
-  return { ...roomy, ...suffixed(await measured(base, LIMITS.items), '_full') }
+  const large = await withRoomFor(MANY_ITEMS, (at) => measured(at, MANY_ITEMS))
+  return { ...large, ...suffixed(await measured(base, LIMITS.items), '_full') }
 }
 
 /** `newcomer`: the browser of the tab that joins. Where each machine has one voter (A14), it must be a machine of its own. */
@@ -95,7 +95,7 @@ interface Joined {
 async function join(pages: readonly Page[], context: BrowserContext, url: string): Promise<Joined> {
   const follower = (await leaderFirst(pages)).at(-1)!
   const termBefore = await follower.evaluate(() => window.flotilla.status()!.term)
-  await editOn(follower)
+  await startEditing(follower)
   const page = await openTab(context, url)
   const took = await page.waitForFunction(
     () => {
@@ -105,12 +105,12 @@ async function join(pages: readonly Page[], context: BrowserContext, url: string
     null,
     { polling: 10, timeout: LATEST_MS },
   )
-  const slowest = await editNoMore(follower)
+  const slowest = await stopEditing(follower)
   const elections = (await follower.evaluate(() => window.flotilla.status()!.term)) - termBefore
   return { page, seconds: Number(await took.jsonValue()) / 1_000, elections, slowest }
 }
 
-async function editOn(page: Page): Promise<void> {
+async function startEditing(page: Page): Promise<void> {
   await page.evaluate((every) => {
     const { id } = window.flotilla.items()[0]!
     window.bench.edits = []
@@ -123,7 +123,7 @@ async function editOn(page: Page): Promise<void> {
 }
 
 /** Stops editing. Returns how long the slowest edit took, once all are agreed. */
-async function editNoMore(page: Page): Promise<number> {
+async function stopEditing(page: Page): Promise<number> {
   await page.evaluate(() => clearInterval(window.bench.timer))
   await page.waitForFunction(() => window.bench.edits.every(({ agreed }) => agreed < Infinity), null, { timeout: LATEST_MS })
   return page.evaluate(() => Math.max(...window.bench.edits.map(({ at, agreed }) => agreed - at)))

@@ -1,6 +1,6 @@
 /**
- * A server that keeps lists: what they cost while nobody has them open, and how soon a list and an edit are there, beside y-websocket's own
- * server with its LevelDB. No browser takes part.
+ * A server that keeps lists: the cost of closed lists, and the latency of opening and editing one, compared with y-websocket's server on
+ * LevelDB. No browser takes part.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -39,7 +39,7 @@ export async function keeper(): Promise<Figures> {
       all = { ...all, ...(await whileClosed(join(folder, 'lists'), count, secrets)) }
     }
     all = { ...all, ...spread('keeper_none_edit_ms', await editsWithoutKeeper()) }
-    return { ...all, ...(await besideTheirs(join(folder, 'theirs'), all)) }
+    return { ...all, ...(await compareWithYWebsocket(join(folder, 'theirs'), all)) }
   } finally {
     rmSync(folder, { recursive: true })
   }
@@ -50,14 +50,14 @@ async function fill(folder: string, count: number): Promise<readonly string[]> {
   const first = new KeeperStorage(folder)
   await new KeeperRegistry(first).machine()
   await first.close()
-  const storage = new AtOnce(folder)
+  const storage = new BatchedStorage(folder)
   const clock = systemClock()
   const { ports } = portsOn(storage, clock)()
   const items = Array.from({ length: ITEMS }, (_, k) => ({ text: `Item ${k}`, done: false }))
   const secrets: string[] = []
   for (let k = 0; k < count; k++) {
-    const founded = await createList(ports, `List ${k}`, false, items)
-    if (founded.ok) secrets.push(founded.value)
+    const created = await createList(ports, `List ${k}`, false, items)
+    if (created.ok) secrets.push(created.value)
   }
   await storage.writeAll()
   await storage.close()
@@ -65,8 +65,8 @@ async function fill(folder: string, count: number): Promise<readonly string[]> {
   return secrets
 }
 
-/** Waits for the disk once instead of for each list. */
-class AtOnce extends KeeperStorage {
+/** Batches all writes into one, so that setup waits for the disk only once. */
+class BatchedStorage extends KeeperStorage {
   readonly #changes: KeyChange[] = []
 
   override async write(changes: readonly KeyChange[]): Promise<void> {
@@ -99,7 +99,7 @@ async function whileClosed(folder: string, count: number, secrets: readonly stri
     : { ...figures, ...spread(`keeper_${count}_open_ms`, times.openings), ...spread(`keeper_${count}_edit_ms`, times.edits) }
 }
 
-/** From the opening of a closed list until its items are there, and of an edit in one tab until another has it agreed. */
+/** Measures the time to open a closed list, and the time until an edit in one tab is agreed in another. */
 async function openingsOf(port: number, secrets: readonly string[]): Promise<{ readonly openings: number[]; readonly edits: number[] }> {
   const openings: number[] = []
   for (const secret of secrets.slice(0, OPENINGS)) {
@@ -142,7 +142,7 @@ async function exchange(one: NodeTab, other: NodeTab): Promise<number[]> {
   return edits
 }
 
-async function besideTheirs(folder: string, ours: Figures): Promise<Figures> {
+async function compareWithYWebsocket(folder: string, ours: Figures): Promise<Figures> {
   const port = await freePort()
   const child = spawn(process.execPath, ['node_modules/y-websocket/bin/server.cjs'], {
     env: { ...process.env, PORT: String(port), YPERSISTENCE: folder },
@@ -151,7 +151,7 @@ async function besideTheirs(folder: string, ours: Figures): Promise<Figures> {
   await once(child.stdout, 'data')
   const open = (name: string) => {
     const doc = new Y.Doc()
-    // Its tabs of one process would talk to each other without the server.
+    // Otherwise clients in one process would sync over BroadcastChannel and bypass the server.
     const provider = new WebsocketProvider(`ws://localhost:${port}`, name, doc, {
       WebSocketPolyfill: WebSocket as unknown as typeof globalThis.WebSocket,
       disableBc: true,
@@ -160,13 +160,13 @@ async function besideTheirs(folder: string, ours: Figures): Promise<Figures> {
   }
   const has = (items: Y.Array<string>, count: number) =>
     new Promise<void>((resolve) => {
-      const look = (): void => {
+      const check = (): void => {
         if (items.length < count) return
-        items.unobserve(look)
+        items.unobserve(check)
         resolve()
       }
-      items.observe(look)
-      look()
+      items.observe(check)
+      check()
     })
   const [openings, edits]: [number[], number[]] = [[], []]
   for (let k = 0; k < OPENINGS; k++) {

@@ -1,4 +1,4 @@
-/** V6: what the tabs of a large room tell each other about their nodes. Real pages, nodes and links, in virtual time. */
+/** V6: the reports that tabs of a large room send about their nodes. Real pages, nodes and links, in virtual time. */
 import { expect, test, vi } from 'vitest'
 import { decodeHello } from '../../shared/wire/hello.ts'
 import { encodeWatch } from '../../shared/wire/trace-frames.ts'
@@ -8,7 +8,7 @@ import type { CountedTab } from './counted-tabs.ts'
 const TABS = 13
 const hostOf = ({ page }: CountedTab) => page!.open!.client.host
 
-test('V6: a tab reports an edit only to an open panel, and a lost leader only if no other one follows', async () => {
+test('V6: in a large room, a tab reports an edit only to an open panel, and a lost leader only if no new one is elected', async () => {
   const simulation = new CountedSimulation()
   const tabs = [await simulation.found(['Tent'])]
   while (tabs.length < TABS) tabs.push(await simulation.open())
@@ -24,14 +24,14 @@ test('V6: a tab reports an edit only to an open panel, and a lost leader only if
   expect(reportedTo(watching)).toBe(one.applied)
   expect(reportedTo(other)).toBeLessThan(one.applied)
 
-  // What it says is compared, not what arrives: the leader that leaves is also its carrier.
+  // Check what the tab sends rather than what arrives, because the departing leader is also its relay peer.
   const [said, term] = [vi.spyOn(one.air.mesh, 'setHello'), hostOf(one).main!.currentTerm]
   hostOf(tabs[0]!).leave()
   await simulation.clock.pass(10_000)
   expect(hostOf(one).main!.currentTerm).toBeGreaterThan(term)
   expect(said.mock.calls.map(([bytes]) => decodeHello(bytes)).filter((read) => !read.ok || read.value.led !== true)).toEqual([])
 
-  // All that vote lose each other, and go on carrying.
+  // Cut the voters off from each other. They still relay for the other tabs.
   const voters = tabs.slice(1).filter((tab) => one.page!.open!.client.status.voters.includes(hostOf(tab).main!.id))
   for (const voter of voters) voter.air.mesh.cut(voters.map(({ air }) => air.tab))
   hostOf(one).resting.use()

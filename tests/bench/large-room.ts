@@ -1,4 +1,4 @@
-/** A class that opens one link, in four browsers: how long each tab waits for the list, and how soon all of them see an edit. */
+/** 20 and 40 tabs in four browsers open one link: how long each waits for the list, and how soon all of them see an edit. */
 import type { Page } from 'playwright-core'
 import { startChromium } from '../support/browser.ts'
 import { p50 } from './figures.ts'
@@ -16,7 +16,7 @@ declare global {
 
 const SIZES = [20, 40]
 const MACHINES = 4
-/** A tab that has not got the list by then counts as much. */
+/** A tab that has no list by then is counted with this time. */
 const LATEST_MS = 120_000
 const EDITS = 8
 const EDIT_EVERY_MS = 1_500
@@ -24,37 +24,37 @@ const SEEN_WITHIN_MS = 20_000
 /** The leader removes a tab five seconds after its farewell. */
 const REMOVED_WITHIN_MS = 10_000
 
-type Coming = 'in_turn' | 'at_once'
+type Arrival = 'in_turn' | 'at_once'
 
 export async function classes(
   base: string,
   sizes: readonly number[] = SIZES,
-  comings: readonly Coming[] = ['in_turn', 'at_once'],
+  arrivals: readonly Arrival[] = ['in_turn', 'at_once'],
 ): Promise<Figures> {
   let all: Figures = {}
-  for (const size of sizes) for (const coming of comings) all = { ...all, ...(await classOf(size, coming, base)) }
+  for (const size of sizes) for (const arrival of arrivals) all = { ...all, ...(await classOf(size, arrival, base)) }
   return all
 }
 
-async function classOf(size: number, coming: Coming, base: string): Promise<Figures> {
+async function classOf(size: number, arrival: Arrival, base: string): Promise<Figures> {
   const machines = await Promise.all(Array.from({ length: MACHINES }, () => startChromium()))
   try {
     for (const { context } of machines) {
       await context.addInitScript('globalThis.__name = (named) => named')
-      await context.addInitScript(takeNotes)
+      await context.addInitScript(recordTimes)
     }
     const founder = await createList(machines[0]!.context, base)
     await founder.evaluate(() => window.flotilla.add('Welcome'))
     const firstTerm = await founder.evaluate(() => window.flotilla.status()!.term)
     const blank = Array.from({ length: size - 1 }, (_, k) => machines[(k + 1) % MACHINES]!.context.newPage())
     const newcomers = await Promise.all(blank)
-    const waited = await (coming === 'in_turn' ? inTurn(newcomers, founder.url()) : atOnce(newcomers, founder.url()))
+    const waited = await (arrival === 'in_turn' ? inTurn(newcomers, founder.url()) : atOnce(newcomers, founder.url()))
     const pages = [founder, ...newcomers]
     const terms = await founder.evaluate(() => window.flotilla.status()!.term)
-    const edits = await editAndLook(pages)
+    const edits = await measureEdits(pages)
     const termsAfter = await founder.evaluate(() => window.flotilla.status()!.term)
     const afterLeaving = await leave(pages)
-    const name = `class_${size}_${coming}`
+    const name = `class_${size}_${arrival}`
     return {
       [`${name}_there_ms_p50`]: Math.round(p50(waited)),
       [`${name}_there_ms_max`]: Math.round(Math.max(...waited)),
@@ -72,7 +72,7 @@ async function classOf(size: number, coming: Coming, base: string): Promise<Figu
   }
 }
 
-function takeNotes(): void {
+function recordTimes(): void {
   window.applied = new Map()
   let arrived: (ms: number) => void
   window.thereMs = new Promise((resolve) => (arrived = resolve))
@@ -91,23 +91,23 @@ function takeNotes(): void {
   }, 100)
 }
 
-/** Each opens the link when the one before has the list. */
+/** Each tab opens the link once the previous one has the list. */
 async function inTurn(pages: readonly Page[], url: string): Promise<readonly number[]> {
   const waited: number[] = []
-  for (const page of pages) waited.push(await untilThere(page, url))
+  for (const page of pages) waited.push(await untilListShown(page, url))
   return waited
 }
 
 async function atOnce(pages: readonly Page[], url: string): Promise<readonly number[]> {
-  return Promise.all(pages.map((page) => untilThere(page, url)))
+  return Promise.all(pages.map((page) => untilListShown(page, url)))
 }
 
-/** From the beginning of the navigation, as the browser was told to. */
-async function untilThere(page: Page, url: string): Promise<number> {
+/** The time from the start of the navigation until the tab has the list. */
+async function untilListShown(page: Page, url: string): Promise<number> {
   const startedAt = performance.now()
   await page.goto(url, { waitUntil: 'commit', timeout: LATEST_MS })
   const committed = performance.now() - startedAt
-  // Asked once, because asking forty pages again and again takes much of the processor.
+  // Await one promise, because polling forty pages would use much of the processor.
   const there = await Promise.race([page.evaluate(() => window.thereMs), pause(LATEST_MS).then(() => LATEST_MS)])
   return Math.min(Math.max(there, committed), LATEST_MS)
 }
@@ -118,7 +118,7 @@ interface Edits {
 }
 
 /** Edits of different tabs, one after the other. `seen`: until the last tab has applied it. */
-async function editAndLook(pages: readonly Page[]): Promise<Edits> {
+async function measureEdits(pages: readonly Page[]): Promise<Edits> {
   const made: { id: string; start: number; took: number }[] = []
   for (let k = 0; k < EDITS; k++) {
     const page = pages[(k * 7 + 3) % pages.length]!
@@ -137,7 +137,7 @@ async function editAndLook(pages: readonly Page[]): Promise<Edits> {
   }
   await pause(EDIT_EVERY_MS)
   const ids = made.map(({ id }) => id)
-  // A tab that has an edit without having applied it got it with its copy of the list, when it came.
+  // A tab that has an edit but never applied it received it in a snapshot when it joined.
   const applied = await Promise.all(
     pages.map((page) =>
       page.evaluate((ids) => {

@@ -1,5 +1,5 @@
 /**
- * The limits of the browser itself: a round trip on a data channel, strict writes of three tabs, and both together, as an edit needs
+ * The browser's own lower bounds: a data channel round trip, strict IndexedDB writes in three tabs, and both together, as an edit needs
  * them.
  */
 import type { Page } from 'playwright-core'
@@ -101,7 +101,7 @@ export async function bareMajority([first]: Three, count: number): Promise<reado
   }, count)
 }
 
-/** A data channel of its own between two tabs. */
+/** Opens a separate data channel between two tabs. */
 async function link(from: Page, to: Page): Promise<void> {
   const offer = await from.evaluate(async () => {
     const connection = new RTCPeerConnection({ iceServers: [] })

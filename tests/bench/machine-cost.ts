@@ -1,10 +1,10 @@
-/** What all processes of a browser took so far, as Linux counts it. */
+/** The resources that all processes of a browser have used so far, read from Linux's /proc. */
 import { readdirSync, readFileSync } from 'node:fs'
 
 export interface Taken {
   /** In seconds of one core. */
   readonly processor: number
-  /** How often a thread that had nothing to do was given something. */
+  /** Voluntary context switches: how often an idle thread was woken. */
   readonly wakes: number
 }
 
@@ -20,7 +20,7 @@ export function takenBy(profile: string): Taken {
   }
 }
 
-/** The name, which may hold anything, ends with the last bracket; user and system time are the 12th and 13th field after it. */
+/** The process name may contain anything, so fields are counted from the last parenthesis: user and system time are the 12th and 13th. */
 function processorOf(pid: string): number {
   const stat = readOr(`/proc/${pid}/stat`)
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
@@ -34,7 +34,7 @@ function wakesOf(pid: string): number {
   )
 }
 
-/** It may be gone by now. */
+/** Returns an empty string if the process has exited in the meantime. */
 function readOr(path: string): string {
   try {
     return readFileSync(path, 'utf8')

@@ -1,6 +1,6 @@
 /**
- * `npm run bench`: every figure of docs/benchmarks.md, in one run on profiles on disk. Writes docs/benchmark-results.md. With
- * `--beside`, it compares this commit with another one instead.
+ * `npm run bench`: measures every figure of README.md in this folder, with browser profiles on disk, and updates results.json and the
+ * generated tables. With `--beside`, it compares this commit with another one instead.
  */
 import { compare } from './compare-commits.ts'
 import type { Figures } from './figures.ts'

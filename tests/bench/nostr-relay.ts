@@ -1,4 +1,4 @@
-/** A Nostr relay on this machine, for trystero: it passes each event on to whoever asked for its topic, and stores nothing. */
+/** A local Nostr relay for trystero: it forwards each event to the subscribers of its topic, and stores nothing. */
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { WebSocketServer, type WebSocket } from 'ws'
@@ -7,8 +7,8 @@ interface NostrEvent {
   readonly id: string
   readonly tags: readonly (readonly string[])[]
 }
-/** Of NIP-01. */
-type Asked =
+/** The client messages of NIP-01. */
+type ClientMessage =
   | readonly ['REQ', subscription: string, filter: { readonly '#x': readonly string[] }]
   | readonly ['CLOSE', subscription: string]
   | readonly ['EVENT', event: NostrEvent]
@@ -18,25 +18,25 @@ export async function startNostrRelay(): Promise<{ readonly url: string; close()
   await once(server, 'listening')
   /** The topics of each subscription. */
   const wanted = new Map<WebSocket, Map<string, readonly string[]>>()
-  const say = (socket: WebSocket, ...words: readonly unknown[]): void => socket.send(JSON.stringify(words))
-  const pass = (event: NostrEvent): void => {
+  const send = (socket: WebSocket, ...words: readonly unknown[]): void => socket.send(JSON.stringify(words))
+  const publish = (event: NostrEvent): void => {
     const topics = event.tags.map(([, topic]) => topic!)
     for (const [socket, subscriptions] of wanted)
-      for (const [name, all] of subscriptions) if (topics.some((topic) => all.includes(topic))) say(socket, 'EVENT', name, event)
+      for (const [name, all] of subscriptions) if (topics.some((topic) => all.includes(topic))) send(socket, 'EVENT', name, event)
   }
   server.on('connection', (socket) => {
     const own = new Map<string, readonly string[]>()
     wanted.set(socket, own)
     socket.on('close', () => wanted.delete(socket))
     socket.on('message', (text: Buffer) => {
-      const asked = JSON.parse(text.toString()) as Asked
-      if (asked[0] === 'REQ') {
-        own.set(asked[1], asked[2]['#x'])
-        say(socket, 'EOSE', asked[1])
-      } else if (asked[0] === 'CLOSE') own.delete(asked[1])
+      const message = JSON.parse(text.toString()) as ClientMessage
+      if (message[0] === 'REQ') {
+        own.set(message[1], message[2]['#x'])
+        send(socket, 'EOSE', message[1])
+      } else if (message[0] === 'CLOSE') own.delete(message[1])
       else {
-        say(socket, 'OK', asked[1].id, true, '')
-        pass(asked[1])
+        send(socket, 'OK', message[1].id, true, '')
+        publish(message[1])
       }
     })
   })

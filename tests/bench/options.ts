@@ -15,7 +15,7 @@ export interface Options {
   readonly parts: readonly Part[]
   /** The commit with which this one is compared. */
   readonly beside: string | null
-  /** How often each of the two is measured then. */
+  /** How often `--beside` measures each of the two commits. */
   readonly rounds: number
 }
 

@@ -5,7 +5,7 @@ import { LATEST_MS, createList } from './tabs.ts'
 const REOPENINGS = 10
 const LOG = 50_000
 
-/** From its navigation until its first edit is agreed, again and again. */
+/** Repeatedly measures the time from a tab's navigation until its first edit is agreed. */
 export async function reopenings(context: BrowserContext, url: string): Promise<readonly number[]> {
   const times: number[] = []
   for (let k = 0; k < REOPENINGS; k++) {

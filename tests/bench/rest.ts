@@ -1,4 +1,4 @@
-/** What tabs cost while nobody uses them, and how soon an edit is agreed after that. */
+/** The cost of idle tabs, and the latency of the first edit after an idle period. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { startServer } from '../../server/server.ts'
 import type { Machine } from '../support/browser.ts'
@@ -17,25 +17,25 @@ declare global {
 }
 
 const TABS = [1, 3, 5, 10]
-/** Until a cluster is at rest, after it was used last. */
+/** Long enough for a cluster to go idle after its last use. */
 const STILL_MS = 13_000
 const MEASURED_MS = 20_000
 const VOTERS = 3
 
 export async function rest(base: string): Promise<Figures> {
-  let all = await costOfNothing(base)
+  let all = await baselineCost(base)
   for (const count of TABS) all = { ...all, ...(await costOf(count, base)) }
   return all
 }
 
-/** What the browser itself takes with an empty page. */
-async function costOfNothing(base: string): Promise<Figures> {
+/** The baseline: the browser's own cost with an empty page. */
+async function baselineCost(base: string): Promise<Figures> {
   const machine = await startMachine()
   try {
     const page = await machine.context.newPage()
     await page.goto(`${base}healthz`)
     await pause(STILL_MS)
-    const { processor, wakes } = await takenIn(machine.profile)
+    const { processor, wakes } = await usagePerSecond(machine.profile)
     return { rest_empty_cores: round(processor, 3), rest_empty_wakes: round(wakes, 3) }
   } finally {
     await machine.discard()
@@ -50,7 +50,7 @@ async function costOf(count: number, base: string): Promise<Figures> {
     const pages = await openCluster(contexts, base)
     await pause(STILL_MS)
     const before = await saidBy(pages)
-    const { processor, wakes, seconds } = await takenIn(machine.profile)
+    const { processor, wakes, seconds } = await usagePerSecond(machine.profile)
     const after = await saidBy(pages)
     return {
       [`rest_${count}_cores_a_tab`]: round(processor / count, 3),
@@ -64,15 +64,15 @@ async function costOf(count: number, base: string): Promise<Figures> {
   }
 }
 
-/** In a second, over the time that is measured. */
-async function takenIn(profile: string): Promise<Taken & { readonly seconds: number }> {
+/** Resource usage per second, averaged over the measurement. */
+async function usagePerSecond(profile: string): Promise<Taken & { readonly seconds: number }> {
   const [before, startedAt] = [takenBy(profile), performance.now()]
   await pause(MEASURED_MS)
   const [after, seconds] = [takenBy(profile), (performance.now() - startedAt) / 1_000]
   return { processor: (after.processor - before.processor) / seconds, wakes: (after.wakes - before.wakes) / seconds, seconds }
 }
 
-/** An init script for pages that `saidBy` is asked about. */
+/** An init script that counts the frames a page sends on data channels. */
 export function countFrames(): void {
   window.said = { count: 0, bytes: 0 }
   window.connections = new Set()
@@ -91,19 +91,19 @@ export function countFrames(): void {
   }
 }
 
-interface Said {
+interface SentTotals {
   readonly count: number
   readonly bytes: number
-  /** With what SCTP and DTLS add. */
+  /** Including the overhead of SCTP and DTLS. */
   readonly wire: number
 }
 
-export async function saidBy(pages: readonly Page[]): Promise<Said> {
-  const all = await Promise.all(pages.map((page) => page.evaluate(lookAtSaid)))
+export async function saidBy(pages: readonly Page[]): Promise<SentTotals> {
+  const all = await Promise.all(pages.map((page) => page.evaluate(readSentTotals)))
   return all.reduce((sum, { count, bytes, wire }) => ({ count: sum.count + count, bytes: sum.bytes + bytes, wire: sum.wire + wire }))
 }
 
-async function lookAtSaid(): Promise<Said> {
+async function readSentTotals(): Promise<SentTotals> {
   let wire = 0
   for (const connection of window.connections) {
     const stats = await connection.getStats()
@@ -114,7 +114,10 @@ async function lookAtSaid(): Promise<Said> {
   return { ...window.said, wire }
 }
 
-/** Browsers with a tab each. The leader's is killed during every second rest, after the signaling server, which would tell. */
+/**
+ * One tab for each browser. During every second idle period, the signaling server is stopped so that it cannot report the loss, and the
+ * leader's browser is killed.
+ */
 export async function firstEdits(closings: number, dist: string): Promise<Figures> {
   // Each takes half a minute.
   const rounds = Math.ceil(closings / 4)
@@ -126,7 +129,7 @@ export async function firstEdits(closings: number, dist: string): Promise<Figure
     machines.set(machine.context, machine)
     return machine.context
   }
-  const [led, unled]: [number[], number[]] = [[], []]
+  const [withLeader, leaderless]: [number[], number[]] = [[], []]
   try {
     const contexts: BrowserContext[] = []
     for (let k = 0; k < VOTERS; k++) contexts.push(await start())
@@ -135,13 +138,13 @@ export async function firstEdits(closings: number, dist: string): Promise<Figure
     for (let k = 0; k < rounds; k++) {
       const { others } = await settled(pages)
       await pause(STILL_MS)
-      led.push(await firstEdit(others[0]!))
+      withLeader.push(await firstEdit(others[0]!))
       const { leader, others: left } = await settled(pages)
       await server.close()
       await pause(STILL_MS)
       const machine = machines.get(leader.context())!
       await killMachine(machine)
-      unled.push(await firstEdit(left[0]!))
+      leaderless.push(await firstEdit(left[0]!))
       server = await startServer({ port, dist })
       machines.delete(machine.context)
       pages = [...left, await openTab(await start(machine.profile), url)]
@@ -150,10 +153,10 @@ export async function firstEdits(closings: number, dist: string): Promise<Figure
     for (const machine of machines.values()) await machine.discard()
     await server.close()
   }
-  return { ...wideSpread('rest_edit_ms', led), ...wideSpread('rest_edit_crash_ms', unled) }
+  return { ...wideSpread('rest_edit_ms', withLeader), ...wideSpread('rest_edit_crash_ms', leaderless) }
 }
 
-/** From the first touch until the edit is agreed that follows at once. */
+/** The time from the first touch until the edit that follows immediately is agreed. */
 async function firstEdit(page: Page): Promise<number> {
   return page.evaluate(async () => {
     const startedAt = performance.now()

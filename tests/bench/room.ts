@@ -15,7 +15,7 @@ import { bundle, listen, startYSignaling } from './y-site.ts'
 const ROUNDS = 5
 const SEATS = 100
 const GAP_MS = 40
-/** A browser that opens a page uses all processors for a while. */
+/** A pause, because a browser that opens a page uses all cores for a while. */
 const CALM_MS = 1_000
 
 const KINDS = ['flotilla', 'yjs', 'trystero'] as const
@@ -26,7 +26,7 @@ interface Measures {
   readonly join: number[]
   /** From the command until the other browser has the seat. */
   readonly seen: number[]
-  /** That both browsers sent to each other for a seat, with everything that WebRTC adds. */
+  /** The bytes that both browsers sent for one seat, including WebRTC's overhead. */
   readonly bytes: number[]
 }
 
@@ -64,12 +64,12 @@ export async function room(base: string): Promise<Figures> {
   return Object.assign({}, ...KINDS.map((kind) => figuresOf(kind, measured[kind]!, sizes[kind])), beside(measured)) as Figures
 }
 
-/** One round: two browsers take all seats, in turns, and then somebody else comes. */
+/** One round: two browsers take all seats in turn, and then a third one joins. */
 async function play(open: (k: number, name: string) => Promise<Page>, name: string, { join, seen, bytes }: Measures): Promise<void> {
   const first = await open(0, name)
   const link = await first.evaluate(() => window.seats.link)
   const pages = [first, await open(1, link)]
-  // Until both have seen a seat of the other, and no connection is still being made.
+  // Wait until each has seen a seat of the other, and all connections are established.
   for (const [k, page] of pages.entries()) await page.evaluate((seat) => window.seats.take(seat), k + 1)
   for (const page of pages) await untilSeen(page, 2)
   await pause(CALM_MS)

@@ -1,4 +1,4 @@
-/** What a server process takes. Linux only. */
+/** The memory and processor time of a server process. Linux only. */
 import type { ChildProcess } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 

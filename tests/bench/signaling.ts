@@ -1,4 +1,4 @@
-/** What the signaling server takes for each tab, beside the one of y-webrtc: with some hundreds, and with ten times as many. */
+/** The signaling server's cost for each tab, compared with y-webrtc's server, at 400 and 4,000 tabs. */
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
@@ -15,7 +15,7 @@ const IN_ROOM = 4
 const AT_ONCE = 40
 const IDLE_MS = 5_000
 
-/** Joins one tab. Returns what ends it. */
+/** Connects one tab. Returns a function that disconnects it. */
 type Join = (nth: number, room: string) => Promise<() => void>
 
 export async function signaling(): Promise<Figures> {
@@ -70,7 +70,7 @@ async function joinOurs(port: number, nth: number, room: string): Promise<() => 
   return () => socket.disconnect()
 }
 
-/** Subscribes to the room, and tells the others of itself. */
+/** Subscribes to the room and announces the tab. */
 async function joinTheirs(port: number, room: string): Promise<() => void> {
   const socket = new WebSocket(`ws://localhost:${port}`)
   await once(socket, 'open')

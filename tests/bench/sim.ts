@@ -1,11 +1,11 @@
-/** The speed of simulated worlds on one core. */
+/** The speed of the simulator on one core. */
 import { bundleSimulator } from '../../scripts/sim-bundle.ts'
 import type { runBareSeed } from '../sim/core/run.ts'
 import type { runSeed } from '../sim/harness/run.ts'
 import type { RunResult } from '../sim/harness/run-result.ts'
 import type { Figures } from './figures.ts'
 
-/** The first worlds warm up the engine and are not counted. */
+/** The first runs warm up the JIT and are not counted. */
 const WARM = 20
 const SEEDS = 100
 

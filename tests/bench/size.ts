@@ -1,10 +1,10 @@
-/** The size of the page in kB, with each file compressed by gzip separately: index.html and what it names. */
+/** The size of the page in kB: index.html and the files that it references, each compressed by gzip. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { round } from './figures.ts'
 
-/** What index.html names for a list. The front page is drawn without these files. */
+/** Chunks that only a list needs. The front page renders without them. */
 const OF_LISTS = /assets\/(?:cluster|list)-/
 
 /** The first visit to a list. */

@@ -22,14 +22,14 @@ declare global {
 
 /** Long enough for a long log to arrive. */
 export const LATEST_MS = 300_000
-/** How often something is checked that a page does not report. */
-const LOOK_MS = 50
+/** The polling interval for state that a page does not report. */
+const POLL_MS = 50
 
 export async function startMachine(profile?: string): Promise<Machine> {
   const machine = await startChromium({ whole: true, ...(profile !== undefined && { profile }) })
-  // Functions that run in a page were compiled here. The compiler names them with a function that the page does not have.
+  // tsx compiles functions that run in a page with calls to `__name`, which the page does not define.
   await machine.context.addInitScript('globalThis.__name = (named) => named')
-  // Added before the page's own listener, which says farewell.
+  // Registered before the page's own listener, which sends the farewell.
   await machine.context.addInitScript(() =>
     addEventListener('pagehide', () => (window.hiddenAt = performance.timeOrigin + performance.now())),
   )
@@ -49,7 +49,7 @@ export async function inOneBrowser<T>(work: (context: BrowserContext) => Promise
 export async function openTab(context: BrowserContext, url: string): Promise<Page> {
   const page = await context.newPage()
   await page.goto(url)
-  await takeNotes(page)
+  await recordEvents(page)
   await page.waitForFunction(() => window.flotilla.status() !== null)
   return page
 }
@@ -62,7 +62,7 @@ export async function createList(context: BrowserContext, base: string): Promise
   await name.fill('Bench')
   await name.press('Enter')
   await page.waitForFunction(() => window.flotilla.status()?.role === 'leader')
-  await takeNotes(page)
+  await recordEvents(page)
   return page
 }
 
@@ -78,13 +78,16 @@ export async function untilVoters(pages: readonly Page[], count: number): Promis
   for (const page of pages) await page.waitForFunction((n) => window.flotilla.status()?.voters.length === n, count, { timeout: LATEST_MS })
 }
 
-/** Checks only now and then. By default, the check runs before every frame and makes the page draw. */
+/**
+ * Returns the pages with the leader's first. It polls slowly, because Playwright's default check runs before every frame and forces
+ * rendering.
+ */
 export async function leaderFirst(pages: readonly Page[]): Promise<readonly Page[]> {
   for (;;) {
     const roles = await Promise.all(pages.map((page) => page.evaluate(() => window.flotilla.status()?.role)))
     const leader = pages[roles.indexOf('leader')]
     if (leader !== undefined) return [leader, ...pages.filter((page) => page !== leader)]
-    await pause(LOOK_MS)
+    await pause(POLL_MS)
   }
 }
 
@@ -98,15 +101,15 @@ export interface Settled {
 export async function settled(pages: readonly Page[]): Promise<Settled> {
   for (;;) {
     const before = await ifSettled(pages)
-    await pause(before === null ? LOOK_MS : REST_MS)
+    await pause(before === null ? POLL_MS : REST_MS)
     const after = before === null ? null : await ifSettled(pages)
     if (after !== null && after.id === before?.id) return after
   }
 }
 
-/** The same, without waiting for the machine to be quiet. */
+/** Like `settled`, without waiting for the machine to be quiet. */
 export async function inTouch(pages: readonly Page[]): Promise<void> {
-  while ((await ifSettled(pages)) === null) await pause(LOOK_MS)
+  while ((await ifSettled(pages)) === null) await pause(POLL_MS)
 }
 
 /** A browser that starts uses all processors for a while. */
@@ -115,8 +118,8 @@ const REST_MS = 2_000
 async function ifSettled(pages: readonly Page[]): Promise<Settled | null> {
   const [leader, ...others] = (await leaderFirst(pages)) as [Page, ...Page[]]
   const id = await leader.evaluate(() => window.flotilla.status()!.id!)
-  const stands = await Promise.all(pages.map((page) => page.evaluate(standing)))
-  const isSettled = stands.every(({ known, isVoter, peers, voters }, k) => {
+  const statuses = await Promise.all(pages.map((page) => page.evaluate(readStatus)))
+  const isSettled = statuses.every(({ known, isVoter, peers, voters }, k) => {
     const isLeader = pages[k] === leader
     return (isLeader || known === id) && isVoter && peers === pages.length - 1 && voters === pages.length
   })
@@ -127,7 +130,7 @@ export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms))
 }
 
-function standing(): { readonly known: string | null; readonly isVoter: boolean; readonly peers: number; readonly voters: number } {
+function readStatus(): { readonly known: string | null; readonly isVoter: boolean; readonly peers: number; readonly voters: number } {
   const { id, peers, voters } = window.flotilla.status()!
   const isVoter = id !== null && voters.includes(id)
   return { known: window.bench.leaderAt?.leader ?? null, isVoter, peers: peers.length, voters: voters.length }
@@ -143,7 +146,7 @@ export async function closedAt(page: Page): Promise<number> {
   return Number(await page.evaluate(() => localStorage.getItem('bench:closed-at')))
 }
 
-async function takeNotes(page: Page): Promise<void> {
+async function recordEvents(page: Page): Promise<void> {
   await page.evaluate(() => {
     const now = (): number => performance.timeOrigin + performance.now()
     window.bench = { received: new Map(), agreed: new Map(), leaderAt: null, edits: [], timer: undefined }

@@ -1,4 +1,4 @@
-/** The same with three browsers that share only the network of one computer. */
+/** The edit, failover, Yjs and join benchmarks with three separate browsers on one computer. */
 import { LIMITS } from '../../shared/limits.ts'
 import { besideY } from './compare-yjs.ts'
 import { editFigures } from './edits.ts'

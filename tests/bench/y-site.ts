@@ -53,7 +53,7 @@ export async function startYSignaling(): Promise<{ readonly url: string; close()
   }
 }
 
-/** One file from a page's script in this folder. */
+/** Bundles a page script of this folder into one file. */
 export async function bundle(script: string): Promise<string> {
   const built = await build({
     root: ROOT,

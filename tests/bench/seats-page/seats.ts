@@ -2,7 +2,7 @@
 declare global {
   interface Window {
     seats: {
-      /** By what the other tab is told to open. */
+      /** The link with which another tab joins this room. */
       readonly link: string
       take(seat: number): void
       /** When this tab had the seat, by the clock that all browsers of this machine share. */
@@ -11,7 +11,7 @@ declare global {
   }
 }
 
-/** `seat` is taken, as far as this tab knows. Only the first time counts. */
+/** Returns a function that records when this tab first saw a seat as taken. */
 export function noteIn(seen: Map<number, number>): (seat: string | number) => void {
   return (seat) => {
     if (!seen.has(Number(seat))) seen.set(Number(seat), performance.timeOrigin + performance.now())

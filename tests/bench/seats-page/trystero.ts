@@ -1,4 +1,4 @@
-/** Seats with trystero, which sends messages. The page keeps the state in memory and sends it to whoever comes. */
+/** Seats with trystero, which only sends messages. The page keeps the state in memory and sends it to each new peer. */
 import { joinRoom, selfId } from 'trystero'
 import { given, noteIn } from './seats.ts'
 
