@@ -9,7 +9,7 @@ import { serviceWorker } from './scripts/service-worker.ts'
 import { simplePeer } from './scripts/simple-peer.ts'
 import type { TestSequencer, TestSpecification, Vitest } from 'vitest/node'
 
-/** For `*.long.test.ts`, until their time is known. */
+/** The estimate for a `*.long.test.ts` file that has not run yet. */
 const LONG_MS = 60_000
 
 /** Starts the test files that take longest first, so that no core waits for the last one. */
@@ -20,7 +20,7 @@ class LongestFirst implements TestSequencer {
     this.#vitest = vitest
   }
 
-  /** As long as it took last time. In a fresh checkout its size serves as an estimate. */
+  /** The duration of the last run. In a fresh checkout, the file's size serves as an estimate. */
   #duration({ moduleId, project }: TestSpecification): number {
     const known = this.#vitest.cache.getFileTestResults(`${project.name}:${relative(this.#vitest.config.root, moduleId)}`)
     return known?.duration || (moduleId.endsWith('.long.test.ts') ? LONG_MS : statSync(moduleId).size)
@@ -36,19 +36,19 @@ class LongestFirst implements TestSequencer {
   }
 }
 
-/** Few files, because each takes a request. */
+/** Few chunks, because each costs a request. */
 const GROUPS = [
-  // Svelte makes an error as it loads, for whose stack V8 reads all code of its file a second time.
+  // Svelte creates an Error while it loads, and V8 parses the whole chunk again to build that stack. So its chunk is kept small.
   { name: 'svelte', test: /node_modules.svelte/, tags: ['$initial' as const], priority: 2 },
   { name: 'page', tags: ['$initial' as const], priority: 1 },
-  // These include what they need.
+  // These chunks include their dependencies.
   { name: 'list', test: /ui.list.ListPage\.svelte$/ },
   { name: 'cluster', test: /state.list-api\.ts$/ },
 ]
 
 export default defineConfig({
   root: 'client',
-  // A proxy may have the page in any folder.
+  // Relative URLs, because a proxy may serve the page under any path.
   base: './',
   plugins: [svelte({ configFile: false }), preload(), simplePeer(), serviceWorker(), compressed()],
   build: {
@@ -66,9 +66,9 @@ export default defineConfig({
   test: {
     root: '.',
     sequence: { sequencer: LongestFirst },
-    // Several Vitests run after and beside each other, and again after the next change.
+    // `npm test` starts Vitest several times, and they share transformed modules.
     experimental: { fsModuleCache: true },
-    // By default one second, which a busy machine needs for a single frame.
+    // The default of one second is too short on a busy machine.
     expect: { poll: { timeout: 30_000 } },
     projects: [
       {
@@ -76,7 +76,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           root: '.',
-          // "At all": on a busy machine everything takes its time.
+          // Generous: these timeouts only catch tests that hang.
           testTimeout: 60_000,
           hookTimeout: 60_000,
           // Everything that no other project has, so that the tests of a new folder cannot be forgotten.

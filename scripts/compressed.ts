@@ -6,7 +6,7 @@ import type { Plugin } from 'vite'
 
 const TEXT = /^(?:assets\/.*\.(?:js|css)|room\.js)$/
 
-/** A Vite plugin that writes a copy compressed by Brotli beside each large file: that takes too long when the server starts. */
+/** A Vite plugin that writes a Brotli copy beside each large file, because compressing at server start would take too long. */
 export function compressed(): Plugin {
   return {
     name: 'compressed',

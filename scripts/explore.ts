@@ -1,9 +1,9 @@
-// `npm run explore`: visits small worlds state by state.
+// `npm run explore`: the bounded model checker, which visits every state of small models.
 //
 //   npm run explore                                 all of them, as far as `npm test` goes
 //   npm run explore -- leaving                      those whose name contains this
 //   npm run explore -- leaving --states 2000000     farther (a million states take about 2 GB and two minutes)
-//   npm run explore -- --rules                      every rule switched off in turn, with the shortest way to harm
+//   npm run explore -- --rules                      disables each rule in turn, and prints the shortest counterexample
 import { parseArgs } from 'node:util'
 import { BROKEN_RULES } from '../tests/explore/mutants.ts'
 import type * as Entry from '../tests/explore/entry.ts'
@@ -55,7 +55,7 @@ function show(
   )
   for (const [event, seen] of Object.entries(events)) console.log(`  ${seen} states: ${event}`)
   if (waitingSchedule !== null)
-    console.log(`  ${waiting} states: a living majority waits for somebody who went, first after\n${lines(waitingSchedule)}`)
+    console.log(`  ${waiting} states: a live majority waits for a departed node, first after\n${lines(waitingSchedule)}`)
   if (violation !== null) console.log(`  ${violation.invariant}, after ${violation.schedule.length} moves:\n${lines(violation.schedule)}`)
 }
 

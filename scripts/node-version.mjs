@@ -1,4 +1,4 @@
-// Imported first. Written so that every version of Node with modules can read it.
+// Checks Node's version. It is imported first, and uses only syntax that every Node with ES modules can parse.
 const [major, minor] = process.versions.node.split('.').map(Number)
 const fits = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22
 

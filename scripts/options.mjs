@@ -15,7 +15,7 @@ const OPTIONS = {
   version: { type: 'boolean', short: 'v' },
 }
 
-/** What follows each command, and how many of them. */
+/** The number of arguments that each command takes, and their description for error messages. */
 const COMMANDS = {
   keep: { needs: 'the link of a list', min: 1, max: Infinity },
   lists: { needs: 'nothing after it', min: 0, max: 0 },

@@ -5,8 +5,8 @@ const SOON = /\/client\/(?:state\/list-api\.ts|ui\/list\/ListPage\.svelte)$/
 const STYLESHEET = /\s*<link rel="stylesheet"[^>]*>/g
 
 /**
- * A Vite plugin that names the files of these modules in index.html, so that the browser loads them beside the first ones. Vite itself names
- * only static imports there. Stylesheets stand at the end of the body: browsers draw what is before them without waiting for them.
+ * A Vite plugin that preloads the chunks of these modules in index.html, which Vite does only for static imports. Stylesheets go to the end
+ * of the body, so that they do not block the first paint.
  */
 export function preload(): Plugin {
   return {

@@ -1,4 +1,4 @@
-/** The kinds of simulated worlds. */
+/** The kinds of simulation, by the flag of `npm run sim` that selects each. */
 import { runBareSeed } from '../tests/sim/core/run.ts'
 import { runRoomRecoverySeed, type RoomRecoveryResult } from '../tests/sim/room/recovery-run.ts'
 import { runPartedSeed } from '../tests/sim/recovery/run.ts'

@@ -13,9 +13,9 @@ export interface Search {
   readonly kind: Kind
   /** Does not stop at a failure. */
   readonly all: boolean
-  readonly failed: (seed: number, verdict: AnyVerdict | null, why: string) => void
+  readonly failed: (seed: number, result: AnyVerdict | null, why: string) => void
   /** Called after every seed. */
-  readonly progress: (seeds: number, events: number, verdict: AnyVerdict | null) => void
+  readonly progress: (seeds: number, events: number, result: AnyVerdict | null) => void
 }
 
 export interface Found {
@@ -43,14 +43,14 @@ export async function search({ from, count, kind, all, failed, progress }: Searc
       worker.on('error', reject)
       worker.on('message', (answer: Answer) => {
         seeds++
-        const verdict = 'verdict' in answer ? answer.verdict : null
-        events += verdict?.steps ?? 0
+        const result = 'verdict' in answer ? answer.verdict : null
+        events += result?.steps ?? 0
         const why = 'rejected' in answer ? `a promise was rejected: ${answer.rejected}` : (answer.verdict.violation?.invariant ?? '')
         if (why !== '') {
           failures++
-          failed(answer.seed, verdict, why)
+          failed(answer.seed, result, why)
         }
-        progress(seeds, events, verdict)
+        progress(seeds, events, result)
         ask()
       })
       ask()

@@ -1,4 +1,4 @@
-/** A worker of a search: receives a seed and returns its verdict. */
+/** A worker thread of a seed search: receives a seed, and posts the result of its simulation. */
 import { parentPort } from 'node:worker_threads'
 import { runIn, type AnyVerdict, type Kind } from './sim-kinds.ts'
 

@@ -1,16 +1,16 @@
-// `npm run sim`: runs simulated worlds.
+// `npm run sim`: runs seeded simulations. Only full-stack ones, the default, can be shrunk and recorded.
 //
 //   npm run sim -- --seed 42             one seed, with its trace
-//   npm run sim -- --seed 42 --shrink    a failing seed made small, printed as a test
-//   npm run sim -- --seed 42 --record F  writes what happened to file F, for the page's viewer; of a failing seed with --shrink, made small
-//   npm run sim -- --seeds 500           seeds 1 to 500 on all cores; stops at the first that fails, and shrinks it
+//   npm run sim -- --seed 42 --shrink    shrinks a failing seed, and prints it as a test
+//   npm run sim -- --seed 42 --record F  writes a recording to file F for the visualizer; with --shrink, of the shrunk run
+//   npm run sim -- --seeds 500           seeds 1 to 500 on all cores; stops at the first failure, and shrinks it
 //   npm run sim -- --seeds 500 --from 9  seeds 9 to 508
-//   npm run sim -- --seeds 500 --all     goes on after a failure, and shrinks none
-//   npm run sim -- --bare ...            worlds of cores alone, without tabs, bytes and list; they are not shrunk
-//   npm run sim -- --mesh ...            worlds whose tabs are linked as in browsers, over each other too; they are not shrunk
-//   npm run sim -- --parted ...          worlds in which devices are lost and people go on without them; they are not shrunk
-//   npm run sim -- --restore ...        keepers and browsers whose storage is restored, emptied or damaged; they are not shrunk
-//   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage; they are not shrunk
+//   npm run sim -- --seeds 500 --all     continues after a failure, and shrinks none
+//   npm run sim -- --bare ...            the Raft core only, without tabs, encoding and list
+//   npm run sim -- --mesh ...            with the real mesh, including relays
+//   npm run sim -- --parted ...          quorum loss: devices are lost and users force new clusters
+//   npm run sim -- --restore ...         keepers and browsers whose storage is restored, emptied or damaged
+//   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { writeRecording } from '../client/visualizer/playback/recording-file.ts'
@@ -21,7 +21,7 @@ import type { RunOptions } from '../tests/sim/harness/run.ts'
 import { runIn, type AnyVerdict, type Kind } from './sim-kinds.ts'
 import { search } from './sim-search.ts'
 
-/** The most steps for shrinking: about a minute. */
+/** The budget of simulated events for shrinking: about a minute. */
 const SHRINK_EVENTS = 1_000_000
 const PROGRESS_MS = 5_000
 
@@ -40,7 +40,7 @@ const { values } = parseArgs({
     record: { type: 'string' },
   },
 })
-// An unhandled rejection in the code under test is a bug, but it cannot say which law it broke.
+// An unhandled rejection in the code under test is a bug, although no invariant reports it.
 process.on('unhandledRejection', (error) => {
   console.error('a promise was rejected:', error)
   process.exit(1)
@@ -48,7 +48,7 @@ process.on('unhandledRejection', (error) => {
 
 const kind: Kind = (['bare', 'mesh', 'parted', 'restore', 'rooms'] as const).find((flag) => values[flag]) ?? 'whole'
 if (kind !== 'whole' && (values.record !== undefined || values.shrink)) {
-  console.error('--record and --shrink are for whole worlds only.')
+  console.error('--record and --shrink are for full-stack simulations only.')
   process.exit(2)
 }
 if (values.record !== undefined && values.seed === undefined) {
@@ -61,7 +61,7 @@ else if (values.record !== undefined) await record({ seed: Number(values.seed) }
 else await show(Number(values.seed))
 
 async function show(seed: number): Promise<void> {
-  const verdict = await runIn[kind]({ seed, trace: (line) => console.log(line) })
+  const verdict = await runIn[kind]({ seed, trace: (progressLine) => console.log(progressLine) })
   console.log(describe(verdict))
   if (verdict.violation !== null) process.exitCode = 1
 }
@@ -77,11 +77,11 @@ async function record(options: RunOptions, file: string): Promise<void> {
 
 async function shrinkSeed(seed: number): Promise<void> {
   const drawn = scheduleOf(seed)
-  const tell = line()
-  const small = await shrink(drawn, runSeed, SHRINK_EVENTS, ({ faults }) => tell(`shrinking seed ${seed}: ${faults.length} faults`))
-  tell.end()
+  const progress = progressLine()
+  const small = await shrink(drawn, runSeed, SHRINK_EVENTS, ({ faults }) => progress(`shrinking seed ${seed}: ${faults.length} faults`))
+  progress.end()
   if (values.record !== undefined) await record(small?.schedule ?? { seed }, values.record)
-  if (small === null) return console.log(`seed ${seed} breaks no law`)
+  if (small === null) return console.log(`seed ${seed} violates no invariant`)
   process.exitCode = 1
   const { faults } = small.schedule
   console.log(
@@ -93,51 +93,51 @@ async function searchAll(from: number, count: number): Promise<void> {
   const startedAt = performance.now()
   const rate = (events: number): number => Math.round((events / (performance.now() - startedAt)) * 1_000)
   const broken: number[] = []
-  const looked = { clusters: 0, survivors: 0, unions: 0, listed: 0, restored: 0 }
-  const tell = line()
+  const totals = { clusters: 0, survivors: 0, unions: 0, listed: 0, restored: 0 }
+  const progress = progressLine()
   const found = await search({
     from,
     count,
     kind,
     all: values.all,
     failed: (seed, verdict, why) => {
-      tell.end()
+      progress.end()
       console.log(
         `${verdict === null ? `seed ${seed}: ${why}` : describe(verdict)}\nsee: npm run sim -- ${kind === 'whole' ? '' : `--${kind} `}--seed ${seed}\n`,
       )
       if (verdict !== null) broken.push(seed)
     },
     progress: (seeds, events, verdict) => {
-      if (verdict !== null && 'unions' in verdict) for (const what of keysOf(looked)) looked[what] += verdict[what]
-      tell(`${seeds} of ${count} seeds, ${events} events, ${rate(events)} a second`)
+      if (verdict !== null && 'unions' in verdict) for (const what of keysOf(totals)) totals[what] += verdict[what]
+      progress(`${seeds} of ${count} seeds, ${events} events, ${rate(events)} a second`)
     },
   })
-  tell.end()
+  progress.end()
   const perMinute = Math.round((found.seeds / (performance.now() - startedAt)) * 60_000)
   const summary = `${found.seeds} seeds, ${found.events} events, ${rate(found.events)} events a second, ${perMinute} seeds a minute`
   if (broken.length > 0 && !values.all && kind === 'whole') await shrinkSeed(Math.min(...broken))
   if (found.failures > 0) process.exitCode = 1
-  console.log(looked.clusters > 0 ? `${summary}\n${counted(looked)}` : summary)
+  console.log(totals.clusters > 0 ? `${summary}\n${counted(totals)}` : summary)
 }
 
-type Looked = Record<'clusters' | 'survivors' | 'unions' | 'listed' | 'restored', number>
+type Totals = Record<'clusters' | 'survivors' | 'unions' | 'listed' | 'restored', number>
 
-function keysOf(looked: Looked): readonly (keyof Looked)[] {
-  return Object.keys(looked) as (keyof Looked)[]
+function keysOf(totals: Totals): readonly (keyof Totals)[] {
+  return Object.keys(totals) as (keyof Totals)[]
 }
 
-function counted({ clusters, survivors, unions, listed, restored }: Readonly<Looked>): string {
+function counted({ clusters, survivors, unions, listed, restored }: Readonly<Totals>): string {
   return `${clusters} clusters, ${survivors} agreed commands that survived, ${unions} unions seen, ${listed} conflicts, ${restored} storage faults`
 }
 
 /** Updates one line in a terminal. In a file, prints a new line now and then. */
-function line(): ((text: string) => void) & { end(): void } {
+function progressLine(): ((text: string) => void) & { end(): void } {
   const isScreen = process.stdout.isTTY
-  let saidAt = performance.now()
+  let printedAt = performance.now()
   let isOpen = false
-  const say = (text: string): void => {
-    if (!isScreen && performance.now() - saidAt < PROGRESS_MS) return
-    saidAt = performance.now()
+  const print = (text: string): void => {
+    if (!isScreen && performance.now() - printedAt < PROGRESS_MS) return
+    printedAt = performance.now()
     isOpen = isScreen
     process.stdout.write(isScreen ? `\r\u{1b}[2K${text}` : `${text}\n`)
   }
@@ -145,7 +145,7 @@ function line(): ((text: string) => void) & { end(): void } {
     if (isOpen) process.stdout.write('\r\u{1b}[2K')
     isOpen = false
   }
-  return Object.assign(say, { end })
+  return Object.assign(print, { end })
 }
 
 function describe(verdict: AnyVerdict): string {
@@ -156,6 +156,6 @@ function describe(verdict: AnyVerdict): string {
       : 'owed' in verdict
         ? `${steps} events, ${verdict.clusters} clusters, ${verdict.restored} restores, ${verdict.owed} commands to keep`
         : `${steps} events, ${verdict.commits} entries committed, ${verdict.reigns} leaders, ${verdict.answered} answers`
-  if (violation === null) return `seed ${seed}: all laws held; ${numbers}`
+  if (violation === null) return `seed ${seed}: all invariants held; ${numbers}`
   return `seed ${seed} at ${violation.at.toFixed(3)}: ${violation.invariant}: ${violation.detail}\n(${numbers})`
 }

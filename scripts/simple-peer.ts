@@ -1,6 +1,9 @@
 import type { Plugin } from 'vite'
 
-/** What simple-peer 9.11.1 needs of each package for data channels whose frames are read without its stream (`client/network/webrtc-channel.ts`). */
+/**
+ * Minimal stand-ins for simple-peer 9.11.1's dependencies. They suffice because frames are read without its stream
+ * (`client/network/webrtc-channel.ts`).
+ */
 const PARTS: Readonly<Record<string, string>> = {
   debug: 'module.exports = () => () => {}',
   buffer: 'exports.Buffer = { from: (bytes) => new Uint8Array(bytes) }',

@@ -23,9 +23,9 @@ await import(pathToFileURL(server).href)
 function stopWithNpm() {
   if (process.env.npm_lifecycle_event !== 'start') return
   const shell = process.ppid
-  const looking = setInterval(() => {
+  const timer = setInterval(() => {
     if (process.ppid === shell) return
-    clearInterval(looking)
+    clearInterval(timer)
     process.kill(process.pid, 'SIGTERM')
   }, 250).unref()
 }

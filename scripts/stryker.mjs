@@ -1,10 +1,10 @@
-// `npm run stryker`: Stryker changes the code token by token and tells which changes no test notices (docs/evidence.md).
+// `npm run stryker`: Stryker mutates the code token by token, and reports the mutants that no test kills (docs/testing.md).
 //
 //   npm run stryker                                shared/raft, shared/replica and shared/supervisor
 //   npm run stryker -- shared/raft/log.ts ...      these files or folders
 //
-// What was tried is kept and tried again only where code or tests changed. Stryker is fetched into artefacts/ at its first run:
-// it is wanted seldom, and as a package of ours it would make every installation a fifth larger.
+// Results are cached until code or tests change. Stryker is installed into artefacts/ on first use: it is rarely needed, and as a
+// dependency it would make every installation a fifth larger.
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -14,7 +14,7 @@ const VERSION = '9.6.1'
 const HOME = join(ROOT, 'artefacts/stryker')
 const PACKAGES = ['core', 'vitest-runner'].map((name) => `@stryker-mutator/${name}`)
 
-/** In a folder inside this one, so that it finds our Vitest. */
+/** Installs Stryker below this repository, so that it resolves the repository's Vitest. */
 async function fetchOnce() {
   if (PACKAGES.every((name) => existsSync(join(HOME, `node_modules/${name}/package.json`)))) return true
   mkdirSync(HOME, { recursive: true })
@@ -40,7 +40,7 @@ async function main(places) {
     vitest: { configFile: 'tests/stryker/vitest.config.ts', related: false },
     coverageAnalysis: 'perTest',
     concurrency: 2,
-    // Endless loops are found by counting. This limit is for tests that wait, on a machine that may be busy.
+    // Stryker detects endless loops by counting. This timeout is for tests that wait on a busy machine.
     timeoutMS: 20_000,
     incremental: true,
     incrementalFile: `${home}/tried.json`,

@@ -8,7 +8,7 @@ import { readTree } from './architecture/tree.ts'
 const root = join(import.meta.dirname, '..')
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
-test('the house is tidy', { timeout: 60_000 }, () => {
+test('the repository violates none of its rules for imports, globals, type names and file length', { timeout: 60_000 }, () => {
   const tree = readTree(root)
   expect(tree.size).toBeGreaterThan(20)
   expect(findViolations(tree).join('\n')).toBe('')
@@ -38,11 +38,11 @@ const FINE = {
   'client/main.ts': "import { mount } from 'svelte'\nimport App from './ui/App.svelte'\nimport './ui/flotilla.css'\nmount(App, {})",
 }
 
-test('a tree that keeps the rules is found fine', () => {
+test('the architecture check reports nothing for a tree that follows the rules', () => {
   expect(inspect(FINE)).toEqual([])
 })
 
-test('two exported types with one name are found', () => {
+test('the architecture check reports two exported types with the same name', () => {
   expect(inspect({ ...FINE, 'server/term.ts': 'export class Term {}' })).toEqual([
     'server/term.ts: shared/raft/types.ts exports a Term, too',
   ])
@@ -88,21 +88,21 @@ describe('imports', () => {
     ],
     ['server/keeper/keeper.ts', "import { host } from '../../library/host.ts'", 'server/keeper may not import library/host.ts'],
     ['server/rooms.ts', "import { scene } from '../tests/support/scene.ts'", 'server may not import tests/support/scene.ts'],
-  ])('%s: %s', (path, text, expected) => {
+  ])('reports a forbidden import in %s: %s', (path, text, expected) => {
     const line = path.endsWith('.svelte') ? 2 : 1
     expect(inspect({ ...FINE, [path]: text })).toContain(`${path}:${line}: ${expected}`)
   })
 
-  test('a file outside the table has no place', () => {
+  test('reports a file that the table of imports does not cover', () => {
     expect(inspect({ ...FINE, 'shared/misc/odd.ts': '' })).toEqual(['shared/misc/odd.ts: has no place in the table of imports'])
   })
 
-  test('a package is known to one file', () => {
+  test('reports a package that two files import', () => {
     const found = inspect({ ...FINE, 'client/network/link.ts': "import type Peer from 'simple-peer'\nexport type P = Peer" })
     expect(found).toEqual(['client/network/mesh.ts, client/network/link.ts: only one file may import simple-peer'])
   })
 
-  test('a cycle is shown as the way round, types included', () => {
+  test('reports an import cycle with its path, also through type-only imports', () => {
     const found = inspect({
       ...FINE,
       'shared/raft/a.ts': "import type { B } from './b.ts'\nexport type A = B",
@@ -113,7 +113,7 @@ describe('imports', () => {
   })
 })
 
-describe('words', () => {
+describe('banned globals and keywords', () => {
   test.each([
     ['shared/raft/log.ts', 'const now = Date.now()', 'Date'],
     ['shared/raft/log.ts', 'const dice = Math.random()', 'Math.random'],
@@ -131,16 +131,16 @@ describe('words', () => {
     ['shared/host/log.ts', 'const now = globalThis.performance.now()', 'globalThis'],
     ['client/visualizer/playback/log.ts', 'const now = Date.now()', 'Date'],
     ['shared/sim/log.ts', 'const dice = () => Math.random()', 'Math.random'],
-    ['client/state/log.ts', 'const main = open.life.host.main', '.host'],
-    ['client/state/log.ts', 'const { host } = life', 'host'],
+    ['client/state/log.ts', 'const main = open.client.host.main', '.host'],
+    ['client/state/log.ts', 'const { host } = client', 'host'],
     ['server/log.ts', 'export default 1', 'export default'],
     ['client/tab/log.ts', 'export default function log() {}', 'export default'],
     ['client/tab/log.ts', 'export default class Log {}', 'export default'],
-  ])('%s: %s', (path, text, word) => {
-    expect(inspect({ ...FINE, [path]: text }).join('\n')).toContain(`${path}:1: ${word} is not a word here`)
+  ])('reports a banned word in %s: %s', (path, text, word) => {
+    expect(inspect({ ...FINE, [path]: text }).join('\n')).toContain(`${path}:1: ${word} is not allowed here`)
   })
 
-  test('words that only look similar are fine', () => {
+  test('does not report a banned word in a property name, a string or a comment', () => {
     const text =
       "export const a = { Date: 1, async: 2 }\nexport const b = a.Date + Math.floor(1.5) // Math.random\nexport const c = 'await'"
     expect(inspect({ ...FINE, 'shared/raft/log.ts': text })).toEqual([])
@@ -157,17 +157,17 @@ describe('files', () => {
     expect(inspect({ ...FINE, 'tests/raft/long.test.ts': '\n'.repeat(2_000) })).toEqual([])
   })
 
-  test('a style sheet may be long', () => {
+  test('does not limit the length of a stylesheet', () => {
     expect(inspect({ ...FINE, 'client/ui/flotilla.css': '\n'.repeat(2_000) })).toEqual([])
   })
 })
 
-describe('what the tools are told', () => {
+describe('compiler and package configuration', () => {
   test.each([
     ['shared', ['ES2023', 'ES2024.String'], []],
     // A keeper runs the same code as a page.
     ['server', ['ES2023', 'ES2024.String', 'DOM', 'DOM.Iterable'], ['node']],
-  ])('%s knows no names but its own', (folder, lib, types) => {
+  ])('the tsconfig of %s declares only the globals of its environment', (folder, lib, types) => {
     const base = JSON.parse(read('tsconfig.base.json')).compilerOptions
     const own = JSON.parse(read(`${folder}/tsconfig.json`)).compilerOptions
     expect({ ...base, ...own }).toMatchObject({ lib, types, strict: true, erasableSyntaxOnly: true })

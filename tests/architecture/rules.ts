@@ -2,7 +2,7 @@
 import { posix } from 'node:path'
 import { readSource, type Import, type Source, type Tree } from './source.ts'
 
-interface Place {
+interface ImportRule {
   /** Our files and folders that it may import, besides itself. */
   readonly ours: readonly string[]
   /** Packages that it may import. */
@@ -15,7 +15,7 @@ const UP_TO_SUPERVISOR = [...UP_TO_HOST, 'shared/supervisor']
 const BELOW_UI = ['client/view.ts', 'client/flags.ts', 'client/i18n', 'client/storage/web-storage.ts']
 
 /** Which folder may import which. A file belongs to the longest matching path. Every file must match one. */
-const PLACES: Readonly<Record<string, Place>> = {
+const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'shared/limits.ts': { ours: [], packages: [] },
   'shared/signaling.ts': { ours: ['shared/limits.ts'], packages: [] },
   'shared/assert.ts': { ours: [], packages: [] },
@@ -97,11 +97,11 @@ const PLACES: Readonly<Record<string, Place>> = {
 const PACKAGES_OF_MANY_FILES: ReadonlySet<string> = new Set(['svelte', 'node:', '@noble/hashes'])
 
 const CLOCKS = ['Date', 'performance', 'setTimeout', 'setInterval', 'queueMicrotask', 'setImmediate']
-const PRNG = ['Math', 'Math.random', 'crypto']
-const WAYS_AROUND = ['globalThis', 'console', 'eval']
-/** `life.host`, and taken from it by name. */
-const NODES = ['host', '.host']
-const WAITING = ['async', 'await', 'Promise']
+const RANDOMNESS = ['Math', 'Math.random', 'crypto']
+const ESCAPE_HATCHES = ['globalThis', 'console', 'eval']
+/** Access to the `Host`, as a property or by destructuring. */
+const HOST_ACCESS = ['host', '.host']
+const ASYNC = ['async', 'await', 'Promise']
 /** Functions whose results may differ between browsers, and therefore between replicas. */
 const LOCAL_TEXT = [
   'Intl',
@@ -122,16 +122,16 @@ const DETERMINISTIC = [
 ]
 
 /** Words that are not allowed in a folder. */
-const UNKNOWN_WORDS: readonly { readonly under: string; readonly words: readonly string[]; readonly why: string }[] = [
+const BANNED_WORDS: readonly { readonly under: string; readonly words: readonly string[]; readonly why: string }[] = [
   ...DETERMINISTIC.map((under) => ({
     under,
-    words: [...CLOCKS, ...PRNG, ...WAYS_AROUND],
+    words: [...CLOCKS, ...RANDOMNESS, ...ESCAPE_HATCHES],
     why: 'time, randomness and I/O come through ports',
   })),
-  { under: 'shared/raft', words: WAITING, why: 'the core is synchronous' },
-  { under: 'shared/replica', words: [...WAITING, ...LOCAL_TEXT], why: 'replicas must not differ' },
-  { under: 'shared/list', words: [...WAITING, ...LOCAL_TEXT], why: 'replicas must not differ' },
-  { under: 'client/state', words: NODES, why: 'shared/list-client/queries.ts tells what the page needs of the nodes' },
+  { under: 'shared/raft', words: ASYNC, why: 'the core is synchronous' },
+  { under: 'shared/replica', words: [...ASYNC, ...LOCAL_TEXT], why: 'replicas must not differ' },
+  { under: 'shared/list', words: [...ASYNC, ...LOCAL_TEXT], why: 'replicas must not differ' },
+  { under: 'client/state', words: HOST_ACCESS, why: 'shared/list-client/queries.ts provides what the page needs from the nodes' },
   ...['shared', 'server', 'client', 'library'].map((under) => ({ under, words: ['export default'], why: 'exports have names' })),
 ]
 
@@ -144,31 +144,31 @@ const LONGER: Readonly<Record<string, string>> = Object.fromEntries(
   ),
 )
 
-/** `client/ui` imports nothing of ours, so it has its own view of the first ones. The last two are public names of the package. */
-const SHARED_NAMES = 'Caret Item ItemId ListView Millis Obstacle Person TabId Command CommandContext'.split(' ')
+/** The first names exist twice because `client/view.ts` may not import `shared`. The last two are public names of the package. */
+const SHARED_NAMES = 'Caret Item ItemId ListView Millis IceProblem Person TabId Command CommandContext'.split(' ')
 const CODE = /\.(ts|mjs|svelte)$/
-const HOUSE = ['shared', 'server', 'client', 'library']
+const SOURCE_FOLDERS = ['shared', 'server', 'client', 'library']
 
 /** Describes all violations. Empty if there are none. */
 export function findViolations(tree: Tree): readonly string[] {
   const sources = [...tree]
-    .filter(([path]) => CODE.test(path) && HOUSE.some((folder) => isUnder(path, folder)))
+    .filter(([path]) => CODE.test(path) && SOURCE_FOLDERS.some((folder) => isUnder(path, folder)))
     .map(([path, text]) => readSource(path, text))
   return [
-    ...sources.flatMap(strangers),
-    ...sources.flatMap(unknownWords),
+    ...sources.flatMap(forbiddenImports),
+    ...sources.flatMap(bannedWords),
     ...sharedPackages(sources),
     ...cycles(sources),
-    ...namesakes(tree),
+    ...duplicateTypeNames(tree),
     ...[...tree].flatMap(longFiles),
   ]
 }
 
 /** Imports that the table does not allow. */
-function strangers({ path, imports }: Source): readonly string[] {
-  const name = placeOf(path)
+function forbiddenImports({ path, imports }: Source): readonly string[] {
+  const name = ruleNameOf(path)
   if (name === null) return [`${path}: has no place in the table of imports`]
-  const { ours, packages } = PLACES[name]!
+  const { ours, packages } = IMPORT_RULES[name]!
   return imports
     .filter(({ target }) =>
       'package' in target ? !packages.includes(target.package) : ![name, ...ours].some((allowed) => isUnder(target.file, allowed)),
@@ -193,11 +193,11 @@ function cycles(sources: readonly Source[]): readonly string[] {
   const edges = new Map(sources.map(({ path, imports }) => [path, imports.flatMap(fileOf)]))
   const done = new Set<string>()
   const found: string[] = []
-  const walk = (path: string, way: readonly string[]): void => {
-    const at = way.indexOf(path)
-    if (at >= 0) found.push(`${[...way.slice(at), path].join(' -> ')}: a cycle of imports`)
+  const walk = (path: string, stack: readonly string[]): void => {
+    const at = stack.indexOf(path)
+    if (at >= 0) found.push(`${[...stack.slice(at), path].join(' -> ')}: a cycle of imports`)
     if (at >= 0 || done.has(path)) return
-    for (const next of edges.get(path) ?? []) walk(next, [...way, path])
+    for (const next of edges.get(path) ?? []) walk(next, [...stack, path])
     done.add(path)
   }
   for (const path of edges.keys()) walk(path, [])
@@ -206,20 +206,20 @@ function cycles(sources: readonly Source[]): readonly string[] {
 
 const fileOf = ({ target }: Import): readonly string[] => ('file' in target ? [target.file] : [])
 
-function unknownWords({ path, words }: Source): readonly string[] {
-  // Declarations describe code of others.
+function bannedWords({ path, words }: Source): readonly string[] {
+  // Declaration files describe third-party code.
   if (path.endsWith('.d.ts') || isUnder(path, 'shared/adapters')) return []
-  const rules = UNKNOWN_WORDS.filter(({ under }) => isUnder(path, under))
+  const rules = BANNED_WORDS.filter(({ under }) => isUnder(path, under))
   return words.flatMap(({ word, line }) =>
-    rules.filter((rule) => rule.words.includes(word)).map(({ why }) => `${path}:${line()}: ${word} is not a word here: ${why}`),
+    rules.filter((rule) => rule.words.includes(word)).map(({ why }) => `${path}:${line()}: ${word} is not allowed here: ${why}`),
   )
 }
 
-/** Exported types with one name. */
-function namesakes(tree: Tree): readonly string[] {
+/** Exported types that share a name. */
+function duplicateTypeNames(tree: Tree): readonly string[] {
   const first = new Map<string, string>()
-  const house = [...tree].filter(([path]) => HOUSE.some((folder) => isUnder(path, folder)))
-  return house.flatMap(([path, text]) =>
+  const sourceFiles = [...tree].filter(([path]) => SOURCE_FOLDERS.some((folder) => isUnder(path, folder)))
+  return sourceFiles.flatMap(([path, text]) =>
     [...text.matchAll(/(?<=^export (?:abstract )?(?:interface|type|class) )\w+/gm)].flatMap(([name]) => {
       if (first.has(name) && !SHARED_NAMES.includes(name)) return [`${path}: ${first.get(name)} exports a ${name}, too`]
       first.set(name, path)
@@ -236,8 +236,8 @@ function longFiles([path, text]: readonly [string, string]): readonly string[] {
   return isSource && lines > LINES_MAX && LONGER[path] === undefined ? [`${path}: ${lines} lines, more than ${LINES_MAX}`] : []
 }
 
-function placeOf(path: string): string | null {
-  const fitting = Object.keys(PLACES).filter((place) => isUnder(path, place))
+function ruleNameOf(path: string): string | null {
+  const fitting = Object.keys(IMPORT_RULES).filter((place) => isUnder(path, place))
   return fitting.toSorted((a, b) => b.length - a.length)[0] ?? null
 }
 

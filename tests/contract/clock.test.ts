@@ -15,7 +15,7 @@ const timers = (): ClockEnvironment => ({
 })
 
 describe('Clock in memory', () => {
-  const scenes = clockScenes.filter(({ title }) => !title.includes('run fast')) // In this world, time does not advance while it is read.
+  const scenes = clockScenes.filter(({ title }) => !title.includes('run fast')) // The memory clock does not advance while it is read.
   test.each(scenes)('$title', ({ play }) => play(memory()))
 })
 
@@ -23,7 +23,7 @@ describe('Clock over timers', () => {
   test.each(clockScenes)('$title', ({ play }) => play(timers()))
 })
 
-describe('Clock over clocks that misbehave', () => {
+describe('TabClock with misbehaving system clocks', () => {
   function driven() {
     const time = { monotonic: 1_000, wall: 1_700_000_000_000, ring: () => {}, delays: [] as number[] }
     const alarm = (ring: () => void): OneTimer => {
@@ -34,7 +34,7 @@ describe('Clock over clocks that misbehave', () => {
     return { time, clock }
   }
 
-  test('a suspension through which performance.now() stood still counts', () => {
+  test('the clock counts a suspension during which performance.now() stood still', () => {
     const { time, clock } = driven()
     const before = clock.now()
     time.wall += 60_000
@@ -45,7 +45,7 @@ describe('Clock over clocks that misbehave', () => {
     expect(clock.now() - before).toBe(60_010)
   })
 
-  test('a suspension that performance.now() counted and Date.now() did not counts once', () => {
+  test('the clock counts a suspension once if only performance.now() advanced during it', () => {
     const { time, clock } = driven()
     const before = clock.now()
     time.monotonic += 60_000
@@ -55,7 +55,7 @@ describe('Clock over clocks that misbehave', () => {
     expect(clock.now() - before).toBe(120_000)
   })
 
-  test('the time between reading the two clocks does not count as a suspension', () => {
+  test('a stall between reading the monotonic and the wall clock does not count as a suspension', () => {
     let time = 0
     let stalls: number[] = []
     const read = (): number => {
@@ -74,7 +74,7 @@ describe('Clock over clocks that misbehave', () => {
     }
   })
 
-  test('a wall clock that is set back changes nothing', () => {
+  test('setting the wall clock back does not affect the clock', () => {
     const { time, clock } = driven()
     const before = clock.now()
     time.wall -= 3_600_000
@@ -85,7 +85,7 @@ describe('Clock over clocks that misbehave', () => {
     expect(clock.now() - before).toBe(50)
   })
 
-  test('rounding of the wall clock does not add up', () => {
+  test('rounding errors of the wall clock do not accumulate', () => {
     const { time, clock } = driven()
     const before = clock.now()
     for (let i = 0; i < 10_000; i++) {
@@ -96,7 +96,7 @@ describe('Clock over clocks that misbehave', () => {
     expect(clock.now() - before).toBe(2_500)
   })
 
-  test('an alarm that rings early wakes nobody and is set again', () => {
+  test('a timer that fires early calls no callback and is set again', () => {
     const { time, clock } = driven()
     let woken = 0
     clock.wake(clock.now() + 50, () => woken++)
@@ -108,7 +108,7 @@ describe('Clock over clocks that misbehave', () => {
     expect([woken, time.delays]).toEqual([1, [50, 20]])
   })
 
-  test('an earlier wake moves the alarm forward; what is due together comes in order of time', () => {
+  test('an earlier deadline moves the timer forward, and callbacks that are due together run in deadline order', () => {
     const { time, clock } = driven()
     const came: number[] = []
     for (const delay of [60, 20, 40]) clock.wake(clock.now() + delay, () => came.push(delay))
@@ -118,7 +118,7 @@ describe('Clock over clocks that misbehave', () => {
     expect(came).toEqual([20, 40, 60])
   })
 
-  test('a deadline that is put off again and again costs one message to the alarm', () => {
+  test('postponing a deadline repeatedly sets the timer only once', () => {
     const { time, clock } = driven()
     let cancel = (): void => {}
     for (let i = 0; i < 100; i++) {
@@ -128,14 +128,14 @@ describe('Clock over clocks that misbehave', () => {
     expect(time.delays).toEqual([100])
   })
 
-  test('a wake whose time has come needs no alarm', async () => {
+  test('a deadline that has already passed needs no timer', async () => {
     const { time, clock } = driven()
     await new Promise<void>((resolve) => clock.wake(clock.now(), resolve))
     clock.wake(clock.now() + 50, () => {})
     expect(time.delays).toEqual([50])
   })
 
-  test('a clock that is closed calls nobody', async () => {
+  test('a closed clock calls no callback', async () => {
     const { clock } = driven()
     let woken = 0
     clock.wake(clock.now(), () => woken++)
@@ -144,7 +144,7 @@ describe('Clock over clocks that misbehave', () => {
     expect(woken).toBe(0)
   })
 
-  test('how late the last wake was is known', () => {
+  test('the clock reports how late its last timer fired', () => {
     const { time, clock } = driven()
     clock.wake(clock.now() + 50, () => {})
     time.monotonic += 350

@@ -8,11 +8,11 @@ export interface ClockEnvironment {
   readonly later: (ms: Millis) => Promise<void>
 }
 
-const AT_ALL_MS = 20_000
+const TIMEOUT_MS = 20_000
 
 export const clockScenes: readonly Scene<ClockEnvironment>[] = [
   {
-    title: 'time never goes back, and passes',
+    title: 'the clock advances and never goes back',
     async play({ clock, later }) {
       const start = clock.now()
       let last = start
@@ -37,7 +37,7 @@ export const clockScenes: readonly Scene<ClockEnvironment>[] = [
     },
   },
   {
-    title: 'a wake is never early and never within the call that asks for it',
+    title: 'a callback never runs early, and never synchronously within wake()',
     async play(environment) {
       for (const delay of [-5, 0, 0.4, 1, 7.7, 30]) {
         const at = environment.clock.now() + delay
@@ -50,7 +50,7 @@ export const clockScenes: readonly Scene<ClockEnvironment>[] = [
     },
   },
   {
-    title: 'wakes come in order of their times, whatever the order of asking',
+    title: 'callbacks run in deadline order, whatever the order of scheduling',
     async play(environment) {
       const now = environment.clock.now()
       const order: number[] = []
@@ -60,7 +60,7 @@ export const clockScenes: readonly Scene<ClockEnvironment>[] = [
     },
   },
   {
-    title: 'a cancelled wake never comes, the others do; cancelling again is fine',
+    title: 'a cancelled callback never runs, the others do, and cancelling twice is harmless',
     async play(environment) {
       const now = environment.clock.now()
       const came: string[] = []
@@ -79,7 +79,7 @@ export const clockScenes: readonly Scene<ClockEnvironment>[] = [
     },
   },
   {
-    title: 'a wake that is due when it is asked for comes in a task of its own, unless it is cancelled',
+    title: 'a callback that is already due runs in a task of its own, unless it is cancelled',
     async play(environment) {
       const { clock } = environment
       const came: string[] = []
@@ -98,7 +98,7 @@ export const clockScenes: readonly Scene<ClockEnvironment>[] = [
     },
   },
   {
-    title: 'of wakes that are due, one may ask for another while the rest wait',
+    title: 'a due callback can schedule another one while others are waiting',
     async play(environment) {
       const { clock } = environment
       const asked = new Promise<void>((resolve) => {
@@ -114,7 +114,7 @@ export const clockScenes: readonly Scene<ClockEnvironment>[] = [
     },
   },
   {
-    title: 'an earlier wake asked for later still comes first, and each comes once',
+    title: 'a callback with an earlier deadline runs first although it was scheduled later',
     async play(environment) {
       const now = environment.clock.now()
       const order: string[] = []
@@ -126,7 +126,7 @@ export const clockScenes: readonly Scene<ClockEnvironment>[] = [
     },
   },
   {
-    title: 'of a deadline put off a hundred times only the last comes, once',
+    title: 'after a deadline is postponed a hundred times, only the last callback runs, once',
     async play(environment) {
       const came: number[] = []
       const cancelled = new Set<number>()
@@ -152,7 +152,7 @@ export const clockScenes: readonly Scene<ClockEnvironment>[] = [
     },
   },
   {
-    title: 'a callback may ask for the next wake',
+    title: 'a callback can schedule the next one',
     async play(environment) {
       const { clock } = environment
       const start = clock.now()
@@ -174,7 +174,7 @@ export const clockScenes: readonly Scene<ClockEnvironment>[] = [
     },
   },
   {
-    title: 'a callback that cancels another due one is obeyed',
+    title: 'a callback can cancel another one that is due at the same time',
     async play(environment) {
       const at = environment.clock.now() + 10
       const came: string[] = []
@@ -190,7 +190,7 @@ export const clockScenes: readonly Scene<ClockEnvironment>[] = [
     },
   },
   {
-    title: 'random numbers lie in [0, 1) and spread',
+    title: 'random numbers lie in [0, 1) and cover that range',
     async play({ clock }) {
       const numbers = Array.from({ length: 400 }, () => clock.random())
       check(
@@ -219,5 +219,5 @@ function wakeAt(clock: Clock, at: Millis, also: () => void): Promise<Millis> {
 
 async function pass(environment: ClockEnvironment, event: Promise<unknown>, ms: Millis): Promise<void> {
   await environment.later(Math.max(ms, 0))
-  await within(AT_ALL_MS, 'a wake', event)
+  await within(TIMEOUT_MS, 'a wake', event)
 }

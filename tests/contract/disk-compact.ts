@@ -6,7 +6,7 @@ const COLLISION = { ok: false, error: { type: 'collision' } } as const
 
 export const compactScenes: readonly Scene<DiskEnvironment>[] = [
   {
-    title: 'compact adds its records and deletes what is older, but for the first of this opening, and counting goes on',
+    title: 'compact() deletes older records except the first of this opening, and numbering continues',
     async play(environment) {
       const node = environment.node()
       await saved(await created(environment.disk(), node), 2, bytes(2))
@@ -21,7 +21,7 @@ export const compactScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'the first opening keeps the birth',
+    title: 'compacting a newly created journal keeps its first record',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)
@@ -32,7 +32,7 @@ export const compactScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: '◆ a late write of the host before collides after a compaction too, and stores nothing',
+    title: '◆ a late write of the previous host collides after a compaction, and stores nothing',
     async play(environment) {
       const node = environment.node()
       const dead = await created(environment.disk(), node)
@@ -46,7 +46,7 @@ export const compactScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: '◆ a compaction of which one number is taken stores nothing and deletes nothing',
+    title: '◆ a compaction with a record number that is taken stores and deletes nothing',
     async play(environment) {
       const node = environment.node()
       const dead = await created(environment.disk(), node)
@@ -74,7 +74,7 @@ export const compactScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'a megabyte in pieces comes back as it was, and a closed journal takes none',
+    title: 'a megabyte written by compact() reads back unchanged, and a closed journal refuses compact()',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)

@@ -1,4 +1,4 @@
-/** The environment for the contract tests of a Disk: a storage that can be damaged, and helpers for its scenes. */
+/** The environment for the Disk contract: a storage that can be damaged, and helpers for its scenarios. */
 import type { Disk, Journal, JournalRecord, JournalStart, NodeId, Result } from '../../shared/host/ports.ts'
 import type { Loss } from './lose.ts'
 import { check } from './scenario.ts'
@@ -12,13 +12,13 @@ export interface DiskEnvironment {
   readonly names: () => Promise<readonly string[]>
   /** Flips the lowest bit of the first byte of a stored record. */
   readonly flip: (node: NodeId, number: number) => Promise<void>
-  /** Deletes the journal without telling anybody. Resolves when it is gone. */
+  /** Deletes the journal behind the adapter's back. Resolves when it is gone. */
   readonly destroy: (node: NodeId) => Promise<void>
   /** The next transaction is aborted instead of committed. */
   readonly abortNext?: () => void
   /** The browser closes the database during the next write, or the next few. */
   readonly lose?: (loss: Loss, times?: number) => void
-  /** `tight`: leaves room for a few hundred kilobytes. `ample`: enough room again. Call it before anything is written. */
+  /** Sets the quota: `tight` leaves a few hundred kilobytes, and `ample` lifts the limit. Call it before anything is written. */
   readonly room?: (room: 'tight' | 'ample') => Promise<void>
 }
 

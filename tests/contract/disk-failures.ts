@@ -1,11 +1,11 @@
-/** The contract of every Disk if the browser cannot store something: there is no room, or a transaction is aborted. */
+/** The Disk contract for failed writes: the quota is exceeded, or a transaction is aborted. */
 import { BIRTH, bytes, created, noise, record, saved, stored, type DiskEnvironment } from './disk-environment.ts'
 import { check, same, type Scene } from './scenario.ts'
 
 export const troubleScenes: readonly Scene<DiskEnvironment>[] = [
   {
-    // This comes first, because Chromium caches for half a minute how much room there is.
-    title: 'a full browser says full, stores nothing, and the number works once there is room',
+    // This scenario comes first, because Chromium caches the free quota for half a minute.
+    title: 'a write beyond the quota fails as full, stores nothing, and succeeds under the same number later',
     needs: 'room',
     async play(environment) {
       const node = environment.node()
@@ -55,7 +55,7 @@ export const troubleScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'a journal whose birth did not become durable was never born',
+    title: 'an aborted create() leaves no journal behind',
     needs: 'abortNext',
     async play(environment) {
       const node = environment.node()

@@ -1,4 +1,4 @@
-/** The contract of every Disk if the browser closes the database: the journal shows what was stored. */
+/** The Disk contract for a database connection that the browser closes: the adapter must find out from the journal what was stored. */
 import { BIRTH, bytes, created, opened, record, saved, stored, type DiskEnvironment } from './disk-environment.ts'
 import type { Loss } from './lose.ts'
 import { same, type Scene } from './scenario.ts'
@@ -22,7 +22,7 @@ export const lostScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'a save that is lost again and again says so, and is stored once when it is asked for again',
+    title: 'a save that loses its connection repeatedly fails as lost, and is stored once when retried',
     needs: 'lose',
     async play(environment) {
       for (const loss of LOSSES) {
@@ -50,7 +50,7 @@ export const lostScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: '◆ a save that was lost collides if somebody else went on with the journal meanwhile',
+    title: '◆ retrying a lost save collides if another host has continued the journal',
     needs: 'lose',
     async play(environment) {
       for (const loss of LOSSES) {
@@ -66,7 +66,7 @@ export const lostScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'a birth and a start whose connection is lost happen all the same',
+    title: 'create() and open() succeed although their connection is lost once',
     needs: 'lose',
     async play(environment) {
       for (const loss of LOSSES) {

@@ -11,7 +11,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
   ...compactScenes,
   ...lostScenes,
   {
-    title: 'create, then open: the birth is record 1',
+    title: 'create() stores its record under number 1',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)
@@ -30,7 +30,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'create twice collides and leaves the first as it was',
+    title: 'a second create() collides and leaves the journal unchanged',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)
@@ -76,7 +76,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'open adds under the next numbers, and says the newest',
+    title: 'open() appends under the next numbers and returns the last one',
     async play(environment) {
       const node = environment.node()
       await saved(await created(environment.disk(), node), 2, bytes(2))
@@ -94,7 +94,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'what is acknowledged is there for the next page at once',
+    title: 'an acknowledged record is visible to another page at once',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)
@@ -105,7 +105,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'a record that is a view of something larger is stored alone, and as it was when it was given',
+    title: 'a record that is a view of a larger buffer is copied when it is appended',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)
@@ -133,7 +133,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: '◆ a write under way when the next host opens either landed before it read, or collides',
+    title: '◆ a write in flight while the next host opens either lands before that read or collides',
     async play(environment) {
       const node = environment.node()
       const dead = await created(environment.disk(), node)
@@ -155,7 +155,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'replace deletes everything older in the same transaction and goes on counting',
+    title: 'open() with replace deletes all older records in the same transaction, and numbering continues',
     async play(environment) {
       const node = environment.node()
       const dead = await created(environment.disk(), node)
@@ -168,7 +168,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'a begin that refuses writes nothing',
+    title: 'open() writes nothing if its callback refuses',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)
@@ -179,7 +179,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'a begin that throws writes nothing, and its exception reaches who opens',
+    title: 'open() writes nothing and rejects if its callback throws',
     async play(environment) {
       const node = environment.node()
       await created(environment.disk(), node)
@@ -197,7 +197,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'a flipped byte is handed to begin as it is: judging it is for the codec',
+    title: 'a record with a flipped byte is returned as it is, for the decoder to judge',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)
@@ -208,7 +208,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'nobody has to wait for us to delete a journal; who then writes is told, who opens finds none',
+    title: 'an open journal does not block its deletion; afterwards appends abort and open() finds none',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)
@@ -224,7 +224,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'remove deletes, also what is missing, and the name is free again',
+    title: 'remove() deletes a journal, ignores a missing one, and frees the name',
     async play(environment) {
       const node = environment.node()
       const before = await environment.names()
@@ -238,7 +238,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'a closed journal takes no more, and says so',
+    title: 'appending to a closed journal fails as aborted',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)
@@ -250,7 +250,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'a record that was added right before the journal was closed is stored: a node that leaves notes what is committed',
+    title: 'a record that is appended right before close() is stored',
     async play(environment) {
       const node = environment.node()
       const journal = await created(environment.disk(), node)
@@ -261,7 +261,7 @@ export const diskScenes: readonly Scene<DiskEnvironment>[] = [
     },
   },
   {
-    title: 'journals do not mix',
+    title: 'the journals of two nodes are kept apart',
     async play(environment) {
       const [a, b] = [environment.node(), environment.node()]
       const disk = environment.disk()

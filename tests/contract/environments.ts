@@ -35,7 +35,7 @@ export function memoryOriginEnvironment(): OriginEnvironment {
 }
 
 export function databaseDiskEnvironment(buckets: Buckets | null, setRoom?: DiskEnvironment['room']): DiskEnvironment {
-  /** Only the adapter knows where a journal is, and tests that damage it. */
+  /** Locates a journal's database, which the adapter does not expose, so that tests can damage it. */
   const place = async (node: string): Promise<{ readonly factory: IDBFactory; readonly name: string }> => {
     const name = `flotilla-node-${node}`
     if (buckets === null) return { factory: indexedDB, name }
@@ -86,10 +86,7 @@ async function flip(factory: IDBFactory, name: string, number: number): Promise<
   database.close()
 }
 
-/**
- * Aborts after all writes have succeeded, as a browser does that runs out of room at the end. So a successful write must not count before
- * the transaction is complete.
- */
+/** Aborts the next transaction after all its writes have succeeded, as a browser does that exceeds its quota at commit. */
 function abortNext(): void {
   const commit = Object.getOwnPropertyDescriptor(IDBTransaction.prototype, 'commit')
   if (commit === undefined) throw new Error('no commit() to replace')

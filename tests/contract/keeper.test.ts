@@ -63,7 +63,7 @@ describe("a keeper's database", () => {
   test.each(outboxScenes)('Outbox: $title', ({ play }) => play(originEnvironment()))
 })
 
-test('what was stored is there after the process was killed and started again', async () => {
+test("a keeper's journal can be read after its folder was closed and reopened", async () => {
   const folder = emptyFolder()
   const storage = storageIn(folder)
   await new KeeperDisk(storage).create('n', Uint8Array.of(7))
@@ -72,7 +72,7 @@ test('what was stored is there after the process was killed and started again', 
   expect(read).toMatchObject({ error: { type: 'refused', error: [{ number: 1, bytes: Uint8Array.of(7) }] } })
 })
 
-test('a record that was added right before the folder was closed is stored', async () => {
+test("a record that is appended right before the keeper's folder closes is stored", async () => {
   const folder = emptyFolder()
   const storage = storageIn(folder)
   const journal = await created(new KeeperDisk(storage), 'n')
@@ -81,7 +81,7 @@ test('a record that was added right before the folder was closed is stored', asy
   expect(await storageIn(folder).keysUnder('journal/n/')).toHaveLength(2)
 })
 
-test('a database of a later version is not opened, and stays as it is', async () => {
+test('a keeper refuses a database of a later version', async () => {
   const folder = emptyFolder()
   const storage = storageIn(folder)
   await storage.write([{ type: 'put', key: 'version', value: new TextEncoder().encode('2') }])
@@ -89,15 +89,15 @@ test('a database of a later version is not opened, and stays as it is', async ()
   await expect(storageIn(folder).under('list/')).rejects.toThrow('it has version 2, and this program reads version 1')
 })
 
-// A killed process does not show this, because the system still writes what it took. Only a power cut would.
-test('a write is synced to the disk before it counts as stored', async () => {
+// Killing the process would not reveal a missing sync, because the kernel still flushes its cache. Only a power cut would.
+test('a keeper syncs each write to disk before it resolves', async () => {
   const batch = vi.spyOn(ClassicLevel.prototype, 'batch')
   await emptyStorage().write([{ type: 'put', key: 'a', value: new Uint8Array([1]) }])
   expect(batch.mock.lastCall).toEqual([expect.anything(), { sync: true }])
   batch.mockRestore()
 })
 
-test('what is asked of a closed folder does not open it again', async () => {
+test('a read from a closed keeper folder is refused and does not reopen it', async () => {
   const folder = emptyFolder()
   const storage = storageIn(folder)
   await storage.write([{ type: 'put', key: 'k', value: Uint8Array.of(7) }])

@@ -2,10 +2,10 @@
 import type { HeldLock, Locks } from '../../shared/supervisor/ports.ts'
 import { check, same, type Scene } from './scenario.ts'
 
-/** Locks of one document, with answers that can leave the document. */
+/** The locks of one document, with results that can be serialised out of a page. */
 export interface LocksDocument {
   /** Returns true if the lock was taken. The document keeps it under its name. */
-  take(name: string, patience: number): Promise<boolean>
+  take(name: string, timeout: number): Promise<boolean>
   release(name: string): Promise<void>
   held(): Promise<readonly string[]>
   /** From now on, the document counts how often whenFree has called back for this name. */
@@ -37,8 +37,8 @@ export class LocalDocument implements LocksDocument {
     this.#locks = locks
   }
 
-  async take(name: string, patience: number): Promise<boolean> {
-    const lock = await this.#locks.take(name, patience)
+  async take(name: string, timeout: number): Promise<boolean> {
+    const lock = await this.#locks.take(name, timeout)
     if (lock !== null) this.#held.set(name, lock)
     return lock !== null
   }
@@ -75,28 +75,28 @@ export class LocalDocument implements LocksDocument {
   }
 }
 
-/** Longer than any scene takes. */
-const PATIENCE = 20_000
+/** Longer than any scenario takes. */
+const TIMEOUT_MS = 20_000
 
 export const locksScenes: readonly Scene<LocksEnvironment>[] = [
   {
-    title: 'one document holds a lock, until it lets go',
+    title: 'only one document holds a lock, until it releases it',
     async play({ open, name }) {
       const [a, b, lock] = [await open(), await open(), name()]
       check(await a.take(lock, 0), 'a free lock was refused')
       check(!(await b.take(lock, 0)), 'taken twice')
-      check(!(await b.take(lock, 50)), 'taken twice with patience')
+      check(!(await b.take(lock, 50)), 'taken twice with a timeout')
       check(!(await a.take(lock, 0)), 'taken twice by one document')
       check((await b.held()).includes(lock), 'not listed as held')
       await a.release(lock)
       await a.release(lock)
-      check(await b.take(lock, PATIENCE), 'a released lock was refused')
+      check(await b.take(lock, TIMEOUT_MS), 'a released lock was refused')
       await b.release(lock)
       check(await free(a, lock), 'still listed as held')
     },
   },
   {
-    title: 'of many who ask at once, one gets it',
+    title: 'exactly one of several concurrent requests gets a lock',
     async play({ open, name }) {
       const documents = [await open(), await open(), await open()]
       const lock = name()
@@ -105,41 +105,41 @@ export const locksScenes: readonly Scene<LocksEnvironment>[] = [
     },
   },
   {
-    title: 'patience is rewarded when the lock comes free in time',
+    title: 'a waiting request gets a lock that is released before its timeout',
     async play({ open, name }) {
       const [a, b, lock] = [await open(), await open(), name()]
       check(await a.take(lock, 0), 'take')
-      const waiting = b.take(lock, PATIENCE)
+      const waiting = b.take(lock, TIMEOUT_MS)
       await a.release(lock)
-      check(await waiting, 'waited in vain')
+      check(await waiting, 'the waiting request timed out')
       check(!(await a.take(lock, 0)), 'two holders')
     },
   },
   {
-    title: 'whoever lost patience gets nothing later',
+    title: 'a request that has timed out does not get the lock later',
     async play({ open, name }) {
       const [a, b, c, lock] = [await open(), await open(), await open(), name()]
       check(await a.take(lock, 0), 'take')
       check(!(await b.take(lock, 20)), 'taken twice')
       await a.release(lock)
-      check(await c.take(lock, PATIENCE), 'somebody without patience holds it')
+      check(await c.take(lock, TIMEOUT_MS), 'a request that timed out holds it')
     },
   },
   {
-    title: 'a lock dies with its document: closed',
+    title: 'a lock is released when its document is closed',
     play: ({ open, name, close }) => dies({ open, name }, close),
   },
   {
-    title: 'a lock dies with its document: crashed',
+    title: 'a lock is released when its document crashes',
     play: ({ open, name, crash }) => dies({ open, name }, crash),
   },
   {
-    title: 'a lock dies with its document: reloaded',
+    title: 'a lock is released when its document is reloaded',
     needs: 'reload',
     play: ({ open, name, reload }) => dies({ open, name }, reload!),
   },
   {
-    title: 'whenFree calls back once when the holder dies, keeps nothing, and everybody who waits is told',
+    title: 'whenFree() notifies every watcher once when the holder closes, and does not keep the lock',
     async play({ open, name, close }) {
       const [a, b, c, lock] = [await open(), await open(), await open(), name()]
       check(await a.take(lock, 0), 'take')
@@ -148,14 +148,14 @@ export const locksScenes: readonly Scene<LocksEnvironment>[] = [
       same([await b.freed(lock), await c.freed(lock)], [0, 0], 'told too early')
       await close(a)
       await until('whenFree', async () => (await b.freed(lock)) === 1 && (await c.freed(lock)) === 1)
-      check(await b.take(lock, PATIENCE), 'somebody keeps it')
+      check(await b.take(lock, TIMEOUT_MS), 'somebody keeps it')
       await b.release(lock)
-      check(await c.take(lock, PATIENCE), 'somebody keeps it')
+      check(await c.take(lock, TIMEOUT_MS), 'somebody keeps it')
       same([await b.freed(lock), await c.freed(lock)], [1, 1], 'times told')
     },
   },
   {
-    title: 'whoever stopped waiting is not told',
+    title: 'a cancelled whenFree() watcher is not notified',
     async play({ open, name }) {
       const [a, b, c, lock] = [await open(), await open(), await open(), name()]
       check(await a.take(lock, 0), 'take')
@@ -163,12 +163,12 @@ export const locksScenes: readonly Scene<LocksEnvironment>[] = [
       await b.unwatch(lock)
       await a.release(lock)
       await until('whenFree', async () => (await c.freed(lock)) === 1)
-      check(await a.take(lock, PATIENCE), 'somebody keeps it')
+      check(await a.take(lock, TIMEOUT_MS), 'somebody keeps it')
       same(await b.freed(lock), 0, 'times told')
     },
   },
   {
-    title: 'who hosts X? is answered by living documents that do, and by nobody else',
+    title: 'ask() is answered only by a live document that hosts the node',
     async play({ open, name, close, crash }) {
       const [a, b, c, x, y, z] = [await open(), await open(), await open(), name(), name(), name()]
       check(!(await a.ask(x)), 'answered before anybody hosts')
@@ -194,10 +194,10 @@ async function dies(
 ): Promise<void> {
   const [a, b, lock, other] = [await open(), await open(), name(), name()]
   check((await a.take(lock, 0)) && (await a.take(other, 0)), 'take')
-  const waiting = b.take(lock, PATIENCE)
+  const waiting = b.take(lock, TIMEOUT_MS)
   await die(a)
   check(await waiting, 'a dead document keeps its lock')
-  check(await b.take(other, PATIENCE), 'a dead document keeps its other lock')
+  check(await b.take(other, TIMEOUT_MS), 'a dead document keeps its other lock')
 }
 
 function free(document: LocksDocument, lock: string): Promise<boolean> {
@@ -205,8 +205,8 @@ function free(document: LocksDocument, lock: string): Promise<boolean> {
 }
 
 async function until(what: string, isSo: () => Promise<boolean>): Promise<true> {
-  for (const end = Date.now() + PATIENCE; Date.now() < end; await new Promise((resolve) => setTimeout(resolve, 5))) {
+  for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; await new Promise((resolve) => setTimeout(resolve, 5))) {
     if (await isSo()) return true
   }
-  throw new Error(`${what}: nothing after ${PATIENCE} ms`)
+  throw new Error(`${what}: nothing after ${TIMEOUT_MS} ms`)
 }

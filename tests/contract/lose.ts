@@ -12,18 +12,18 @@ export function loseNext(loss: Loss, times = 1): void {
     if (--left === 0) Object.defineProperty(IDBDatabase.prototype, 'transaction', real)
     if (loss === 'idle') this.close()
     const transaction: IDBTransaction = real.value.apply(this, asked)
-    untold(transaction, this)
+    hideOutcome(transaction, this)
     if (loss === 'not-stored') Object.defineProperty(transaction, 'commit', { value: () => transaction.abort() })
     return transaction
   }
   Object.defineProperty(IDBDatabase.prototype, 'transaction', { configurable: true, writable: true, value: begin })
 }
 
-/** However the transaction ends, the page is told that it was aborted because the connection was lost. */
-function untold(transaction: IDBTransaction, database: IDBDatabase): void {
+/** Reports the transaction as aborted by a lost connection, however it really ends. */
+function hideOutcome(transaction: IDBTransaction, database: IDBDatabase): void {
   const lost = new DOMException('Connection to Indexed Database server lost', 'UnknownError')
   const listen = transaction.addEventListener.bind(transaction)
-  const hear = (type: string, listener: () => void): void => {
+  const addListener = (type: string, listener: () => void): void => {
     if (type === 'complete') return
     const gone = (): void => {
       database.close()
@@ -33,5 +33,5 @@ function untold(transaction: IDBTransaction, database: IDBDatabase): void {
     for (const end of type === 'abort' ? ['complete', 'abort'] : []) listen(end, gone)
     if (type !== 'abort') listen(type, listener)
   }
-  Object.defineProperty(transaction, 'addEventListener', { value: hear })
+  Object.defineProperty(transaction, 'addEventListener', { value: addListener })
 }

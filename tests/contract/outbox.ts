@@ -13,7 +13,7 @@ export const outboxScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'commands come back in order of seq, for every session apart',
+    title: "the outbox returns each session's commands in order of seq",
     async play(environment) {
       const room = environment.room()
       const { outbox } = environment.page()
@@ -31,7 +31,7 @@ export const outboxScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'a command that is a view of something larger is stored as it was when it was put',
+    title: 'a command that is a view of a larger buffer is copied when it is put',
     async play(environment) {
       const room = environment.room()
       const large = new Uint8Array(64).fill(1)
@@ -44,7 +44,7 @@ export const outboxScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'settling forgets what is known and remembers how far',
+    title: 'settle() deletes the commands up to a seq and stores that seq',
     async play(environment) {
       const room = environment.room()
       await fill(environment.page().outbox, room, 'a', 4)
@@ -57,7 +57,7 @@ export const outboxScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'settling more than was put is remembered: those numbers are never given again',
+    title: 'settling beyond the last stored command is recorded, so that those numbers are not reused',
     async play(environment) {
       const room = environment.room()
       await environment.page().outbox.settle(room, 'a', 5)
@@ -65,7 +65,7 @@ export const outboxScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'settling never goes back',
+    title: "a session's settled seq never decreases",
     async play(environment) {
       const room = environment.room()
       const { outbox } = environment.page()
@@ -95,7 +95,7 @@ export const outboxScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'dropping takes unsettled commands too',
+    title: 'drop() deletes unsettled commands too',
     async play(environment) {
       const room = environment.room()
       const { outbox } = environment.page()
@@ -111,7 +111,7 @@ async function fill(outbox: Outbox, room: string, session: string, count: number
   for (let seq = 1; seq <= count; seq++) await outbox.put(room, session, seq, command(seq))
 }
 
-/** What the next page finds. */
+/** The sessions that a newly opened page reads. */
 async function sessions(environment: OriginEnvironment, room: string): Promise<readonly OutboxSession[]> {
   return [...(await environment.page().outbox.sessions(room))].sort((a, b) => (a.session < b.session ? -1 : 1))
 }

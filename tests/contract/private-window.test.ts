@@ -15,6 +15,6 @@ test.each([
     true,
   ],
   ['a disk in trouble', refusing('InvalidStateError', 'the disk is gone'), false],
-])('%s', async (_, storage, is) => {
+])('detects whether storage belongs to a private window: %s', async (_, storage, is) => {
   expect(await isPrivateWindow(storage)).toBe(is)
 })

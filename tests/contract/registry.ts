@@ -26,7 +26,7 @@ const node = (node: string, room: string): NodeRecord => ({ node, room, lastTerm
 
 export const registryScenes: readonly Scene<OriginEnvironment>[] = [
   {
-    title: 'pages that ask at once are told the same machine and the same person',
+    title: 'pages that ask concurrently get the same machine id and the same person id',
     async play(environment) {
       const pages = Array.from({ length: 6 }, () => environment.page().registry)
       const answers = await Promise.all(pages.flatMap((page) => [page.machine(), page.person().then(({ id }) => id)]))
@@ -39,7 +39,7 @@ export const registryScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'what is remembered and kept while the browser lets go of the database is there, once',
+    title: 'registry and outbox writes are stored once although the browser closes the database',
     async play(environment) {
       for (const loss of ['idle', 'stored', 'not-stored'] as const) {
         const room = environment.room()
@@ -60,7 +60,7 @@ export const registryScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'a person keeps the id when named',
+    title: "a person's id stays the same when the name changes",
     async play(environment) {
       const { id } = await environment.page().registry.person()
       await environment.page().registry.setPersonName('Ada')
@@ -70,7 +70,7 @@ export const registryScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'lists come back, last visit first, the newest record of each',
+    title: 'lists() returns the newest record of each list, the last visited first',
     async play(environment) {
       const [a, b] = [environment.room(), environment.room()]
       const { registry } = environment.page()
@@ -82,7 +82,7 @@ export const registryScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'nodes are found by their list, and forgotten one by one',
+    title: 'nodes() returns the nodes of one list, and removeNode() removes one of them',
     async play(environment) {
       const [a, b] = [environment.room(), environment.room()]
       const { registry } = environment.page()
@@ -100,7 +100,7 @@ export const registryScenes: readonly Scene<OriginEnvironment>[] = [
     },
   },
   {
-    title: 'forgetting a list forgets its nodes and its outbox, and no other',
+    title: "forgetList() removes that list's nodes and outbox, and no others",
     async play(environment) {
       const a = environment.room()
       const rooms = [a, `${a}x`, a.slice(0, -1)] // A name must not match others that begin with it.

@@ -21,7 +21,7 @@ function memoryBuckets(): Buckets {
   }
 }
 
-test('lists, nodes and the machine are found again where the database of the registry is gone', async () => {
+test("lists, nodes and the machine id are restored from the buckets after the registry's database was deleted", async () => {
   const buckets = memoryBuckets()
   const open = (): DatabaseRegistry => new DatabaseRegistry(new OriginDatabase(new IDBFactory(), new BucketNotes(buckets)))
   const list = { room: 'room', secret: 'AAAAAAAAAAAAAAAAAAAAAA', name: 'Camping', visitedAt: 7, items: 3, pending: 0, agreedAt: 5 }

@@ -1,16 +1,16 @@
-/** A contract is a list of scenes: functions that throw if they fail, so that they run in vitest and in a page. */
-export interface Scene<Simulation> {
+/** A contract is a list of scenarios: plain functions that throw on failure, so that they run both in Vitest and in a page. */
+export interface Scene<Environment> {
   readonly title: string
-  /** What the environment must support for this scene. Otherwise it is skipped. */
-  readonly needs?: keyof Simulation
-  readonly play: (environment: Simulation) => Promise<void>
+  /** What the environment must support for this scenario. Otherwise it is skipped. */
+  readonly needs?: keyof Environment
+  readonly play: (environment: Environment) => Promise<void>
 }
 
-export function playable<Simulation extends object>(
-  scenes: readonly Scene<Simulation>[],
-  environment: Simulation,
-): readonly Scene<Simulation>[] {
-  return scenes.filter(({ needs }) => needs === undefined || environment[needs] !== undefined)
+export function playable<Environment extends object>(
+  scenarios: readonly Scene<Environment>[],
+  environment: Environment,
+): readonly Scene<Environment>[] {
+  return scenarios.filter(({ needs }) => needs === undefined || environment[needs] !== undefined)
 }
 
 export function check(condition: boolean, what: string): asserts condition {
@@ -34,10 +34,10 @@ function show(value: unknown): string {
   })
 }
 
-/** Rejects if the promise has not settled after `patience` milliseconds. */
-export function within<T>(patience: number, what: string, promise: Promise<T>): Promise<T> {
+/** Rejects if the promise has not settled after `timeout` milliseconds. */
+export function within<T>(timeout: number, what: string, promise: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error(`${what}: nothing after ${patience} ms`)), patience)
+    const timer = setTimeout(() => reject(new Error(`${what}: nothing after ${timeout} ms`)), timeout)
     promise.then(resolve, reject).finally(() => clearTimeout(timer))
   })
 }

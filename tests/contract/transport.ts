@@ -10,8 +10,8 @@ async function linked(environment: TransportEnvironment): Promise<readonly [Watc
 }
 
 /**
- * Sends until the message arrives. A busy machine may be silent for a second, which takes a link down, and what was sent then is lost.
- * Either tab may be the last to have the next link, so the message goes out again after an `up` of either: it may arrive twice.
+ * Resends until the message arrives. On a busy machine a link can time out, which loses what was sent on it. Either tab may be the last to
+ * see the next link, so the message is resent after an `up` in either, and may arrive twice.
  */
 async function deliver(a: Watched, b: Watched, message: string): Promise<void> {
   const hasArrived = (): boolean => b.messagesFrom(a).includes(message)
@@ -27,7 +27,7 @@ async function deliver(a: Watched, b: Watched, message: string): Promise<void> {
 
 export const transportScenes: readonly Scene<TransportEnvironment>[] = [
   {
-    title: 'three tabs meet: each is up with both others, once, and has their hellos',
+    title: 'each of three tabs links once to both others and receives their HELLOs',
     async play(environment) {
       const tabs = [await Watched.opened(environment), await Watched.opened(environment), await Watched.opened(environment)]
       for (const tab of tabs) for (const other of tabs) if (tab !== other) await tab.untilUp(other)
@@ -64,7 +64,7 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
     },
   },
   {
-    title: 'what cannot be sent is dropped without a word: to a stranger, to itself, too long',
+    title: 'a message to an unknown tab, to the sender itself, or beyond the size limit is dropped silently',
     async play(environment) {
       const [a, b] = await linked(environment)
       await a.say(a, 'to itself')
@@ -78,7 +78,7 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
     },
   },
   {
-    title: 'a hello that changes is told over the link that is up',
+    title: 'a changed HELLO is delivered over the existing link',
     async play(environment) {
       const [a, b] = await linked(environment)
       await a.call('setHello', bytesOf('changed'))
@@ -88,7 +88,7 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
     },
   },
   {
-    title: 'a cut loses everything both ways and shows as down; healed, the link is up again with the hello of now',
+    title: 'a cut drops messages both ways and reports down; after healing, the link is up with the current HELLO',
     async play(environment) {
       const [a, b] = await linked(environment)
       const c = await Watched.opened(environment)
@@ -123,7 +123,7 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
     },
   },
   {
-    title: 'a farewell arrives as the last message, and who gets none sees the link go as well',
+    title: 'a farewell is the last message of a link, and a peer that gets none still sees the link go down',
     async play(environment) {
       const [a, b] = await linked(environment)
       const c = await Watched.opened(environment)
@@ -152,7 +152,7 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
     },
   },
   {
-    title: 'a refused tab is told why, loses the link, and gets none again',
+    title: 'a refused tab receives the reason, loses the link, and is not linked again',
     async play(environment) {
       const [a, b] = await linked(environment)
       await a.call('refuse', b.id, 'another cluster – “über”')
@@ -167,7 +167,7 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
     },
   },
   {
-    title: 'after close nothing more is told, and nothing throws',
+    title: 'a closed transport emits no more events, and its methods do not throw',
     async play(environment) {
       const [a, b] = await linked(environment)
       await a.call('close')
@@ -195,7 +195,7 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
     },
   },
   {
-    title: 'a tab that is gone without a word is down after its silence',
+    title: 'a crashed tab is reported as down after the link timeout',
     needs: 'crash',
     async play(environment) {
       const [a, b] = await linked(environment)

@@ -10,41 +10,41 @@ import { DatabaseRegistry } from '../../client/storage/registry.ts'
 /** Like localStorage: the keys are enumerable properties, and nothing else is. */
 function storage(): Storage {
   const methods = {
-    getItem: (key: string) => Reflect.get(kept, key) ?? null,
-    setItem: (key: string, value: string) => void Reflect.set(kept, key, value),
-    removeItem: (key: string) => void Reflect.deleteProperty(kept, key),
+    getItem: (key: string) => Reflect.get(webStorage, key) ?? null,
+    setItem: (key: string, value: string) => void Reflect.set(webStorage, key, value),
+    removeItem: (key: string) => void Reflect.deleteProperty(webStorage, key),
   }
-  const kept = Object.create(methods) as Storage
-  return kept
+  const webStorage = Object.create(methods) as Storage
+  return webStorage
 }
 
 /** Pages of one browser. Its database stores nothing that is requested after `dies`. */
 function browser() {
-  const [factory, kept] = [new IDBFactory(), storage()]
+  const [factory, webStorage] = [new IDBFactory(), storage()]
   const open = () => {
     const page = new EventTarget()
-    const database = new OriginDatabase(factory, undefined, new LastWords(page, kept))
+    const database = new OriginDatabase(factory, undefined, new LastWords(page, webStorage))
     return { page, outbox: new DatabaseOutbox(database), registry: new DatabaseRegistry(database), database }
   }
-  return { open, kept }
+  return { open, kept: webStorage }
 }
 
 /** The page closes. Requests to its database never end from now on. */
-function goAway({ page, database }: ReturnType<ReturnType<typeof browser>['open']>): void {
+function unload({ page, database }: ReturnType<ReturnType<typeof browser>['open']>): void {
   database.write = () => new Promise(() => {})
   page.dispatchEvent(new Event('pagehide'))
 }
 
 const bytes = Uint8Array.of(0, 7, 128, 255)
 
-test('commands of the last moments join those that are stored, until they are settled', async () => {
-  const { open, kept } = browser()
+test('commands submitted while a page unloads are merged with the stored ones until they are settled', async () => {
+  const { open, kept: webStorage } = browser()
   const first = open()
   await first.outbox.put('room', 'a', 1, Uint8Array.of(1))
   first.database.write = () => new Promise(() => {})
   void first.outbox.put('room', 'a', 2, bytes)
   Reflect.deleteProperty(first.database, 'write')
-  goAway(first)
+  unload(first)
   void first.outbox.put('room', 'a', 3, bytes)
   void first.outbox.put('other', 'a', 1, bytes)
 
@@ -60,17 +60,17 @@ test('commands of the last moments join those that are stored, until they are se
   await next.outbox.drop('room', 'a')
   expect(await next.outbox.sessions('room')).toEqual([])
   await next.registry.forgetList('other')
-  expect(Object.keys(kept)).toEqual([])
+  expect(Object.keys(webStorage)).toEqual([])
 })
 
-test('a page that lives leaves nothing there, also one that comes back from a cache', async () => {
-  const { open, kept } = browser()
+test('a page that is restored from the back-forward cache leaves no commands in localStorage', async () => {
+  const { open, kept: webStorage } = browser()
   const { page, outbox } = open()
   await outbox.put('room', 'a', 1, bytes)
   page.dispatchEvent(new Event('pagehide'))
   const put = outbox.put('room', 'a', 2, bytes)
-  expect(Object.keys(kept)).toHaveLength(1)
+  expect(Object.keys(webStorage)).toHaveLength(1)
   page.dispatchEvent(new Event('pageshow'))
   await put
-  expect(Object.keys(kept)).toEqual([])
+  expect(Object.keys(webStorage)).toEqual([])
 })

@@ -22,7 +22,7 @@ export interface TransportEnvironment {
 }
 
 /** Long enough for a busy machine. */
-const AT_ALL_MS = 60_000
+const TIMEOUT_MS = 60_000
 
 export const bytesOf = (text: string): string => toBase64(new TextEncoder().encode(text))
 const textOf = (base64: string): string => new TextDecoder().decode(fromBase64(base64))
@@ -52,11 +52,11 @@ export class Watched {
   }
 
   /** Waits until the condition holds for all events so far. */
-  async until(what: string, holds: (told: readonly TransportEvent[]) => boolean): Promise<void> {
+  async until(what: string, holds: (events: readonly TransportEvent[]) => boolean): Promise<void> {
     const wait = async () => {
       while (!holds(this.told)) await this.#more()
     }
-    await within(AT_ALL_MS, `${this.id}: ${what}`, wait()).catch((error: unknown) => {
+    await within(TIMEOUT_MS, `${this.id}: ${what}`, wait()).catch((error: unknown) => {
       throw new Error(`${String(error)} after ${this.picture()}`)
     })
   }
@@ -73,14 +73,14 @@ export class Watched {
   untilUp(other: Watched, times = 1): Promise<void> {
     return this.until(
       `up with ${other.id}`,
-      (told) => told.filter(({ type, ...rest }) => type === 'up' && isOf(rest, other)).length >= times,
+      (events) => events.filter(({ type, ...rest }) => type === 'up' && isOf(rest, other)).length >= times,
     )
   }
 
   untilDown(other: Watched, times = 1): Promise<void> {
     return this.until(
       `down with ${other.id}`,
-      (told) => told.filter(({ type, ...rest }) => type === 'down' && isOf(rest, other)).length >= times,
+      (events) => events.filter(({ type, ...rest }) => type === 'down' && isOf(rest, other)).length >= times,
     )
   }
 

@@ -1,4 +1,4 @@
-/** Mistakes about how long to wait on a slow network. */
+/** Mutants for bugs in how long to wait on a slow network. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes in the autopilot's changes of members, and in which nodes a host believes. */
+/** Mutants for bugs in the autopilot's changes of members, and in which nodes a host believes. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes about when a leader steps down. */
+/** Mutants for bugs in when a leader steps down. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

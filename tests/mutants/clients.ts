@@ -1,4 +1,4 @@
-/** Mistakes that make a command count twice, not at all, or differently from tab to tab. */
+/** Mutants that make a command count twice, not at all, or differently from tab to tab. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 import { LISTS } from './list-machine.ts'

@@ -1,4 +1,4 @@
-/** Mistakes in how followers learn what is committed. */
+/** Mutants for bugs in how followers learn what is committed. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes about what is durable: saves, the runner that performs them, and what a start begins with. */
+/** Mutants for bugs in what is durable: saves, the runner that performs them, and what a start begins with. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes in terms, votes and timers. */
+/** Mutants for bugs in terms, votes and timers. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 import { TIMERS, CANDIDATES } from './timers.ts'

@@ -1,4 +1,4 @@
-/** Mistakes with hints that the leader is gone. */
+/** Mutants for bugs in hints that the leader is gone. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

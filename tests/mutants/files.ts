@@ -1,4 +1,4 @@
-/** The paths of the files in which mistakes are planted. If a file moves, change it only here. */
+/** The paths of the files that mutants patch. If a file moves, change it only here. */
 export const FILES = {
   carriers: 'shared/mesh/peer-relay.ts',
   direct: 'shared/mesh/direct-connection.ts',

@@ -1,4 +1,4 @@
-/** Mistakes in the limits of what is under way to a member. */
+/** Mutants for bugs in the limits of what is in flight to a member. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

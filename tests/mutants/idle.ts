@@ -1,4 +1,4 @@
-/** Mistakes about a cluster that rests. */
+/** Mutants for bugs in idle mode. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Plants mistakes while code is loaded. A patch that does not fit its file throws. */
+/** Injects mutants while code is loaded. A patch that does not fit its file throws. */
 import { join } from 'node:path'
 import { build, parseSync } from 'vite'
 import type { Plugin } from 'vite'
@@ -11,7 +11,7 @@ const ROOT = join(import.meta.dirname, '../..')
 
 export function mutantNamed(name: string): Mutant {
   const found = MUTANTS.find((mutant) => mutant.name === name)
-  if (found === undefined) throw new Error(`no mistake is called "${name}"`)
+  if (found === undefined) throw new Error(`no mutant is called "${name}"`)
   return found
 }
 
@@ -25,12 +25,12 @@ export function patched(text: string, patches: readonly Patch[]): string {
 
 /** Throws unless the patch fits exactly once. */
 function placeOf({ file, find, within }: Patch, text: string): { readonly from: number; readonly to: number } {
-  const rooms = within === undefined ? [{ from: 0, to: text.length }] : functionsIn(file, text).get(within)
+  const ranges = within === undefined ? [{ from: 0, to: text.length }] : functionsIn(file, text).get(within)
   const words = find
     .trim()
     .split(/\s+/)
     .map((part) => part.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`))
-  const places = (rooms ?? []).flatMap(({ from, to }) =>
+  const places = (ranges ?? []).flatMap(({ from, to }) =>
     [...text.slice(from, to).matchAll(new RegExp(words.join(String.raw`\s+`), 'g'))].map(({ index, 0: found }) => ({
       from: from + index,
       to: from + index + found.length,
@@ -41,7 +41,7 @@ function placeOf({ file, find, within }: Patch, text: string): { readonly from: 
   return places[0]!
 }
 
-interface Room {
+interface Range {
   readonly from: number
   readonly to: number
 }
@@ -49,20 +49,20 @@ interface Room {
 const HEADS = new Set(['FunctionDeclaration', 'MethodDefinition', 'VariableDeclarator'])
 
 /** The ranges of functions, methods and constants by name; private ones with their #. */
-function functionsIn(file: string, text: string): ReadonlyMap<string, readonly Room[]> {
-  const rooms = new Map<string, readonly Room[]>()
-  const look = (value: unknown): void => {
+function functionsIn(file: string, text: string): ReadonlyMap<string, readonly Range[]> {
+  const ranges = new Map<string, readonly Range[]>()
+  const visit = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return
     const { type, id, key, start, end } = value as { type?: string; id?: Named; key?: Named; start: number; end: number }
     const named = id ?? key
     if (type !== undefined && HEADS.has(type) && named?.name !== undefined) {
       const name = named.type === 'PrivateIdentifier' ? `#${named.name}` : named.name
-      rooms.set(name, [...(rooms.get(name) ?? []), { from: start, to: end }])
+      ranges.set(name, [...(ranges.get(name) ?? []), { from: start, to: end }])
     }
-    for (const part of Object.values(value)) look(part)
+    for (const part of Object.values(value)) visit(part)
   }
-  look(parseSync(file, text).program)
-  return rooms
+  visit(parseSync(file, text).program)
+  return ranges
 }
 
 interface Named {
@@ -70,7 +70,7 @@ interface Named {
   readonly name?: string
 }
 
-/** Applies the current result of `patches`. */
+/** A Vite plugin that applies the patches that `patches` currently returns. */
 export function injectionPlugin(patches: () => readonly Patch[]): Plugin {
   return {
     name: 'plant',
@@ -82,17 +82,17 @@ export function injectionPlugin(patches: () => readonly Patch[]): Plugin {
   }
 }
 
-/** The whole simulator with this mistake. */
+/** Builds the full-stack simulator with this mutant. */
 export function plant(mutant: Mutant | null): Promise<typeof Simulator> {
   return buildWithMutant<typeof Simulator>('tests/sim/harness/run.ts', mutant?.patches ?? [])
 }
 
-/** The bare simulator with this mistake. */
+/** Builds the core-only simulator with this mutant. */
 export function injectIntoCore(mutant: Mutant | null): Promise<typeof BareSimulator> {
   return buildWithMutant<typeof BareSimulator>('tests/sim/core/run.ts', mutant?.patches ?? [])
 }
 
-/** The exports of `entry`, with these mistakes in it and in everything that it imports. */
+/** Bundles `entry` and its imports with these patches, and returns its exports. */
 export async function buildWithMutant<Exports>(entry: string, patches: readonly Patch[] = []): Promise<Exports> {
   const built = await build({
     root: ROOT,

@@ -1,4 +1,4 @@
-/** Mistakes in the journal's records, in reading them back, and in what messages carry. */
+/** Mutants for bugs in the journal's records, in reading them back, and in what messages carry. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes in how a server keeps lists, and in who votes beside it. */
+/** Mutants for bugs in how a server keeps lists, and in who votes beside it. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** The table of kills matches the planted mistakes, and every survivor has a reason. */
+/** The stored results match the list of mutants, and every survivor has a reason. */
 import { expect, test } from 'vitest'
 import { isCaught, isCaughtSoon, pageOf, readKills } from './kills.ts'
 import { MUTANTS } from './list.ts'
@@ -7,25 +7,25 @@ import { SURVIVORS } from './survivors.ts'
 
 const kills = readKills()
 
-test('every mistake was planted and asked for, and no other stands in the table', () => {
+test('kills.jsonl has a result for every mutant and for nothing else', () => {
   expect([...kills.keys()]).toEqual(MUTANTS.map(({ name }) => name))
 })
 
-test('each has a name of its own', () => {
+test('every mutant has a unique name', () => {
   const names = MUTANTS.map(({ name }) => name)
   expect(names.filter((name, at) => names.indexOf(name) !== at)).toEqual([])
 })
 
-test('every patch fits its file', () => {
+test("every mutant's patch still fits its source file", () => {
   expect(MUTANTS.flatMap((mutant) => misfits(mutant).map((why) => `${mutant.name}: ${why}`))).toEqual([])
 })
 
-test('every survivor has a reason, and no other mistake has one', () => {
+test('exactly the surviving mutants have a stated reason', () => {
   const survivors = [...kills.values()].filter((kill) => !isCaught(kill)).map(({ name }) => name)
   expect(survivors.toSorted()).toEqual(Object.keys(SURVIVORS).toSorted())
 })
 
-test('`npm test` notices every mistake that `npm test -- --all` notices', () => {
+test('`npm test` kills every mutant that `npm test -- --all` kills', () => {
   expect([...kills.values()].filter((kill) => isCaught(kill) && !isCaughtSoon(kill)).map(({ name }) => name)).toEqual([])
 })
 

@@ -1,4 +1,4 @@
-/** The result for each mistake, as it is stored and as `kills.md` shows it. */
+/** The result for each mutant, as it is stored and as `kills.md` shows it. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { SUBJECTS } from './list.ts'
@@ -12,7 +12,7 @@ export interface Kill {
   /** The first test that failed. Null if none did. */
   readonly test: CaughtByTest | null
   readonly swarm: Swarmed | null
-  /** In bare worlds, for mistakes in the core. */
+  /** In core-only simulations, for mutants in the core. */
   readonly bare?: Swarmed | null
 }
 
@@ -30,10 +30,10 @@ export function isCaught({ test, swarm, bare }: Kill): boolean {
   return test !== null || isFound(swarm) || isFound(bare)
 }
 
-/** The number of whole and of bare worlds that `npm test` runs (tests/sim/full-stack.ts). */
+/** The number of full-stack and core-only simulations that `npm test` runs (tests/sim/full-stack.ts). */
 const QUICK = { whole: 50, bare: 200 }
 
-/** False if only `npm test -- --all` notices the mistake. */
+/** False if only `npm test -- --all` kills the mutant. */
 export function isCaughtSoon({ test, swarm, bare }: Kill): boolean {
   const isTested = test !== null && !test.file.endsWith('.long.test.ts')
   return isTested || (isFound(swarm) && swarm!.seeds <= QUICK.whole) || (isFound(bare) && bare!.seeds <= QUICK.bare)
@@ -46,7 +46,7 @@ function isFound(swarmed: Swarmed | null | undefined): boolean {
 /** The whole page: totals, and a table for each subject. */
 export function pageOf(kills: ReadonlyMap<string, Kill>): string {
   const head =
-    '# Planted mistakes, and what notices them\n\nWritten by `npm run mutants`. [evidence.md](../../docs/evidence.md) says how to read it.'
+    '# Mutants, and what kills them\n\nWritten by `npm run mutants`. The last two columns give the seed and the invariant of the first violation, or the number of clean runs.'
   return [head, numbers(kills), ...Object.entries(SUBJECTS).map(([subject, mutants]) => table(subject, mutants, kills))].join('\n\n') + '\n'
 }
 
@@ -58,7 +58,7 @@ function numbers(kills: ReadonlyMap<string, Kill>): string {
   const inCore = all.filter(({ bare }) => bare != null).length
   const alive = all.filter((kill) => !isCaught(kill)).length
   const late = all.filter((kill) => isCaught(kill) && !isCaughtSoon(kill)).length
-  return `Of ${all.length} mistakes ${byTest} fail a test, ${bySwarm} show in whole worlds, ${byBare} of ${inCore} in bare ones, and ${alive} survive, each for the reason given. Only \`npm test -- --all\` notices ${late}.`
+  return `Of ${all.length} mutants, ${byTest} fail a test, ${bySwarm} show in full-stack simulations, ${byBare} of ${inCore} in core-only ones, and ${alive} survive, each for the reason given. Only \`npm test -- --all\` kills ${late}.`
 }
 
 function table(subject: string, mutants: readonly Mutant[], kills: ReadonlyMap<string, Kill>): string {
@@ -71,7 +71,7 @@ function table(subject: string, mutants: readonly Mutant[], kills: ReadonlyMap<s
   return [
     `## ${subject}`,
     '',
-    '| mistake | source | first test that fails | whole worlds | bare worlds |',
+    '| mutant | source | first test that fails | full stack | core only |',
     '| --- | --- | --- | --- | --- |',
     ...rows,
   ].join('\n')

@@ -1,4 +1,4 @@
-/** Mistakes in leaving and in handing over. */
+/** Mutants for bugs in leaving and in handing over. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

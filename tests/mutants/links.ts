@@ -1,4 +1,4 @@
-/** Mistakes in the links between tabs, and in detours. */
+/** Mutants for bugs in the links between tabs, and in relays. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes in what the commands of a list do. */
+/** Mutants for bugs in what the commands of a list do. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Every mistake that is planted, by subject. */
+/** All mutants, by subject. */
 import { CHECK_QUORUM } from './check-quorum.ts'
 import { CLIENTS } from './clients.ts'
 import { DURABILITY } from './durability.ts'

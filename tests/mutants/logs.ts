@@ -1,4 +1,4 @@
-/** Mistakes in the log itself. */
+/** Mutants for bugs in the log itself. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes that show only in clusters that have been running for long. */
+/** Mutants that show only in clusters that have been running for long. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

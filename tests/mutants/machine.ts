@@ -1,4 +1,4 @@
-/** Mistakes that let replicas differ without anybody noticing. */
+/** Mutants that let replicas differ undetected. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

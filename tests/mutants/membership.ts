@@ -1,4 +1,4 @@
-/** Mistakes in changes of membership: the mechanism, and the autopilot that asks for them. */
+/** Mutants for bugs in changes of membership: the mechanism, and the autopilot that asks for them. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 import { POLICY, STRANGERS } from './autopilot.ts'

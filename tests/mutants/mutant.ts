@@ -1,4 +1,4 @@
-/** A mistake to plant: patches to the text of one or more files, applied while they are loaded. The product itself has no switches. */
+/** A mutant is a set of patches to the text of one or more files, applied while they are loaded. The product itself has no switches. */
 import { FILES } from './files.ts'
 
 export interface Patch {
@@ -10,7 +10,7 @@ export interface Patch {
 }
 
 export interface Mutant {
-  /** Describes the mistake. */
+  /** Describes the mutant. */
   readonly name: string
   /** Where it was seen: an implementation with its commit or file, a section of a paper, an RFC, or `ours`. */
   readonly source: string

@@ -1,4 +1,4 @@
-/** Mistakes with edits that are not agreed yet, and with copies of a list. */
+/** Mutants for bugs in the outbox and in stored copies of a list. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

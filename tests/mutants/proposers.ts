@@ -1,4 +1,4 @@
-/** Mistakes of a client that numbers its commands and sends them until they are agreed. */
+/** Mutants of a client that numbers its commands and sends them until they are agreed. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes that let a read miss what was agreed before it. */
+/** Mutants that let a read miss what was agreed before it. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

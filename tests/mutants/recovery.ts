@@ -1,4 +1,4 @@
-/** Mistakes when one of two machines goes on without the other, and with the one vote of each machine. */
+/** Mutants for bugs in one vote for each machine, and in one of two machines continuing alone. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes in replication and commitment. */
+/** Mutants for bugs in replication and commitment. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 import { LOGS } from './logs.ts'

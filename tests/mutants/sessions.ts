@@ -1,4 +1,4 @@
-/** Mistakes with sessions that expire: a command takes effect twice, replicas differ, or a user is told something unknown. */
+/** Mutants for bugs in sessions that expire: a command takes effect twice, replicas differ, or a user is told something unknown. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,9 +1,9 @@
-/** Runs simulated worlds with a planted mistake. */
+/** Runs simulations with a mutant. */
 import type { Mutant } from './mutant.ts'
 import type { RunResult } from '../sim/harness/run-result.ts'
 import { plant, injectIntoCore } from './inject.ts'
 
-/** How many worlds were run, and the law that the last one broke. Null if none did. */
+/** How many simulations were run, and the invariant that the last one broke. Null if none did. */
 export interface Swarmed {
   readonly seeds: number
   readonly invariant: string | null
@@ -11,17 +11,17 @@ export interface Swarmed {
 
 export type Simulations = 'whole' | 'bare'
 
-/** True for code that runs in whole worlds. Their links are simulated. */
+/** True for code that runs in full-stack simulations. Their links are simulated. */
 export function isInSimulations({ patches }: Mutant): boolean {
   return patches.every(({ file }) => file.startsWith('shared/') && !file.startsWith('shared/mesh/'))
 }
 
-/** True for code that runs in bare worlds: the core without the autopilot. */
+/** True for code that runs in core-only simulations: the core without the autopilot. */
 export function isInCore({ patches }: Mutant): boolean {
   return patches.every(({ file }) => file.startsWith('shared/raft/'))
 }
 
-/** Runs the worlds of seeds `from` to `to`. `ended` is called after each. */
+/** Runs the simulations of seeds `from` to `to`. `ended` is called after each. */
 export async function swarm(mutant: Mutant, simulations: Simulations, from: number, to: number, ended: () => void): Promise<Swarmed> {
   let rejected: string | null = null
   const hear = (): void => {

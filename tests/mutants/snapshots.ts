@@ -1,4 +1,4 @@
-/** Mistakes about snapshots: taking, sending, installing, storing and reading them back. */
+/** Mutants for bugs in snapshots: taking, sending, installing, storing and reading them back. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Finds patches that do not fit their file. They would plant nothing, and the table would praise tests for what they never saw. */
+/** Finds patches that no longer fit their file. They would inject nothing, and the stored results would be wrong. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'vite'
@@ -14,7 +14,7 @@ function textOf(file: string): string {
   return text
 }
 
-/** What is wrong with the patches of a mistake. Each must fit its file exactly once, change it, and leave valid code. */
+/** What is wrong with the patches of a mutant. Each must fit its file exactly once, change it, and leave valid code. */
 export function misfits({ patches }: Mutant): readonly string[] {
   const files = [...new Set(patches.map(({ file }) => file))]
   return files.flatMap((file) => {

@@ -1,4 +1,4 @@
-/** Mistakes about copies that a tab is lent while nobody leads. */
+/** Mutants for bugs in state transfer while there is no leader. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes in the status of a tab. */
+/** Mutants for bugs in the status of a tab. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Mistakes in which nodes a tab hosts, and in telling nodes apart. */
+/** Mutants for bugs in which nodes a tab hosts, and in telling nodes apart. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 import { OUTBOX, COPIES } from './outbox.ts'

@@ -1,4 +1,4 @@
-/** Mistakes that no test can notice, each with the reason. Any other survivor means that a test is missing. */
+/** Mutants that no test can kill, each with the reason. Any other survivor means that a test is missing. */
 export const SURVIVORS: Readonly<Record<string, string>> = {
   'a node that was removed for good still campaigns':
     'no effect: of the settled configurations only the newest is kept between steps, so there is no earlier one that could still give a vote.',

@@ -1,4 +1,4 @@
-/** Mistakes about tabs whose timers are late. */
+/** Mutants for bugs in tabs whose timers are late. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

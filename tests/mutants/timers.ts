@@ -1,4 +1,4 @@
-/** Mistakes in election timers, and in who may campaign. */
+/** Mutants for bugs in election timers, and in who may campaign. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

@@ -1,4 +1,4 @@
-/** Runs the tests of the core and of the code around it in one Vitest, repeatedly, each time with another mistake in the loaded code. */
+/** Runs the tests of the core and of the code around it in one Vitest, repeatedly, each time with another mutant in the loaded code. */
 import { basename, join, relative } from 'node:path'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { createVitest } from 'vitest/node'
@@ -7,7 +7,7 @@ import type { Patch } from './mutant.ts'
 import { injectionPlugin } from './inject.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
-/** In this order, after the folder of the mistake itself. */
+/** In this order, after the folder of the mutant itself. */
 const FOLDERS = [
   'raft',
   'autopilot',
@@ -25,7 +25,7 @@ const FOLDERS = [
 ]
 /** Left out: tests that read SPEC.md, measure time, or are only about keys. */
 const LEFT_OUT = ['raft/spec.test.ts', 'list/speed.test.ts', 'wire/keys.test.ts']
-/** For mistakes in the server: its own tests have real sockets. */
+/** For mutants in the server: its own tests have real sockets. */
 const OF_SERVER = ['contract/keeper.test.ts', 'server/keeper.test.ts']
 /** These mock modules, which would affect the tests after them. */
 const ALONE = ['list/model.test.ts']

@@ -1,4 +1,4 @@
-/** Mistakes in which of several nodes campaigns first. */
+/** Mutants for bugs in which of several nodes campaigns first. */
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 

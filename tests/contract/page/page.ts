@@ -23,7 +23,7 @@ declare global {
   }
 }
 
-/** A scene, and the error if it failed. */
+/** The result of a scenario: its title, and the error if it failed. */
 export interface Played {
   readonly title: string
   readonly error: string | null
@@ -92,12 +92,12 @@ const contract = {
 }
 window.contract = contract
 
-async function playAll<Simulation extends object>(
-  scenes: readonly Scene<Simulation>[],
-  environment: Simulation,
+async function playAll<Environment extends object>(
+  scenarios: readonly Scene<Environment>[],
+  environment: Environment,
 ): Promise<readonly Played[]> {
   const played: Played[] = []
-  for (const { title, play } of playable(scenes, environment)) {
+  for (const { title, play } of playable(scenarios, environment)) {
     const error = await play(environment).then(
       () => null,
       (error: unknown) => String(error),
