@@ -1,15 +1,15 @@
-/** What people without a name are called: by their flag, for example "Plum". */
+/** Default user names: the colour of the user's flag, for example "Plum". */
 import type { Flag } from '../view.ts'
 import { textsOf } from './language.svelte.ts'
 
 const FLAGS = textsOf('flags')
 
-/** The person's name, or the flag's if there is none. */
+/** The user's chosen name, or the default name for their flag. */
 export function calledBy(name: string, flag: Flag): string {
   return name.trim() || FLAGS[flag.hue]
 }
 
-/** The name that a person gave. Empty if it is only the name of the flag, because that changes with the flag. */
+/** The name to store for what the user entered. Empty if it equals the default name, which must keep following the flag. */
 export function ownName(given: string, flag: Flag): string {
   return given.trim() === calledBy('', flag) ? '' : given.trim()
 }

@@ -1,9 +1,9 @@
 /**
- * All texts of the page in English. The other languages have the same entries, and the compiler finds missing ones. An entry is a whole
- * sentence or label, so that each language can order its words as it needs.
+ * The English dictionary. The other languages have the same keys, and the compiler reports missing ones. Each entry is a whole sentence or
+ * label, so that each language can choose its own word order.
  *
- * Rules: no full stop after a single phrase, names instead of "he" or "she", no blame. `term`, `candidate`, `log` and `commit` are used
- * only where the cluster is shown. Names and other words of people arrive with marks around them (`words/theirs.ts`).
+ * Style: no full stop after a single phrase, names instead of "he" or "she", no blame. `term`, `candidate`, `log` and `commit` appear only
+ * in the cluster view. Names and other user content arrive already wrapped in bidi isolation marks.
  */
 import { formatOf, type LocaleFormat } from './format.ts'
 
@@ -11,18 +11,18 @@ import { formatOf, type LocaleFormat } from './format.ts'
 type Pair = readonly [bold: string, rest: string]
 const pair = (bold: string, rest = ''): Pair => [bold, rest]
 
-/** Not by `Intl`, whose first call would delay the page by ten milliseconds. */
+/** Avoids `Intl`, whose first call would delay the page load by ten milliseconds. */
 const number = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ',')
 const list = (names: readonly string[], last: 'and' | 'or'): string =>
   names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} ${last} ${names.at(-1)}`
-const some = (n: number, one: string): string => `${number(n)} ${one}${n === 1 ? '' : 's'}`
+const plural = (n: number, one: string): string => `${number(n)} ${one}${n === 1 ? '' : 's'}`
 
-const FEW = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
-const few = (n: number): string => FEW[n] ?? String(n)
-const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1)
-const it = (isOne: boolean): string => (isOne ? 'it' : 'them')
+const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
+const spellOut = (n: number): string => NUMBER_WORDS[n] ?? String(n)
+const capitalize = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1)
+const pronoun = (isOne: boolean): string => (isOne ? 'it' : 'them')
 
-const DID = {
+const VERBS = {
   added: 'added',
   edited: 'changed',
   finished: 'finished',
@@ -34,8 +34,8 @@ const DID = {
   returned: 'let go of',
   restored: 'restored',
 } as const
-type Did = keyof typeof DID
-/** The kind: "phone", "tablet" or "computer". */
+type Verb = keyof typeof VERBS
+/** The device type: "phone", "tablet" or "computer". */
 type Device = string | null
 
 const ROLES = { leader: 'the leader', candidate: 'a candidate', follower: 'a follower', learner: 'a learner' } as const
@@ -46,9 +46,9 @@ export const en = {
   format,
 
   general: {
-    /** Stands between two sentences. */
+    /** Separator between two sentences. */
     space: ' ',
-    /** Ends a phrase that another sentence follows. */
+    /** Full stop added to a phrase when another sentence follows it. */
     stop: '.',
     app: 'Flotilla',
     allLists: 'All lists',
@@ -77,7 +77,7 @@ export const en = {
     pointAPhone: 'Point a phone at this and the list is on it.',
     willWarn:
       'It must be in the same network, and will warn that the connection is not private. That is expected here: press “Advanced” or “Show details”, then go on. Do so only in a network you trust.',
-    /** Goes with a copied link. In brackets, because an address bar joins the lines. */
+    /** Appended to a copied share link. In parentheses, because an address bar joins pasted lines. */
     pressToOpen:
       '(It opens in the same Wi-Fi only. The browser warns that the connection is not private: press “Advanced” or “Show details”, then go on.)',
     ifThatDoesNotOpen: 'If that does not open:',
@@ -180,20 +180,20 @@ export const en = {
     endIt: 'End it',
   },
 
-  /** Numbers with their noun. */
+  /** Counts with their pluralized noun. */
   counted: {
-    item: (n: number) => some(n, 'item'),
-    line: (n: number) => some(n, 'line'),
+    item: (n: number) => plural(n, 'item'),
+    line: (n: number) => plural(n, 'line'),
   },
 
-  /** When something happened. It follows other words, as in "agreed yesterday". */
+  /** Relative times that follow other words, as in "agreed yesterday". */
   when: {
     today: (time: string) => `today ${time}`,
     yesterday: 'yesterday',
     weekday: (day: string) => day,
     date: (date: string) => date,
   },
-  /** The same after "since". */
+  /** Relative times in the form that follows "since". */
   since: {
     today: (time: string) => time,
     yesterday: 'yesterday',
@@ -201,7 +201,7 @@ export const en = {
     date: (date: string) => date,
   },
 
-  /** People without a name are called by the colour of their flag. */
+  /** Default user names, one for each flag colour. */
   flags: {
     cobalt: 'Cobalt',
     vermilion: 'Vermilion',
@@ -214,9 +214,9 @@ export const en = {
   },
 
   people: {
-    /** How one speaks of somebody: with an honorific where that is usual. */
+    /** Formats a user's name, adding an honorific in languages that use one. */
     called: (name: string) => name,
-    /** Ends a list of names. There are at least three of them. */
+    /** Ends a truncated list of names. `people` is at least three. */
     others: (people: number) => `${number(people)} others`,
     youAre: (name: string) => `You are ${name}…`,
     copyingFrom: (name: string) => `Copying it from ${name}. Read along.`,
@@ -224,7 +224,7 @@ export const en = {
     nameIsFull: (max: number) => `There is room for ${number(max)} letters. An emoji takes that of several.`,
     device: (name: string, device: string) => `${name}’s ${device}`,
     shareTitle: (list: string) => `Share “${list}”`,
-    /** The same for screen readers. */
+    /** `shareTitle` for screen readers. */
     shareLabel: (list: string) => `Share "${list}"`,
   },
 
@@ -238,23 +238,23 @@ export const en = {
     unknown: '–',
     onlyYou: pair('Only you', ' right now'),
     choosing: 'Choosing a leader',
-    sending: (edits: number) => `Sending ${some(edits, 'edit')}`,
+    sending: (edits: number) => `Sending ${plural(edits, 'edit')}`,
     oneTab: pair('1 tab', ', only you so far'),
-    allInTouch: (tabs: number) => pair(some(tabs, 'tab'), ', all in touch'),
-    allWithServer: (tabs: number) => pair(`${some(tabs, 'tab')} and the server`, ', all in touch'),
-    inTouch: (there: number, tabs: number) => pair(`${there} of ${some(tabs, 'tab')}`, ' in touch'),
-    /** There are other tabs without a vote. */
-    votersInTouch: (there: number, tabs: number) => pair(`${there} of ${some(tabs, 'voting tab')}`, ' in touch'),
+    allInTouch: (tabs: number) => pair(plural(tabs, 'tab'), ', all in touch'),
+    allWithServer: (tabs: number) => pair(`${plural(tabs, 'tab')} and the server`, ', all in touch'),
+    inTouch: (there: number, tabs: number) => pair(`${there} of ${plural(tabs, 'tab')}`, ' in touch'),
+    /** Replaces `inTouch` when the cluster also has non-voting tabs. */
+    votersInTouch: (there: number, tabs: number) => pair(`${there} of ${plural(tabs, 'voting tab')}`, ' in touch'),
     somebodyOutOfReach: pair('Somebody', ' out of reach'),
     nobodyInSight: pair('Nobody', ' in sight'),
     areHere: (names: string, people: number) => pair(names, people === 1 ? ' is here' : ' are here'),
     label: (words: string) => `Cluster: ${words}`,
     rests: 'The cluster rests until somebody uses the list.',
     notInYet: 'This tab is not in the cluster yet.',
-    /** `isCutOff`: without a majority. */
+    /** `isCutOff`: this tab is not connected to a majority. */
     thisTab: (role: keyof typeof ROLES, term: number | null, isCutOff: boolean) =>
       `This tab is ${ROLES[role]}${term === null ? '' : ` in term ${term}`}${isCutOff ? ', but too few tabs are in touch to agree on anything' : ''}.`,
-    /** About this tab, if it led, and another one leads by now. */
+    /** Shown when this tab is a stale leader and another tab already leads. */
     termIsOver: 'It has not heard yet that this term is over.',
     noLeader: 'No leader is known.',
     yoursLeads: 'Another tab of yours leads.',
@@ -268,7 +268,7 @@ export const en = {
     over: (role: string, name: string) => `${role}, over ${name}`,
     youHere: 'You, this tab',
     youElsewhere: 'You, another tab',
-    /** Spoken. A null is this tab, or an unknown term. */
+    /** Screen reader announcement. A null `name` means this tab; a null `term` is unknown. */
     newLeader: (name: string | null, term: number | null) => `${name ?? 'This tab'} leads, term ${term ?? '?'}.`,
     cutOff: (inTouch: string) => `${inTouch}. Your edits are not yet agreed.`,
   },
@@ -284,10 +284,10 @@ export const en = {
     historyOf: (text: string) => `History: ${text}`,
   },
 
-  /** What happened to an item. */
+  /** An item's change history. */
   history: {
     title: 'History',
-    /** Beside a text of which nobody knows any more who wrote it. */
+    /** Label for an old text whose author is no longer known. */
     earlier: 'Earlier',
     older: 'Older changes are not kept.',
   },
@@ -302,23 +302,23 @@ export const en = {
   },
 
   front: {
-    pending: (items: number, edits: number) => `${some(items, 'item')}, ${number(edits)} not yet agreed`,
-    agreed: (items: number, when: string) => `${some(items, 'item')}, agreed ${when}`,
+    pending: (items: number, edits: number) => `${plural(items, 'item')}, ${number(edits)} not yet agreed`,
+    agreed: (items: number, when: string) => `${plural(items, 'item')}, agreed ${when}`,
     hasLatest: (name: string) => `${name} has the latest`,
     withPeople: (names: string) => `with ${names}`,
     willBeGone: 'Nobody else has it: it will be gone.',
     othersKeep: 'It goes from this browser. Whoever else has it keeps theirs.',
     theyKeep: (names: string, people: number) => `It goes from this browser. ${names} ${people > 1 ? 'keep' : 'keeps'} theirs.`,
-    /** Follows, unless edits would be lost. */
+    /** Appended to `theyKeep`, unless forgetting the list would lose edits. */
     whileOpen: 'Have them open the list first, so that they can go on without this browser.',
-    /** Edits that nobody else has yet. */
+    /** Warning about edits that only this browser has. */
     wouldBeLost: (edits: number) =>
-      `${some(edits, 'edit')} ${edits === 1 ? 'is' : 'are'} not agreed yet, and lost unless somebody else has it open.`,
+      `${plural(edits, 'edit')} ${edits === 1 ? 'is' : 'are'} not agreed yet, and lost unless somebody else has it open.`,
     forgetTitle: (name: string) => `Forget “${name}”?`,
     reminder: (link: string) => `Could you open our list for a moment? My tab joins as soon as yours is there: ${link}`,
   },
 
-  /** A list that the signaling server keeps, too. `gives`: before it does, `gave`: while it does. */
+  /** Texts about the keeper. `gives` is shown before the server keeps the list, `gave` while it does. */
   server: {
     keep: 'Keep it on this server, too',
     gives: 'It is then there when nobody has it open, and nobody waits for a sleeping phone. Whoever runs the server can read it.',
@@ -346,40 +346,40 @@ export const en = {
   },
 
   /**
-   * Devices that are missing. `who`: "Ben’s phone, Chi’s tablet and another tab of yours". `isOne`: it is a single device, not several or
-   * a person.
+   * Texts about missing devices. `who` is a phrase such as "Ben’s phone, Chi’s tablet and another tab of yours". `isOne` is true for a
+   * single device, and false for several devices or a person.
    */
   missing: {
     yours: 'another tab of yours',
     others: 'the others',
-    goOn: (isOne: boolean) => `Go on without ${it(isOne)}…`,
+    goOn: (isOne: boolean) => `Go on without ${pronoun(isOne)}…`,
     question: (who: string) => `Go on without ${who}?`,
-    /** `device`: the kind of the only missing one, or "tab". Null if there are several, or a person. */
+    /** `device`: the type of the only missing device, or "tab". Null for several devices or a person. */
     consequence: (device: Device) =>
       `You go on with the list as it is here. What only ${device === null ? 'they have' : `that ${device} has`} comes in once ${device === null ? 'they are' : 'it is'} back, and you see where both changed the same.`,
-    awaySince: (who: string, devices: number, since: string) => `${capital(who)} ${devices > 1 ? 'have' : 'has'} been away since ${since}`,
-    editsKept: (edits: number) => `${edits === 1 ? 'Your edit is' : `Your ${some(edits, 'edit')} are`} kept here.`,
-    waitOrGoOn: (isOne: boolean) => `Wait for ${it(isOne)}, or go on without ${it(isOne)}.`,
-    toWrite: (who: string, isOne: boolean) => `To write, wait for ${who}, or go on without ${it(isOne)}.`,
-    outOfTouch: (who: string, devices: number) => `${capital(who)} ${devices > 1 ? 'are' : 'is'} out of touch`,
-    lastHere: (who: string, devices: number, when: string) => `${capital(who)} ${devices > 1 ? 'were' : 'was'} last here ${when}`,
+    awaySince: (who: string, devices: number, since: string) => `${capitalize(who)} ${devices > 1 ? 'have' : 'has'} been away since ${since}`,
+    editsKept: (edits: number) => `${edits === 1 ? 'Your edit is' : `Your ${plural(edits, 'edit')} are`} kept here.`,
+    waitOrGoOn: (isOne: boolean) => `Wait for ${pronoun(isOne)}, or go on without ${pronoun(isOne)}.`,
+    toWrite: (who: string, isOne: boolean) => `To write, wait for ${who}, or go on without ${pronoun(isOne)}.`,
+    outOfTouch: (who: string, devices: number) => `${capitalize(who)} ${devices > 1 ? 'are' : 'is'} out of touch`,
+    lastHere: (who: string, devices: number, when: string) => `${capitalize(who)} ${devices > 1 ? 'were' : 'was'} last here ${when}`,
     goesToThem: (edits: number, isOne: boolean) =>
-      `${edits === 0 ? 'What you change is kept, and goes' : edits === 1 ? 'Your edit is kept, and goes' : `Your ${edits} edits are kept, and go`} to ${it(isOne)} when ${isOne ? 'it is' : 'they are'} back.`,
+      `${edits === 0 ? 'What you change is kept, and goes' : edits === 1 ? 'Your edit is kept, and goes' : `Your ${edits} edits are kept, and go`} to ${pronoun(isOne)} when ${isOne ? 'it is' : 'they are'} back.`,
     yourCopy: (when: string) => `Your copy of ${when}`,
-    /** Those who are not there now. */
-    outOfStep: (who: string, _people: number) => `${capital(who)} may have newer changes; open the list at the same time`,
+    /** `who`: the members that are offline now. */
+    outOfStep: (who: string, _people: number) => `${capitalize(who)} may have newer changes; open the list at the same time`,
     waits: (who: string) => `waits for ${who}`,
     editsWait: (edits: number, who: string) => `${edits} ${edits === 1 ? 'waits' : 'wait'} for ${who}`,
   },
 
-  /** A device is back, and what it had is compared. `device`: the kind of this one, if known. */
+  /** Texts for a device that has returned and been reconciled. `device`: the type of this device, if known. */
   back: {
     wentOn: (device: Device) => `The list went on without this ${device ?? 'browser'}`,
     isOnTheList: 'What it had is on the list.',
     aDevice: 'A device',
     isBack: (who: string) => `${who} is back`,
     nothingNew: 'It had nothing new.',
-    cameIn: (changes: number) => `${some(changes, 'change')} came in.`,
+    cameIn: (changes: number) => `${plural(changes, 'change')} came in.`,
     met: (changes: number) =>
       changes === 1 ? 'One thing was changed on both sides.' : `${number(changes)} things were changed on both sides.`,
     had: (device: Device, text: string) => `This ${device ?? 'browser'} had “${text}”`,
@@ -390,7 +390,7 @@ export const en = {
     moveIt: 'Move it there',
     deleteIt: 'Delete it',
   },
-  /** The version that lost a conflict is that of somebody who is away. */
+  /** Conflict texts for when the losing version came from a member that is offline. */
   otherCopy: {
     had: (text: string) => `Another copy had “${text}”`,
     hadDone: (done: boolean) => `Another copy had it ${done ? 'done' : 'not done'}`,
@@ -415,25 +415,25 @@ export const en = {
     takeItToo: 'Take it too',
     heading: 'looks like a heading',
     nothing: 'Nothing in it can become an item.',
-    /** For a list that is not open. */
+    /** Error when exporting a list that is not open. */
     noCopy: 'This browser has no copy that can be read here. Open the list, and save a copy there.',
     dropHere: 'Drop it, and see what it would add',
-    copied: (items: number) => `Copied ${some(items, 'item')}`,
-    addItems: (items: number) => `Add ${some(items, 'item')}`,
+    copied: (items: number) => `Copied ${plural(items, 'item')}`,
+    addItems: (items: number) => `Add ${plural(items, 'item')}`,
     noRoom: (max: number, over: number) => `A list holds ${number(max)} items. Leave out ${number(over)}, or begin another list for them.`,
     leaveOut: (text: string) => `Leave out ${text}`,
     take: (text: string) => `Take ${text} too`,
     columnNumber: (n: number) => `Column ${n}`,
-    /** The name of a file if the list has none. */
+    /** Fallback file name for an unnamed list. */
     file: 'List',
   },
-  /** The ways to save a copy: what it is called, and what it is good for. */
+  /** Export formats: the name of each and what it is good for. */
   copies: {
     txt: pair('Text', 'To read, to print, or to paste into a message'),
     md: pair('Markdown', 'For notes and documents'),
     json: pair('Everything', 'To bring it back later, or for other programs (JSON)'),
   },
-  /** All lists of this browser in one file. */
+  /** Exporting all of this browser's lists to one file, and importing that file. */
   everything: {
     save: 'Save a copy of everything',
     whatItHas: 'One text file with all lists of this browser, to read, to print, or to bring in again. It has no links.',
@@ -441,7 +441,7 @@ export const en = {
       'Each list comes back as a new one, which only this browser has until you share it. The lists that are here stay as they are.',
     saveNow: 'Save',
     notIn: (lists: string) => `Not in the copy: ${lists}. Open what is missing, and save a copy there.`,
-    create: (lists: number) => `Create ${some(lists, 'list')}`,
+    create: (lists: number) => `Create ${plural(lists, 'list')}`,
   },
   unread: {
     'too-large': 'This file is too large: 20 MB at most.',
@@ -449,7 +449,7 @@ export const en = {
     unreadable: 'This file is no text.',
     picture: 'This is a picture. A list can only be read from text.',
     code: 'This is the code of a program, not a list.',
-    /** `name`: that of the format, such as PDF. */
+    /** `name`: the file format, such as PDF. */
     format: (name: string) =>
       `This is ${name}, and no list was found in it. Save the list as text or CSV in its own program, and choose that file.`,
   },
@@ -466,16 +466,16 @@ export const en = {
     found: (items: number, all: number) => `${number(items)} of ${number(all)}`,
     nothingWith: (sought: string) => `Nothing with “${sought}”`,
     addThis: (sought: string) => `Add “${sought}”`,
-    /** In how many tabs the newest change is stored. */
-    pending: (storedIn: number, tabs: number) => `Not yet agreed. Stored in ${storedIn} of ${some(tabs, 'tab')}.`,
-    pendingBrief: (storedIn: number, tabs: number) => `Not yet agreed, stored in ${storedIn} of ${some(tabs, 'tab')}`,
-    agreedIn: (storedIn: number, tabs: number) => `Agreed. Stored in ${storedIn} of ${some(tabs, 'tab')}.`,
+    /** `storedIn`: how many tabs have stored the item's latest change. */
+    pending: (storedIn: number, tabs: number) => `Not yet agreed. Stored in ${storedIn} of ${plural(tabs, 'tab')}.`,
+    pendingBrief: (storedIn: number, tabs: number) => `Not yet agreed, stored in ${storedIn} of ${plural(tabs, 'tab')}`,
+    agreedIn: (storedIn: number, tabs: number) => `Agreed. Stored in ${storedIn} of ${plural(tabs, 'tab')}.`,
     agreed: 'Agreed',
     refused: 'Refused',
     youType: 'You, in another tab',
     isTyping: (name: string) => `${name} is editing`,
     isTypingToo: (name: string) => `${name} is editing, too`,
-    tooLongBy: (characters: number) => `Too long by ${some(characters, 'character')}`,
+    tooLongBy: (characters: number) => `Too long by ${plural(characters, 'character')}`,
     tooLong: (max: number) => `Too long: ${number(max)} letters at most`,
     theyDeleted: (name: string) => `${name} deleted this`,
     wasDeleted: 'It was deleted',
@@ -487,11 +487,11 @@ export const en = {
     useMineOf: (text: string) => `Use mine: “${text}”`,
     changedSame: (who: string, mine: string) => `${who} changed the same words. Yours: “${mine}”`,
   },
-  /** Who does what an item says, or gets it. The words suit tasks and shopping. */
+  /** Takes (claims on items). The wording must suit both tasks and shopping. */
   taking: {
     take: 'I’m on it',
     takeOf: (text: string) => `I’m on it: ${text}`,
-    /** In the narrow bar above a phone’s keyboard. */
+    /** Short form for the narrow toolbar above a phone’s keyboard. */
     takeIt: 'I’m on it',
     takeItOf: (text: string) => `I’m on it: ${text}`,
     giveBack: 'Not me',
@@ -507,7 +507,7 @@ export const en = {
     lost: 'You were on it, and now somebody else is',
     lostAndFree: 'You were on it, and now nobody is',
   },
-  /** For all done items together. */
+  /** Bulk actions on all done items. */
   allDone: {
     hide: 'Hide',
     show: 'Show',
@@ -524,43 +524,43 @@ export const en = {
   toasts: {
     deleted: (text: string) => `Deleted “${text}”`,
     broughtBack: (text: string) => `Brought back “${text}”`,
-    deletedDone: (items: number) => `Deleted ${some(items, 'done item')}`,
-    unticked: (items: number) => `Unticked ${some(items, 'item')}`,
-    added: (items: number) => `Added ${some(items, 'item')}`,
+    deletedDone: (items: number) => `Deleted ${plural(items, 'done item')}`,
+    unticked: (items: number) => `Unticked ${plural(items, 'item')}`,
+    added: (items: number) => `Added ${plural(items, 'item')}`,
     renamed: (who: string, mine: string) => `${who} renamed the list. Yours was “${mine}”`,
     leftAlone: (items: number, texts: string) =>
-      `Left ${some(items, 'item')} alone, because somebody made changes in the meantime: ${texts}`,
+      `Left ${plural(items, 'item')} alone, because somebody made changes in the meantime: ${texts}`,
     quoted: (text: string) => `“${text}”`,
     inTouchAgain: 'In touch again.',
     areAgreed: (edits: number) => `${edits === 1 ? 'Your edit is' : `Your ${edits} edits are`} agreed`,
-    unsure: (changes: number) => `${some(changes, 'change')} of yours may not be agreed`,
+    unsure: (changes: number) => `${plural(changes, 'change')} of yours may not be agreed`,
     undone: 'Undone',
     redone: 'Redone',
     'nothing-to-undo': 'Nothing to undo',
     'nothing-to-redo': 'Nothing to redo',
   },
 
-  /** What people did. */
+  /** Descriptions of history events. */
   deeds: {
-    /** In the margin of an item. */
-    didThis: (who: string, did: Did) => `${who} ${DID[did]} this`,
-    youDidThis: (did: Did) => `You ${DID[did]} this`,
-    /** "Ben changed this", "yesterday" */
-    withTime: (deed: string, when: string) => `${deed}, ${when}`,
-    /** "Added by Ben, changed by you". A null is the user. */
-    madeBy: (parts: readonly { readonly did: Did; readonly who: string | null }[]) =>
-      capital(parts.map(({ did, who }) => `${DID[did]} by ${who ?? 'you'}`).join(', ')),
-    /** "Since yesterday: Ben added 3 and finished 2, somebody renamed the list". A null is an unknown person. */
-    sum: (since: string, people: readonly { readonly who: string | null; readonly did: readonly (readonly [Did, number])[] }[]) => {
-      const deed = ([did, items]: readonly [Did, number]): string => (did === 'renamed' ? 'renamed the list' : `${DID[did]} ${items}`)
-      return `Since ${since}: ${people.map(({ who, did }) => `${who ?? 'somebody'} ${list(did.map(deed), 'and')}`).join(', ')}`
+    /** Shown in an item's margin. */
+    didThis: (who: string, did: Verb) => `${who} ${VERBS[did]} this`,
+    youDidThis: (did: Verb) => `You ${VERBS[did]} this`,
+    /** Joins an event and its time: "Ben changed this, yesterday". */
+    withTime: (describe: string, when: string) => `${describe}, ${when}`,
+    /** "Added by Ben, changed by you". A null `who` is the current user. */
+    madeBy: (parts: readonly { readonly did: Verb; readonly who: string | null }[]) =>
+      capitalize(parts.map(({ did, who }) => `${VERBS[did]} by ${who ?? 'you'}`).join(', ')),
+    /** "Since yesterday: Ben added 3 and finished 2, somebody renamed the list". A null `who` is an unknown user. */
+    sum: (since: string, people: readonly { readonly who: string | null; readonly did: readonly (readonly [Verb, number])[] }[]) => {
+      const describe = ([did, items]: readonly [Verb, number]): string => (did === 'renamed' ? 'renamed the list' : `${VERBS[did]} ${items}`)
+      return `Since ${since}: ${people.map(({ who, did }) => `${who ?? 'somebody'} ${list(did.map(describe), 'and')}`).join(', ')}`
     },
     changes: (since: string, changes: number, names: string) =>
-      `Since ${since}: ${some(changes, 'change')}${names === '' ? '' : ` by ${names}`}`,
-    /** Spoken. A null is the user, in another tab. `what`: the only item, or how many. */
-    says: (who: string | null, did: Did, what: string) =>
-      `${who ?? 'You'} ${did === 'renamed' ? 'renamed the list to' : DID[did]} ${what}.`,
-    editsAgreed: (edits: number) => `${some(edits, 'edit')} agreed.`,
+      `Since ${since}: ${plural(changes, 'change')}${names === '' ? '' : ` by ${names}`}`,
+    /** Screen reader announcement. A null `who` is the current user in another tab. `what`: the item's text, or a count of items. */
+    says: (who: string | null, did: Verb, what: string) =>
+      `${who ?? 'You'} ${did === 'renamed' ? 'renamed the list to' : VERBS[did]} ${what}.`,
+    editsAgreed: (edits: number) => `${plural(edits, 'edit')} agreed.`,
   },
 
   notices: {
@@ -576,14 +576,14 @@ export const en = {
     tooOld: pair('This tab is too old for the others', 'Reload to join them.'),
     lab: (name: string) => pair(`${name} holds this tab back for practice`, 'This is a practice list. It ends by itself.'),
     waitingFor: (who: string) => `Waiting for ${who}`,
-    waitingForMore: (tabs: number) => `Waiting for ${tabs === 1 ? 'one more tab' : `${few(tabs)} more tabs`}`,
+    waitingForMore: (tabs: number) => `Waiting for ${tabs === 1 ? 'one more tab' : `${spellOut(tabs)} more tabs`}`,
     keptUntil: (edits: number) =>
       `${edits === 0 ? 'Your edits are' : edits === 1 ? 'Your edit is' : `Your ${number(edits)} edits are`} kept here until the list is open there, too.`,
-    /** If it is not known who they are. */
+    /** Used when the missing members' names are unknown. */
     askThem: 'Ask the others to open the list.',
     readAlong: 'You can read along',
     toWrite: (who: string) => `To write, wait for ${who} to open the list.`,
-    tabsOf: (tabs: number, names: string) => `${few(tabs)} ${tabs === 1 ? 'tab' : 'tabs'} of ${names}`,
+    tabsOf: (tabs: number, names: string) => `${spellOut(tabs)} ${tabs === 1 ? 'tab' : 'tabs'} of ${names}`,
     theLongWay: 'Trying the long way round.',
     noWebRtc: 'It has no WebRTC, or a setting switches it off.',
     kept: 'Your edits are kept here.',
@@ -595,13 +595,13 @@ export const en = {
     ),
     privateWindow: pair('This window forgets the list when you close it', 'Keep another tab open, or save a copy.'),
     noIntroductions: 'Nobody else can join right now',
-    goOnAsUsual: (tabs: number) => (tabs === 1 ? 'You go on as usual.' : `You ${few(tabs)} go on as usual.`),
+    goOnAsUsual: (tabs: number) => (tabs === 1 ? 'You go on as usual.' : `You ${spellOut(tabs)} go on as usual.`),
     newer: pair('A newer Flotilla is ready', 'It takes a second, and your list stays as it is.'),
-    /** On a practice list: what to do in one's own tabs, step by step. */
+    /** Step-by-step tutorial for the user's real tabs, shown on a practice list. */
     ownTabs: {
       open: (more: number) =>
         pair(
-          `Open this list in ${few(more)} more ${more === 1 ? 'tab' : 'tabs'}`,
+          `Open this list in ${spellOut(more)} more ${more === 1 ? 'tab' : 'tabs'}`,
           'Each is a boat above. With five, you can do what practice showed.',
         ),
       look: pair('Now press the boats above', 'They show which tab leads, and what each one has stored.'),
@@ -617,7 +617,7 @@ export const en = {
     isHereToo: (who: string) => `${who} is here, too`,
   },
 
-  /** Why no direct connection comes up. */
+  /** ICE problems: why a direct connection could not be established. */
   obstacles: {
     off: 'This browser has no WebRTC, or a setting switches it off.',
     hidden: 'This browser tells others no address of its own. A privacy setting, an add-on or a VPN may be why.',
@@ -627,9 +627,9 @@ export const en = {
     turnAway: (server: string) => `The TURN server ${server} does not answer, or refuses its password.`,
   },
 
-  /** The keyboard sheet. */
+  /** The keyboard shortcuts sheet. */
   keys: {
-    /** What is printed on the keys. */
+    /** Key cap labels. */
     caps: {
       Ctrl: 'Ctrl',
       Alt: 'Alt',
@@ -668,5 +668,5 @@ export const en = {
   },
 }
 
-/** All texts of the page in one language. */
+/** The dictionary of one language. */
 export type Texts = typeof en

@@ -1,6 +1,6 @@
 /**
- * Numbers, plurals, lists and dates as people of a language write them, by `Intl`. Its parts are made at their first use, because each
- * delays the page by some milliseconds.
+ * Locale-specific formatting of numbers, plurals, lists and dates. The `Intl` formatters are created lazily, because each delays the page
+ * load by a few milliseconds.
  */
 
 export interface LocaleFormat {
@@ -14,7 +14,7 @@ export interface LocaleFormat {
   readonly date: (at: Date, hasYear: boolean) => string
 }
 
-/** Without a region in `language`, the browser's decides about digits and separators: "de-CH", "ar-EG". */
+/** If `language` has no region, the browser's region (as in "de-CH" or "ar-EG") determines digits and separators. */
 export function formatOf(language: string): LocaleFormat {
   const regional = typeof navigator === 'undefined' ? [] : navigator.languages
   const locale = regional.find((one) => one.startsWith(`${language}-`)) ?? language
@@ -28,7 +28,7 @@ export function formatOf(language: string): LocaleFormat {
   }
 }
 
-/** Chooses the form for a number. `Form`: the forms of the language, by the rules of Unicode. */
+/** Picks the plural form for a number. `Form`: the Unicode plural categories of the language. */
 export type Plural<Form extends Intl.LDMLPluralRule> = (n: number, forms: { readonly [form in Form]: string }) => string
 
 export function pluralOf<Form extends Intl.LDMLPluralRule>(language: string): Plural<Form | 'other'> {

@@ -1,16 +1,16 @@
 /**
- * The language of the page: the browser's, or the one that was chosen. Everything that reads a text in a component is drawn anew when it
- * changes. English is part of the page, the other languages are loaded when they are needed.
+ * The page's language: the user's choice, or else the browser's. Components that read a text re-render when the language changes. English
+ * is bundled with the page; the other dictionaries load on demand.
  */
 import { read, write } from '../storage/web-storage.ts'
 import { en, type Texts } from './en.ts'
 
-/** Each language by its own name. */
+/** Each language's native name. */
 export const LANGUAGES = { en: 'English', de: 'Deutsch', es: 'Español', fr: 'Français', ja: '日本語', ar: 'العربية' } as const
 export type Code = keyof typeof LANGUAGES
 export type Choice = Code | 'browser'
 
-const LOADS: { readonly [code in Code]: () => Promise<Texts> } = {
+const LOADERS: { readonly [code in Code]: () => Promise<Texts> } = {
   en: () => Promise.resolve(en),
   de: async () => (await import('./de.ts')).de,
   es: async () => (await import('./es.ts')).es,
@@ -20,7 +20,7 @@ const LOADS: { readonly [code in Code]: () => Promise<Texts> } = {
 }
 
 const RIGHT_TO_LEFT: ReadonlySet<Code> = new Set(['ar'])
-const CHOICE = 'flotilla-language'
+const STORAGE_KEY = 'flotilla-language'
 
 const isCode = (code: string | null | undefined): code is Code => code !== null && code !== undefined && Object.hasOwn(LANGUAGES, code)
 
@@ -42,29 +42,29 @@ class Language {
     return RIGHT_TO_LEFT.has(this.#code) ? 'rtl' : 'ltr'
   }
 
-  /** For the first picture of the page. Null if it can be drawn at once. */
+  /** Loads the initial language before the first render. Returns null if no dictionary needs loading. */
   begin(): Promise<void> | null {
-    const stored = read('localStorage', CHOICE)
+    const stored = read('localStorage', STORAGE_KEY)
     this.#choice = isCode(stored) ? stored : 'browser'
-    return this.#wanted === 'en' ? null : this.#show()
+    return this.#wanted === 'en' ? null : this.#load()
   }
 
   async choose(choice: Choice): Promise<void> {
     this.#choice = choice
-    write('localStorage', CHOICE, choice === 'browser' ? null : choice)
-    await this.#show()
+    write('localStorage', STORAGE_KEY, choice === 'browser' ? null : choice)
+    await this.#load()
   }
 
-  /** Of the languages that the browser asks for, the first one that the page has. */
+  /** The chosen language, or else the first of the browser's languages that has a dictionary. */
   get #wanted(): Code {
     if (this.#choice !== 'browser') return this.#choice
     return navigator.languages.map((language) => language.toLowerCase().split('-')[0]).find(isCode) ?? 'en'
   }
 
-  async #show(): Promise<void> {
+  async #load(): Promise<void> {
     const code = this.#wanted
-    // Without its file, the page stays in the language that it has.
-    const texts = await LOADS[code]().catch(() => null)
+    // If the dictionary fails to load, the page stays in its current language.
+    const texts = await LOADERS[code]().catch(() => null)
     if (texts === null || code !== this.#wanted) return
     this.#texts = texts
     this.#code = code
@@ -76,14 +76,14 @@ class Language {
 export const language = new Language()
 
 /**
- * The texts of one part. Each is read in the language that the page has then.
+ * One section of the dictionary. Each property read uses the page's current language.
  * @__NO_SIDE_EFFECTS__
  */
 export function textsOf<Part extends keyof Texts>(part: Part): Texts[Part] {
   return live(en[part], () => language.texts[part])
 }
 
-/** An object whose fields are those that `now` has when they are read. */
-export function live<Part extends object>(english: Part, now: () => Part): Part {
-  return new Proxy(english, { get: (_, key) => Reflect.get(now(), key) as unknown })
+/** A proxy that reads each property from the object that `current` returns at that moment. */
+export function live<Part extends object>(english: Part, current: () => Part): Part {
+  return new Proxy(english, { get: (_, key) => Reflect.get(current(), key) as unknown })
 }

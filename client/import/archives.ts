@@ -1,4 +1,4 @@
-/** Opens files that contain others: archives, as list programs export them, and the workbooks and documents of office programs. */
+/** Extracts text from zip files: archives exported by list apps, Excel workbooks and Word documents. */
 import { unzipSync, type Unzipped } from 'fflate'
 import { readMark } from '../text/marks.ts'
 import { mayHaveLists, withoutTwins } from './file-names.ts'
@@ -11,34 +11,34 @@ export interface FileText {
 
 const WORKBOOK = 'xl/workbook.xml'
 const DOCUMENT = 'word/document.xml'
-/** Other office programs and books say what they are in one of these. */
-const OF_A_PROGRAM = ['[Content_Types].xml', 'mimetype', 'Index/Document.iwa']
+/** Entries that identify other office documents and e-books, which are not supported. */
+const OFFICE_MARKERS = ['[Content_Types].xml', 'mimetype', 'Index/Document.iwa']
 
-/** The texts in the file, or why there are none. `languages`: those of the browser. */
+/** The texts in a zip file, or the reason it cannot be read. `languages`: the browser's languages. */
 export async function textsIn(
   file: string,
   bytes: Uint8Array<ArrayBuffer>,
   languages: readonly string[],
 ): Promise<readonly FileText[] | Unread> {
   try {
-    const names = namesIn(bytes)
-    if (names.includes(WORKBOOK)) return await sheetsIn(file, bytes)
-    if (names.includes(DOCUMENT)) return documentIn(file, bytes)
-    return OF_A_PROGRAM.some((name) => names.includes(name)) ? 'workbook' : archivedIn(bytes, languages)
+    const names = entryNames(bytes)
+    if (names.includes(WORKBOOK)) return await readSheets(file, bytes)
+    if (names.includes(DOCUMENT)) return readWordDocument(file, bytes)
+    return OFFICE_MARKERS.some((name) => names.includes(name)) ? 'workbook' : readEntries(bytes, languages)
   } catch {
-    // It is damaged, protected by a password, or no archive that is known here.
+    // The file is corrupt, password-protected or not a supported archive.
     return 'workbook'
   }
 }
 
-function namesIn(bytes: Uint8Array): readonly string[] {
+function entryNames(bytes: Uint8Array): readonly string[] {
   const names: string[] = []
   unzipSync(bytes, { filter: ({ name }) => names.push(name) < 0 })
   return names
 }
 
-/** Null if the files would be too large. */
-function unpacked(bytes: Uint8Array, isWanted: (name: string) => boolean): Unzipped | null {
+/** Unzips the wanted entries. Returns null if together they exceed FILE_BYTES. */
+function unzip(bytes: Uint8Array, isWanted: (name: string) => boolean): Unzipped | null {
   let size = 0
   const files = unzipSync(bytes, {
     filter: ({ name, originalSize }) => {
@@ -49,54 +49,54 @@ function unpacked(bytes: Uint8Array, isWanted: (name: string) => boolean): Unzip
   return size <= FILE_BYTES ? files : null
 }
 
-/** `isWithin`: in another archive. */
-function archivedIn(bytes: Uint8Array, languages: readonly string[], isWithin = false): readonly FileText[] | Unread {
-  const files = unpacked(bytes, mayHaveLists)
+/** `isNested`: the archive is inside another one. Only one level of nesting is opened. */
+function readEntries(bytes: Uint8Array, languages: readonly string[], isNested = false): readonly FileText[] | Unread {
+  const files = unzip(bytes, mayHaveLists)
   if (files === null) return 'too-large'
   const all = Object.entries(files).map(([name, content]) => ({ name, content }))
   return withoutTwins(all).flatMap(({ name, content }) => {
     if (/\.zip$/i.test(name)) {
-      const inner = isWithin ? [] : archivedIn(content, languages, true)
+      const inner = isNested ? [] : readEntries(content, languages, true)
       return typeof inner === 'string' ? [] : inner
     }
-    const got = textOf(content, ...languages)
-    return got.ok ? [{ file: name.replace(/^.*\//, ''), text: got.text }] : []
+    const decoded = textOf(content, ...languages)
+    return decoded.ok ? [{ file: name.replace(/^.*\//, ''), text: decoded.text }] : []
   })
 }
 
-/** Each sheet as a table, with tabs between quoted cells. */
-async function sheetsIn(file: string, bytes: Uint8Array<ArrayBuffer>): Promise<readonly FileText[] | Unread> {
-  if (unpacked(bytes, (name) => name.endsWith('.xml')) === null) return 'too-large'
+/** Converts each sheet to tab-separated text with quoted cells. */
+async function readSheets(file: string, bytes: Uint8Array<ArrayBuffer>): Promise<readonly FileText[] | Unread> {
+  if (unzip(bytes, (name) => name.endsWith('.xml')) === null) return 'too-large'
   const { default: readWorkbook } = await import('read-excel-file/universal')
   const sheets = (await readWorkbook(new Blob([bytes]))).filter(({ data }) => data.length > 0)
   return sheets.map(({ sheet, data }) => ({
     file: sheets.length === 1 ? file : `${sheet}.xlsx`,
-    text: ['sep=\t', ...data.map((cells) => cells.map((cell) => `"${written(cell).replaceAll('"', '""')}"`).join('\t'))].join('\n'),
+    text: ['sep=\t', ...data.map((cells) => cells.map((cell) => `"${cellText(cell).replaceAll('"', '""')}"`).join('\t'))].join('\n'),
   }))
 }
 
-function written(cell: unknown): string {
+function cellText(cell: unknown): string {
   if (cell instanceof Date) return cell.toISOString().slice(0, 10)
   if (typeof cell === 'boolean') return cell ? 'TRUE' : 'FALSE'
   return typeof cell === 'string' || typeof cell === 'number' ? String(cell) : ''
 }
 
-/** The paragraphs of a document of Word. */
-function documentIn(file: string, bytes: Uint8Array): readonly FileText[] | Unread {
-  const document = unpacked(bytes, (name) => name === DOCUMENT)?.[DOCUMENT]
+/** Reads a Word document, one line per paragraph. */
+function readWordDocument(file: string, bytes: Uint8Array): readonly FileText[] | Unread {
+  const document = unzip(bytes, (name) => name === DOCUMENT)?.[DOCUMENT]
   if (document === undefined) return 'too-large'
   const page = new DOMParser().parseFromString(new TextDecoder().decode(document), 'text/xml')
-  // A box may have a cell of its own, before that of its words.
-  const text = [...page.getElementsByTagName('w:p')].map(wordsOf).join('\n')
+  // A checkbox may be in its own table cell, before the cell with its text.
+  const text = [...page.getElementsByTagName('w:p')].map(paragraphText).join('\n')
   return [{ file, text: text.replaceAll(/^([☐☑☒])\n(?![☐☑☒])/gm, '$1 ') }]
 }
 
-/** A paragraph that is crossed out is ticked. */
-function wordsOf(paragraph: Element): string {
+/** The text of a Word paragraph. A fully struck-through paragraph gets a ticked box. */
+function paragraphText(paragraph: Element): string {
   const parts = [...paragraph.querySelectorAll('*')].filter(({ nodeName }) => /^w:(?:t|tab|br)$/.test(nodeName))
-  const words = parts.map(({ nodeName, textContent }) => (nodeName === 'w:t' ? textContent : nodeName === 'w:br' ? '\n' : ' ')).join('')
+  const content = parts.map(({ nodeName, textContent }) => (nodeName === 'w:t' ? textContent : nodeName === 'w:br' ? '\n' : ' ')).join('')
   const isStruck = ({ parentElement: run }: Element): boolean =>
     [...(run?.getElementsByTagName('w:strike') ?? [])].some((strike) => !/^(?:0|false|off)$/.test(strike.getAttribute('w:val') ?? ''))
   const written = parts.filter(({ textContent }) => textContent.trim() !== '')
-  return written.length > 0 && written.every(isStruck) && readMark(words.trim())?.isSure !== true ? `☑ ${words}` : words
+  return written.length > 0 && written.every(isStruck) && readMark(content.trim())?.isSure !== true ? `☑ ${content}` : content
 }

@@ -1,27 +1,27 @@
-/** Reads the tasks of a calendar file (RFC 5545): Apple Reminders, Nextcloud, Thunderbird and others save lists so. */
+/** Reads tasks from an iCalendar file (RFC 5545), as exported by Apple Reminders, Nextcloud, Thunderbird and others. */
 import { clean, cleanLine } from '../text/clean.ts'
 import { asLines, inOrder, type FoundList, type Task } from './types.ts'
 
 interface CalendarLine {
-  /** In capitals. */
+  /** Upper case. */
   readonly name: string
-  /** "RELTYPE=CHILD" and the like, in capitals. */
+  /** Upper case, for example "RELTYPE=CHILD". */
   readonly parameters: string
   readonly value: string
 }
 
-/** The name, the parameters, whose quoted values may have colons, and the value. */
+/** Captures a content line's name, parameters and value. Quoted parameter values may contain colons. */
 const LINE = /^([\w-]+)((?:;[^=:]+=(?:"[^"]*"|[^":;])*)*):(.*)$/
 
-/** 3.8.4.4: `isOneTime`: it is only one time of a task that repeats. */
+/** `isOccurrence`: the entry is a single occurrence of a recurring task (RFC 5545, 3.8.4.4). */
 type CalendarTask = Task & { readonly isOneTime: boolean }
 
-/** One list for each calendar that has tasks. None if the file is cut off. */
+/** One list for each calendar that has tasks. Returns none if the file is truncated. */
 export function listsInCalendar(text: string): readonly FoundList[] {
   const lists: { name: string; tasks: CalendarTask[] }[] = []
   const open: string[] = []
   let task: CalendarLine[] = []
-  for (const line of linesOf(text)) {
+  for (const line of parseLines(text)) {
     const { name, value } = line
     const within = open.join('/')
     if (name === 'BEGIN') {
@@ -32,18 +32,18 @@ export function listsInCalendar(text: string): readonly FoundList[] {
       open.pop()
       if (within === 'VCALENDAR/VTODO') lists.at(-1)!.tasks.push(...tasksOf(task))
     } else if (within === 'VCALENDAR/VTODO') task.push(line)
-    else if (within === 'VCALENDAR' && /^(?:X-WR-CALNAME|NAME)$/.test(name)) lists.at(-1)!.name = cleanLine(unescaped(value))
+    else if (within === 'VCALENDAR' && /^(?:X-WR-CALNAME|NAME)$/.test(name)) lists.at(-1)!.name = cleanLine(unescapeText(value))
   }
   if (open.length > 0) return []
   return lists.flatMap(({ name, tasks }) => {
     const whole = new Set(tasks.flatMap(({ id, isOneTime }) => (isOneTime ? [] : [id])))
-    const once = tasks.filter(({ id, isOneTime }) => !isOneTime || !whole.has(id))
-    return once.length === 0 ? [] : [{ name, lines: asLines(inOrder(once)) }]
+    const distinct = tasks.filter(({ id, isOneTime }) => !isOneTime || !whole.has(id))
+    return distinct.length === 0 ? [] : [{ name, lines: asLines(inOrder(distinct)) }]
   })
 }
 
-/** 3.1: a line that begins with a space or a tab goes on the one before it. */
-function linesOf(text: string): readonly CalendarLine[] {
+/** Unfolds and parses content lines. A line starting with a space or tab continues the previous one (RFC 5545, 3.1). */
+function parseLines(text: string): readonly CalendarLine[] {
   const whole = text.replaceAll(/(?:\r\n?|\n)[ \t]/g, '').split(/\r\n?|\n/)
   return whole.flatMap((line) => {
     const [, name = '', parameters = '', value = ''] = LINE.exec(line) ?? []
@@ -53,7 +53,7 @@ function linesOf(text: string): readonly CalendarLine[] {
 
 function tasksOf(lines: readonly CalendarLine[]): readonly CalendarTask[] {
   const valueOf = (name: string): string => lines.find((line) => line.name === name)?.value ?? ''
-  const text = clean(unescaped(valueOf('SUMMARY')))
+  const text = clean(unescapeText(valueOf('SUMMARY')))
   const status = valueOf('STATUS').trim().toUpperCase()
   if (text === '' || status === 'CANCELLED') return []
   const parent = lines.find(({ name, parameters }) => name === 'RELATED-TO' && !/RELTYPE="?(?!PARENT)/.test(parameters))
@@ -72,7 +72,7 @@ function tasksOf(lines: readonly CalendarLine[]): readonly CalendarTask[] {
   ]
 }
 
-/** 3.3.11 */
-function unescaped(value: string): string {
+/** Unescapes a TEXT value (RFC 5545, 3.3.11). */
+function unescapeText(value: string): string {
   return value.replaceAll(/\\([\\;,nN])/g, (_, character: string) => (/n/i.test(character) ? '\n' : character))
 }

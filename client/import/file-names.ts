@@ -1,23 +1,26 @@
-/** What list programs say with the names of their files. */
+/** Interprets the names of exported files: which may contain lists, which are duplicates, and what the list is called. */
 
-const LIST = /\.(?:json|html?|csv|tsv|txt|md|markdown|ics|enex|opml|zip)$/i
-/** What systems, Google and Notion add. Google names its first page in the user's language. */
-const BESIDE = /(?:^|\/)(?:__MACOSX\/|\.|archive_browser\.html$|Takeout\/[^/]*\.html$|index\.html$|Labels\.txt$)/
+const LIST_EXTENSION = /\.(?:json|html?|csv|tsv|txt|md|markdown|ics|enex|opml|zip)$/i
+/** Auxiliary files added by operating systems, Google Takeout and Notion. Takeout's index page has a localized name. */
+const AUXILIARY_FILE = /(?:^|\/)(?:__MACOSX\/|\.|archive_browser\.html$|Takeout\/[^/]*\.html$|index\.html$|Labels\.txt$)/
 
-/** Of the files in an archive or a folder. `path`: with the folders in it. */
+/** Whether a file in an archive or folder is worth importing. `path` includes its folders. */
 export function mayHaveLists(path: string): boolean {
-  return LIST.test(path) && !BESIDE.test(path)
+  return LIST_EXTENSION.test(path) && !AUXILIARY_FILE.test(path)
 }
 
-/** The name of the list in a file, without what programs add: an id, or the time of a note that has no title. */
+/** The list name for a file name. Drops the extension and any id, and shortens the timestamp that names an untitled note. */
 export function nameIn(file: string): string {
   return withoutId(file.replace(/\.[^.]*$/, '')).replace(/^(\d{4}-\d\d-\d\d)T(\d\d)_(\d\d)_.*$/, '$1 $2:$3')
 }
 
-/** Todoist and Notion add an id. Notion saves a table twice, once with all its rows. */
+/** Todoist and Notion append an id. Notion also exports each table twice, once with the suffix "_all". */
 const withoutId = (name: string): string => name.replace(/_all$/, '').replace(/ (?:\[\w+\]|[\da-f]{32})$/, '')
 
-/** Google Keep saves each note as JSON and as a page. Notion saves the rows of a table as pages, too, in a folder beside it. */
+/**
+ * Drops duplicate exports. Google Keep saves each note as both JSON and HTML. Notion also saves a table's rows as pages in a sibling
+ * folder.
+ */
 export function withoutTwins<File extends { readonly name: string }>(files: readonly File[]): readonly File[] {
   const names = new Set(files.map(({ name }) => name))
   const tables = new Set(files.flatMap(({ name }) => (name.endsWith('.csv') ? [withoutId(name.slice(0, -4))] : [])))

@@ -1,17 +1,17 @@
-/** Reads the bytes of a file as text, whatever program saved it. */
+/** Decodes a file's bytes as text, detecting binary formats and the character encoding. */
 import type { TextFormat } from './known-format.ts'
 import { olderEncodingOf } from './older-encodings.ts'
 
-/** Larger files are refused. A full list has at most 10 million letters. */
+/** Larger files are rejected. A full list has at most 10 million characters. */
 export const FILE_BYTES = 20 * 1024 * 1024
 
 /**
- * `workbook`: a spreadsheet's own format, or another archive. `unreadable`: another file that is not text. `code`: of a program. The others
- * are names of formats, in which no list was found.
+ * Why a file could not be imported. `workbook`: a native spreadsheet format or another archive. `unreadable`: any other binary file.
+ * `code`: source code. The upper-case values name a format in which no list was found.
  */
 export type Unread = 'too-large' | 'workbook' | 'unreadable' | 'picture' | 'code' | 'PDF' | TextFormat
 
-const BEGINNINGS: readonly (readonly [Unread, string])[] = [
+const MAGIC_BYTES: readonly (readonly [Unread, string])[] = [
   ['workbook', 'PK\u0003\u0004'],
   ['workbook', '\u00d0\u00cf\u0011\u00e0'],
   ['PDF', '%PDF'],
@@ -20,34 +20,34 @@ const BEGINNINGS: readonly (readonly [Unread, string])[] = [
   ['picture', 'GIF8'],
 ]
 
-/** `languages`: those of the browser. They help to read a file that is neither Unicode nor plain ASCII. */
+/** `languages`: the browser's languages, used to guess the encoding of a file that is neither Unicode nor ASCII. */
 export function textOf(
   bytes: Uint8Array,
   ...languages: readonly string[]
 ): { readonly ok: true; readonly text: string } | { readonly ok: false; readonly why: Unread } {
   if (bytes.length > FILE_BYTES) return { ok: false, why: 'too-large' }
   const start = String.fromCharCode(...bytes.subarray(0, 4))
-  const known = BEGINNINGS.find(([, beginning]) => start.startsWith(beginning))
+  const known = MAGIC_BYTES.find(([, magic]) => start.startsWith(magic))
   if (known !== undefined) return { ok: false, why: known[0] }
-  const wide = start.startsWith('\u00ff\u00fe') ? 'utf-16le' : start.startsWith('\u00fe\u00ff') ? 'utf-16be' : wideIn(bytes)
-  if (wide !== null) return { ok: true, text: new TextDecoder(wide).decode(bytes) }
+  const utf16 = start.startsWith('\u00ff\u00fe') ? 'utf-16le' : start.startsWith('\u00fe\u00ff') ? 'utf-16be' : detectUtf16(bytes)
+  if (utf16 !== null) return { ok: true, text: new TextDecoder(utf16).decode(bytes) }
   if (bytes.subarray(0, 4_096).includes(0)) return { ok: false, why: 'unreadable' }
   try {
-    return { ok: true, text: new TextDecoder('utf-8', { fatal: true }).decode(joined(bytes)) }
+    return { ok: true, text: new TextDecoder('utf-8', { fatal: true }).decode(unfoldCalendar(bytes)) }
   } catch {
     return { ok: true, text: new TextDecoder(olderEncodingOf(bytes, languages)).decode(bytes) }
   }
 }
 
-/** Calendars fold long lines after a number of bytes, also within a letter (RFC 5545, 3.1). */
-function joined(bytes: Uint8Array): Uint8Array {
+/** Unfolds iCalendar lines before decoding, because a fold may split a multi-byte character (RFC 5545, 3.1). */
+function unfoldCalendar(bytes: Uint8Array): Uint8Array {
   if (!/^BEGIN:VCALENDAR/i.test(new TextDecoder().decode(bytes.subarray(0, 20)))) return bytes
   const isFold = (at: number): boolean => bytes[at] === 10 && (bytes[at + 1] === 32 || bytes[at + 1] === 9)
   return bytes.filter((byte, at) => !(isFold(at) || isFold(at - 1) || (byte === 13 && isFold(at + 1))))
 }
 
-/** UTF-16 without a byte order mark: in most texts, every second byte of many characters is zero. */
-function wideIn(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
+/** Detects UTF-16 without a byte order mark: in most texts, many characters have a zero byte, always on the same side. */
+function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   const start = bytes.subarray(0, 4_096)
   const zeros = [0, 0]
   start.forEach((byte, at) => byte === 0 && (zeros[at % 2]! += 1))

@@ -1,7 +1,7 @@
-/** The files in dropped folders. Some browsers unpack an archive by themselves, so people have its folder. */
+/** Collects the files in dropped folders. Some browsers unzip downloads automatically, so users may only have the folder. */
 import { mayHaveLists } from './file-names.ts'
 
-/** All dropped files, and those in folders that may have lists. */
+/** All directly dropped files, plus the files inside dropped folders that may contain lists. */
 export async function filesIn(dropped: readonly FileSystemEntry[]): Promise<readonly File[]> {
   const files = await Promise.all(dropped.map((entry) => (isFolder(entry) ? filesWithin(entry) : fileOf(entry as FileSystemFileEntry))))
   return files.flat()
@@ -10,15 +10,15 @@ export async function filesIn(dropped: readonly FileSystemEntry[]): Promise<read
 const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory
 
 const fileOf = (entry: FileSystemFileEntry): Promise<readonly File[]> =>
-  new Promise((read, fail) => entry.file((file) => read([file]), fail))
+  new Promise((resolve, reject) => entry.file((file) => resolve([file]), reject))
 
 async function filesWithin(folder: FileSystemDirectoryEntry): Promise<readonly File[]> {
   const reader = folder.createReader()
   const inside: FileSystemEntry[] = []
-  // A browser gives a hundred at a time.
-  for (let some = await entriesOf(reader); some.length > 0; some = await entriesOf(reader)) inside.push(...some)
+  // `readEntries` returns at most 100 entries per call.
+  for (let batch = await entriesOf(reader); batch.length > 0; batch = await entriesOf(reader)) inside.push(...batch)
   return filesIn(inside.filter((entry) => entry.isDirectory || mayHaveLists(entry.fullPath)))
 }
 
 const entriesOf = (reader: FileSystemDirectoryReader): Promise<readonly FileSystemEntry[]> =>
-  new Promise((read, fail) => reader.readEntries(read, fail))
+  new Promise((resolve, reject) => reader.readEntries(resolve, reject))

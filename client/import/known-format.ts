@@ -1,21 +1,21 @@
-/** Recognises text that programs wrote for programs. Its lines are no items. */
+/** Detects machine-readable formats, whose lines must not be imported as items. */
 
-/** `code`: of a program. */
+/** `code`: source code. */
 export type TextFormat = 'JSON' | 'RTF' | 'vCard' | 'iCalendar' | 'HTML' | 'XML' | 'YAML' | 'code'
 
-/** By the end of the file's name. */
-const CODE =
+/** File extensions of source code. */
+const CODE_EXTENSION =
   /\.(?:[cm]?[jt]sx?|s?css|py|rb|php|java|kt|swift|go|rs|c|h|cc|cpp|cs|sh|ps1|bat|sql|svelte|vue|toml|ini|cfg|conf|env|lua|dart|scala|tex)$/i
 const JSON_START = /^\s*(?:\{\s*["}]|\[\s*(?:[{[]\s*["{[]|\]\s*$|"(?:[^"\\]|\\.)*"\s*[,\]]))/
-/** A line of YAML with a name and a value. */
-const FIELD = /^\s*[\w-]+:\s+\S/m
+/** A YAML `key: value` line. */
+const YAML_FIELD = /^\s*[\w-]+:\s+\S/m
 const MARKUP_START = /^\s*<(?:[?!]|[a-z][\w:.-]*[\s/>])/i
 const DECLARED = /^\s*<(?:\?xml|!doctype|html)\b/i
-/** A whole page, or a part that begins with an element of HTML. */
+/** A full HTML page, or a fragment that starts with an HTML element. */
 const PAGE =
   /<(?:!doctype )?html\b|^\s*<(?:!--|(?:head|body|meta|style|title|main|article|section|div|span|form|label|input|table|[uod]l|li|h\d|p|a|b|i)[\s/>])/i
 
-/** Null: people may have written it. */
+/** Returns null for text that may be hand-written. */
 export function formatOf(file: string, text: string): TextFormat | null {
   const start = text.replace(/^\ufeff/, '')
   if (JSON_START.test(start) || /\.json$/i.test(file)) return 'JSON'
@@ -24,11 +24,11 @@ export function formatOf(file: string, text: string): TextFormat | null {
   if (component !== undefined) return component === 'VCARD' ? 'vCard' : 'iCalendar'
   const isMarkup = DECLARED.test(start) || (MARKUP_START.test(start) && />\s*$/.test(start) && /<\/\w|\/>/.test(start))
   if (isMarkup) return PAGE.test(start) ? 'HTML' : 'XML'
-  if (/\.ya?ml$/i.test(file) && FIELD.test(start)) return 'YAML'
-  return CODE.test(file) || looksLikeCode(start) ? 'code' : null
+  if (/\.ya?ml$/i.test(file) && YAML_FIELD.test(start)) return 'YAML'
+  return CODE_EXTENSION.test(file) || looksLikeCode(start) ? 'code' : null
 }
 
-/** Most lines end as statements do, and blocks are opened and closed. */
+/** Heuristic: most lines end like statements, and blocks are opened and closed. */
 function looksLikeCode(text: string): boolean {
   const lines = text.split(/[\r\n]+/).filter((line) => line.trim() !== '')
   const ends = lines.filter((line) => /[{};,(]\s*$/.test(line)).length

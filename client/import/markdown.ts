@@ -1,54 +1,54 @@
-/** Reads lists in Markdown, as notes and documents are saved. */
+/** Reads lists from Markdown notes and documents. */
 import { linesIn } from '../text/clean.ts'
 import { readMark } from '../text/marks.ts'
 import { itemsOf } from '../text/pasted.ts'
 import type { Found, FoundList } from './types.ts'
 
-/** A heading above a line that is drawn. */
+/** A setext heading: text underlined with = or -. */
 const UNDERLINED = /^(?![-*+>#|\s]|\d+[.)])(.+)\r?\n(?:(=+)|-+)[ \t]*$/gm
 const HEADING = /^ {0,3}(#{1,6})\s+(?=\S)/
 const ENTRY = /^\s*(?:[-*+]|\d+[.)])\s/
 const CODE = /^(```|~~~)[^\n]*\n([^]*?)^\1/gm
 const COMMENT = /^<!--[^]*?-->/gm
-/** A line drawn between parts. */
+/** A horizontal rule. */
 const RULE = /^\s*([-*_])(?:\s*\1){2,}\s*$/
-/** Markdown protects characters with a backslash. */
-const PROTECTED = /\\([!-/:-@[-`{-~])/g
-/** Some programs save the properties of a note above its text. */
-const PROPERTIES = /^\ufeff?---[ \t]*\r?\n(?!- )(?:[^\n]*\n)*?---[ \t]*(?:\r?\n|$)/
-/** Logseq writes the state of a task before its words, and properties below them. */
-const STATE = /^(\s*- )(?:(DONE)|TODO|DOING|LATER|NOW) (?=\S)/gm
-const PROPERTY = /^\s+[\w-]+:: .*$/gm
-/** Stands for a line break within an item while the lines are read. */
+/** A backslash-escaped character. */
+const ESCAPED = /\\([!-/:-@[-`{-~])/g
+/** YAML front matter, which some apps save above a note's text. */
+const FRONT_MATTER = /^\ufeff?---[ \t]*\r?\n(?!- )(?:[^\n]*\n)*?---[ \t]*(?:\r?\n|$)/
+/** Logseq writes a task's state before its text, and its properties below. */
+const LOGSEQ_STATE = /^(\s*- )(?:(DONE)|TODO|DOING|LATER|NOW) (?=\S)/gm
+const LOGSEQ_PROPERTY = /^\s+[\w-]+:: .*$/gm
+/** Placeholder for a line break inside an item while lines are parsed. */
 const BREAK = '\ue000'
-/** Before lines of code, so that they are no headings or entries. Cleaning removes it. */
-const UNSEEN = '\u2060'
-/** Protected characters stand from here on while the formatting is removed. */
-const ASIDE = 0xe100
-const SIGNS: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' }
-/** Links between the notes of some programs, other links, bare addresses, and letters that are bold, slanted or code. */
-const FORMATS: readonly (readonly [RegExp, string | ((all: string, words: string, address: string) => string)])[] = [
+/** Invisible prefix that stops lines of code from parsing as headings or list entries. `clean` removes it. */
+const CODE_PREFIX = '\u2060'
+/** Escaped characters are shifted to this private-use range while formatting is stripped. */
+const ESCAPE_OFFSET = 0xe100
+const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' }
+/** Inline formatting and its replacement: wiki links, links, autolinks, bold, italics, code, HTML tags and entities. */
+const FORMATS: readonly (readonly [RegExp, string | ((all: string, content: string, address: string) => string)])[] = [
   [/!?\[\[(?:[^[\]|]*\|)?([^[\]|]+)\]\]/g, '$1'],
-  [/!?\[([^[\]]*)\]\(\s*<?([^\s()<>]*(?:\([^\s()]*\)[^\s()<>]*)*)>?(?:\s+"[^"]*")?\s*\)/g, (_, words, address) => linkOf(words, address)],
+  [/!?\[([^[\]]*)\]\(\s*<?([^\s()<>]*(?:\([^\s()]*\)[^\s()<>]*)*)>?(?:\s+"[^"]*")?\s*\)/g, (_, content, address) => linkOf(content, address)],
   [/<(https?:\/\/[^\s<>]+)>/g, '$1'],
   [/(\*\*|__|~~)(?=\S)((?:(?!\1).)+)(?<=\S)\1/g, '$2'],
   [/(?<![\p{L}\p{N}*_])([*_])(?=\S)([^*_]+)(?<=\S)\1(?![\p{L}\p{N}*_])/gu, '$2'],
   [/`([^`]+)`/g, '$1'],
   [/<br ?\/?>/g, '\n'],
   [/<\/?(?:[abisu]|em|strong|span|mark|sub|sup|del|font)(?: [^<>]*)?>/g, ''],
-  [/&(amp|lt|gt|quot|nbsp);/g, (_, name) => SIGNS[name]!],
+  [/&(amp|lt|gt|quot|nbsp);/g, (_, name) => ENTITIES[name]!],
 ]
 
 interface MarkdownPart {
   readonly lines: string[]
   readonly is: 'entries' | 'heading' | 'words'
-  /** Of a heading. */
+  /** Heading level; 0 for other parts. */
   readonly level: number
 }
 
 /**
- * Several headings of the first level, each with entries, are several lists. Other headings between entries are lines as they are. In a
- * document with entries, the words around them are left out at first.
+ * If there are several top-level headings, each with list entries, each becomes its own list. Other headings between entries become
+ * ordinary lines. In a document with entries, the surrounding prose is excluded by default.
  */
 export function listsInMarkdown(text: string): readonly FoundList[] {
   return listsInLines(text).map(({ name, lines }) => ({
@@ -60,28 +60,28 @@ export function listsInMarkdown(text: string): readonly FoundList[] {
 export const hasBoxes = (text: string): boolean => linesIn(text).some(hasBox)
 const hasBox = (line: string): boolean => typeof readMark(line.trim())?.done === 'boolean'
 
-/** The words of a line. Links to other pages keep their address. */
+/** Strips inline formatting. Web links keep their URL. */
 export function withoutFormatting(text: string): string {
-  const aside = text.replaceAll(PROTECTED, (_, character: string) => String.fromCharCode(ASIDE + character.charCodeAt(0)))
-  const plain = FORMATS.reduce((words, [format, into]) => words.replaceAll(format, into as string), aside)
-  return plain.replaceAll(/[\ue100-\ue17f]/g, (character) => String.fromCharCode(character.charCodeAt(0) - ASIDE))
+  const masked = text.replaceAll(ESCAPED, (_, character: string) => String.fromCharCode(ESCAPE_OFFSET + character.charCodeAt(0)))
+  const plain = FORMATS.reduce((content, [format, replacement]) => content.replaceAll(format, replacement as string), masked)
+  return plain.replaceAll(/[\ue100-\ue17f]/g, (character) => String.fromCharCode(character.charCodeAt(0) - ESCAPE_OFFSET))
 }
 
-function linkOf(words: string, address: string): string {
-  if (words === '') return address
-  return /^https?:/.test(address) && address !== words ? `${words} (${address})` : words
+function linkOf(content: string, address: string): string {
+  if (content === '') return address
+  return /^https?:/.test(address) && address !== content ? `${content} (${address})` : content
 }
 
-/** The same for lines without formatting. */
+/** Like `listsInMarkdown`, but leaves inline formatting untouched. */
 export function listsInLines(text: string): readonly FoundList[] {
-  const whole = text
-    .replace(PROPERTIES, '')
+  const normalized = text
+    .replace(FRONT_MATTER, '')
     .replaceAll(COMMENT, '')
-    .replaceAll(CODE, (_, _fence, code: string) => code.replaceAll(/^[ \t]*(?=\S)/gm, UNSEEN))
-    .replaceAll(PROPERTY, '')
-    .replaceAll(STATE, (_, mark: string, done?: string) => `${mark}[${done === undefined ? ' ' : 'x'}] `)
-    .replaceAll(UNDERLINED, (_, words: string, isFirst = '') => `${isFirst === '' ? '##' : '#'} ${words}`)
-  const parts = partsOf(linesIn(whole).filter((line) => !RULE.test(line)))
+    .replaceAll(CODE, (_, _fence, code: string) => code.replaceAll(/^[ \t]*(?=\S)/gm, CODE_PREFIX))
+    .replaceAll(LOGSEQ_PROPERTY, '')
+    .replaceAll(LOGSEQ_STATE, (_, mark: string, done?: string) => `${mark}[${done === undefined ? ' ' : 'x'}] `)
+    .replaceAll(UNDERLINED, (_, content: string, isFirst = '') => `${isFirst === '' ? '##' : '#'} ${content}`)
+  const parts = partsOf(linesIn(normalized).filter((line) => !RULE.test(line)))
   const starts = parts.flatMap(({ is, level }, at) => (is === 'heading' && level === 1 ? [at] : []))
   const sections = starts.map((from, nth) => parts.slice(from, starts[nth + 1]))
   const [first = 0] = starts
@@ -110,7 +110,7 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
     const last = parts.at(-1)
     const heading = HEADING.exec(line)
     const is = heading !== null ? 'heading' : !hasEntries || ENTRY.test(line) || (/^\S/.test(line) && hasBox(line)) ? 'entries' : 'words'
-    // An indented line below an entry goes on it.
+    // An indented line below an entry continues that entry.
     if (is === 'words' && last?.is === 'entries' && /^\s{2,}\S/.test(line)) last.lines.push(last.lines.pop()! + BREAK + line.trim())
     else if (is !== 'heading' && last?.is === is) last.lines.push(line)
     else if (is !== 'words' || line.trim() !== '') parts.push({ lines: [line], is, level: heading?.[1]?.length ?? 0 })
@@ -119,8 +119,8 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
 }
 
 function linesOf({ lines, is }: MarkdownPart, heading: boolean): readonly Found[] {
-  const words = is === 'heading' ? lines.map((line) => line.replace(HEADING, '').replace(/\s+#+\s*$/, '')) : lines
-  return itemsOf(words.join('\n')).map(({ text, done }) => {
+  const content = is === 'heading' ? lines.map((line) => line.replace(HEADING, '').replace(/\s+#+\s*$/, '')) : lines
+  return itemsOf(content.join('\n')).map(({ text, done }) => {
     return { text: text.replaceAll(BREAK, '\n'), done, heading }
   })
 }

@@ -1,6 +1,6 @@
 /**
- * Reads lists in markup: notes of Evernote, outlines (OPML), and web pages, as Google Keep and Notion save them. The markup is only parsed:
- * no script runs and nothing is loaded.
+ * Reads lists from XML and HTML: Evernote notes, OPML outlines, and pages exported by Google Keep and Notion. The markup is only parsed: no
+ * script runs and no resource is loaded.
  */
 import { clean, cleanLine } from '../text/clean.ts'
 import { STRUCK } from '../text/ticked.ts'
@@ -9,18 +9,18 @@ import { listsInLines } from './markdown.ts'
 
 export function listsInXml(text: string): readonly FoundList[] {
   const start = text.slice(0, 2_000)
-  if (/<en-export\b/i.test(start)) return [...parsed(text, 'text/xml').querySelectorAll('note')].map(listInNote)
-  return /<opml\b/i.test(start) ? [listInOutline(parsed(text, 'text/xml'))] : []
+  if (/<en-export\b/i.test(start)) return [...parseMarkup(text, 'text/xml').querySelectorAll('note')].map(listInNote)
+  return /<opml\b/i.test(start) ? [listInOutline(parseMarkup(text, 'text/xml'))] : []
 }
 
 /**
- * The cells of a page that is a table, as some programs save it under the name of a workbook. Null if most of its text is elsewhere, or in
- * one column.
+ * The cells of an HTML page that is mainly a table, which some apps save with a spreadsheet extension. Null if most of the text is outside
+ * the table, or the table has one column.
  */
 export function rowsInPage(text: string): readonly (readonly string[])[] | null {
-  const page = parsed(text, 'text/html')
-  // Google Sheets adds the numbers of the rows and the letters of the columns.
-  page.querySelectorAll(`script, style, ${ABOUT}, .row-headers-background, .column-headers-background`).forEach((one) => one.remove())
+  const page = parseMarkup(text, 'text/html')
+  // Google Sheets adds row numbers and column letters.
+  page.querySelectorAll(`script, style, ${METADATA}, .row-headers-background, .column-headers-background`).forEach((one) => one.remove())
   page.querySelectorAll('br').forEach((one) => one.replaceWith('\n'))
   const lengthOf = (one: Element): number => one.textContent.replaceAll(/\s/g, '').length
   const table = [...page.querySelectorAll('table')].toSorted((a, b) => lengthOf(b) - lengthOf(a))[0]
@@ -31,21 +31,21 @@ export function rowsInPage(text: string): readonly (readonly string[])[] | null 
 
 const boxIn = (cell: Element): string => (cell.querySelector(BOX) === null ? '' : cell.querySelector(TICKED) === null ? '☐' : '☑')
 
-const parsed = (text: string, type: DOMParserSupportedType): Document => new DOMParser().parseFromString(text, type)
+const parseMarkup = (text: string, type: DOMParserSupportedType): Document => new DOMParser().parseFromString(text, type)
 
-/** Evernote saves the text of a note as a page within the file, and its newer tasks beside that. */
+/** Evernote embeds a note's body as HTML, and stores its newer tasks in separate elements. */
 function listInNote(note: Element): FoundList {
   const textOf = (element: Element | undefined, name: string): string => element?.querySelector(`:scope > ${name}`)?.textContent ?? ''
   const tasks = [...note.querySelectorAll(':scope > task')].map((task) => {
     return { text: clean(textOf(task, 'title')), done: textOf(task, 'taskStatus') === 'completed' }
   })
-  const written = listsInPage(textOf(note, 'content')).flatMap(({ lines }) => lines)
-  return { name: cleanLine(textOf(note, 'title')), lines: [...written, ...asLines(tasks.filter(({ text }) => text !== ''))] }
+  const bodyLines = listsInPage(textOf(note, 'content')).flatMap(({ lines }) => lines)
+  return { name: cleanLine(textOf(note, 'title')), lines: [...bodyLines, ...asLines(tasks.filter(({ text }) => text !== ''))] }
 }
 
 function listInOutline(outline: Document): FoundList {
   const items = [...outline.querySelectorAll('outline')].map((one) => ({
-    text: clean(parsed(one.getAttribute('text') ?? '', 'text/html').body.textContent),
+    text: clean(parseMarkup(one.getAttribute('text') ?? '', 'text/html').body.textContent),
     done: ['_complete', 'complete', 'checked', '_status'].some((name) => /^(?:true|checked)$/.test(one.getAttribute(name) ?? '')),
   }))
   return {
@@ -54,12 +54,12 @@ function listInOutline(outline: Document): FoundList {
   }
 }
 
-/** What a page says about a note, beside its text: Google Keep's date, labels and pictures, and the properties of a page of Notion. */
-const ABOUT = '.note > .heading, .note > .chips, .note > .attachments, .note > .annotations, table.properties'
+/** Metadata to skip: Google Keep's date, labels and attachments, and Notion's page properties. */
+const METADATA = '.note > .heading, .note > .chips, .note > .attachments, .note > .annotations, table.properties'
 
 export function listsInPage(text: string): readonly FoundList[] {
-  const page = parsed(text, 'text/html')
-  page.querySelectorAll(ABOUT).forEach((about) => about.remove())
+  const page = parseMarkup(text, 'text/html')
+  page.querySelectorAll(METADATA).forEach((element) => element.remove())
   const title = page.querySelector('.title, h1')
   const name = cleanLine((title ?? page.querySelector('title'))?.textContent ?? '')
   title?.remove()
@@ -72,23 +72,23 @@ const SKIPPED = /^(?:head|script|style|svg|template|title)$/
 const TICKED = '.checkbox-on, [checked]:not([checked=false]), [aria-checked=true], [style*="--en-checked:true"], [data-checked=true]'
 const BOX = 'input[type=checkbox], en-todo, .checkbox, [role=checkbox], [style*="--en-checked"], [data-checked]'
 
-/** A whole line is crossed out. */
+/** Whether the element strikes through its whole line. */
 const isStruck = (one: Element): boolean => one.matches(STRUCK) && one.textContent.trim() === one.closest('li, p, div')?.textContent.trim()
 
-/** An entry without words. */
-const MARK = /^\s*-(?: \[[ x]\])?\s*$/
+/** A list entry that has no text yet. */
+const EMPTY_ENTRY = /^\s*-(?: \[[ x]\])?\s*$/
 
-/** The page's text as lines, with its headings, entries and boxes. */
+/** Converts HTML to Markdown lines, preserving headings, list entries and checkboxes. */
 function asMarkdown(body: Element): string {
   const lines = ['']
-  const add = (words: string): void => void (lines[lines.length - 1] += words)
-  // The words of an entry may be in a block of their own.
-  const breakLine = (): void => void (MARK.test(lines.at(-1)!) || lines.push(''))
+  const add = (text: string): void => void (lines[lines.length - 1] += text)
+  // Do not break after an empty entry: its text may follow in a nested block.
+  const breakLine = (): void => void (EMPTY_ENTRY.test(lines.at(-1)!) || lines.push(''))
   const addBox = (isTicked: boolean): void => {
     const line = lines.at(-1)!.trim()
     if (line === '' || line === '-') lines[lines.length - 1] = `- [${isTicked ? 'x' : ' '}] `
-    // Behind the words, only a tick says something.
-    else if (isTicked && !MARK.test(line)) add(' ✓')
+    // A checkbox after the text matters only if it is ticked.
+    else if (isTicked && !EMPTY_ENTRY.test(line)) add(' ✓')
   }
   const write = (node: Node): void => {
     if (node.nodeType === Node.TEXT_NODE) add((node.textContent ?? '').replaceAll(/[\s\u00a0]+/g, ' '))

@@ -1,4 +1,4 @@
-/** Finds the items in a text from elsewhere: a saved copy, what other programs export, a table, Markdown, or plain lines. */
+/** Entry point of the importer: finds the items in a saved copy, another app's export, a table, Markdown or plain lines. */
 import { cleanLine, linesIn } from '../text/clean.ts'
 import { fitting } from '../text/graphemes.ts'
 import { readMark } from '../text/marks.ts'
@@ -18,7 +18,7 @@ import { outlineIn, withBoxes } from './task-texts.ts'
 
 const IN_AND_OUT = textsOf('inAndOut')
 
-/** `unknown`: a program wrote it for programs, and no list was found in it. */
+/** `unknown`: a machine-readable format in which no list was found. */
 export type FileContent =
   | { readonly is: 'lines'; readonly lines: readonly Found[] }
   | { readonly is: 'table'; readonly table: Table }
@@ -27,13 +27,16 @@ export type FileContent =
 type Lists = { readonly is: 'lists'; readonly lists: readonly FoundList[] }
 
 const NAME_MAX = 200
-/** The sheets of a workbook arrive as tables. */
+/** Includes .xlsx, because workbook sheets arrive here as tab-separated text. */
 const TABLE_NAME = /\.(?:csv|tsv|tab|xlsx)$/i
-/** Chats and notes put a file between two lines of this kind. */
+/** A Markdown code fence around the whole text, as chat and note apps add. */
 const FENCE = /^\s*```[\w-]*\r?\n([^]*?)\r?\n?```\s*$/
 const MARKDOWN_NAME = /\.(?:md|markdown|mkd)$/i
 
-/** For a list that is there. `file`: the name of the file, or empty for pasted text. Of several lists, the names are headings. */
+/**
+ * Parses text for import into an existing list. `file`: the file name, or empty for pasted text. If the text has several lists, their names
+ * become headings.
+ */
 export function contentOf(file: string, text: string): FileContent {
   const read = readText(file, text)
   if (read.is !== 'lists') return read
@@ -43,14 +46,14 @@ export function contentOf(file: string, text: string): FileContent {
   return { is: 'lines', lines: lists.flatMap(({ name, lines }) => [...headingOf(name), ...lines]) }
 }
 
-/** Several texts for one list: each list of theirs below its name. */
+/** Parses several files for import into one list. Each list found gets its name as a heading. */
 export function linesOfAll(sources: readonly { readonly file: string; readonly text: string }[]): readonly Found[] {
   return sources
     .flatMap(({ file, text }) => listsIn(file, text))
     .flatMap(({ name, items }) => [{ text: name, done: false, heading: true }, ...asLines(items)])
 }
 
-/** The same as new lists. One without a name is called as the file. */
+/** Parses text for import as new lists. An unnamed list is named after the file. */
 export function listsIn(file: string, text: string): readonly ListCopy[] {
   const read = readText(file, text)
   if (read.is === 'unknown') return []
@@ -61,11 +64,11 @@ export function listsIn(file: string, text: string): readonly ListCopy[] {
   })
 }
 
-function readText(file: string, written: string): Lists | Exclude<FileContent, { is: 'lines' }> {
-  // Saved copies come first, because their items may look like anything.
-  const copies = MARKDOWN_NAME.test(file) ? null : copiesIn(written.replace(FENCE, '$1'))
+function readText(file: string, raw: string): Lists | Exclude<FileContent, { is: 'lines' }> {
+  // Check for saved copies first, because their items may resemble any other format.
+  const copies = MARKDOWN_NAME.test(file) ? null : copiesIn(raw.replace(FENCE, '$1'))
   if (copies !== null) return { is: 'lists', lists: copies.map(({ name, items }) => ({ name, lines: asLines(items) })) }
-  const text = withBoxes(file, written.replace(FENCE, '$1'))
+  const text = withBoxes(file, raw.replace(FENCE, '$1'))
   const format = formatOf(file, text)
   const page = format === 'HTML' ? rowsInPage(text) : null
   if (format !== null && page === null) {
@@ -92,26 +95,28 @@ function listsInFormat(format: TextFormat, text: string): readonly FoundList[] {
   return format === 'XML' ? listsInXml(text) : []
 }
 
-function listsInLines(written: string): readonly FoundList[] {
-  const text = withoutDeleted(written)
-  // A line above others is their name if only these have boxes, or if it ends in a colon and only these have marks.
+function listsInLines(raw: string): readonly FoundList[] {
+  const text = withoutDeletedMessages(raw)
+  // The first line is the list's name if only the other lines have checkboxes, or if it ends in a colon and only they have list markers.
   const [first = '', ...others] = linesIn(text)
     .map(cleanLine)
     .filter((line) => line !== '')
-  const isBelow = (line: string): boolean => {
+  const isItemLine = (line: string): boolean => {
     const mark = readMark(line)
     return mark?.isSure === true && (mark.done !== null || /[:：]$/.test(first))
   }
-  const isNamed = others.length > 0 && readMark(first) === null && others.every(isBelow)
+  const isNamed = others.length > 0 && readMark(first) === null && others.every(isItemLine)
   const items = asLines(itemsOf(text))
   if (!isNamed) return [{ name: '', lines: items }]
   return [{ name: first.replace(/[:：]$/, ''), lines: items.map((line, at) => ({ ...line, heading: at === 0 })) }]
 }
 
-// Exported chats have a line for each message that was deleted.
 
-/** WhatsApp on Android says so in the language of the phone, behind the time and the sender. */
-const DELETED = new RegExp(
+/**
+ * Placeholders for deleted messages in an exported chat. WhatsApp on Android writes them in the phone's language, after the time and
+ * sender.
+ */
+const DELETED_MESSAGE = new RegExp(
   `^.{0,40}\\p{Nd}[:.]\\p{Nd}{2}.*:\\s(?:${[
     'This message was deleted|You deleted this message|Diese Nachricht wurde gelöscht|Du hast diese Nachricht gelöscht',
     'Ce message a été supprimé|Vous avez supprimé ce message|Se eliminó este mensaje|Eliminaste este mensaje|Mensagem apagada',
@@ -121,6 +126,6 @@ const DELETED = new RegExp(
   'gmu',
 )
 
-function withoutDeleted(text: string): string {
-  return text.replaceAll(DELETED, '')
+function withoutDeletedMessages(text: string): string {
+  return text.replaceAll(DELETED_MESSAGE, '')
 }

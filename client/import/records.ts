@@ -1,41 +1,41 @@
 /**
- * Reads lists from the records that other programs export, as JSON or as rows of a table. Their fields have similar names, whatever the
- * program: "list_id", "idList" and "List ID" all name the list of a task.
+ * Reads lists from records exported by other apps, as JSON or table rows. Apps use similar field names: "list_id", "idList" and "List ID"
+ * all identify a task's list.
  */
 import { clean, cleanLine } from '../text/clean.ts'
 import { itemsOf } from '../text/pasted.ts'
 import { namesTicks, TICKED } from '../text/tick-words.ts'
 import { asLines, inOrder, type FoundList, type Task } from './types.ts'
 
-/** By their names, of which only small letters and symbols remain. */
+/** A record's fields, keyed by normalized name: only lower-case letters and symbols remain. */
 export type Fields = ReadonlyMap<string, unknown>
 
 const TEXT = ['text', 'title', 'content', 'cardname', 'name', 'summary', 'displayname', 'subject', 'task', 'item', 'todo', 'description']
 const NAME = ['title', 'name', 'displayname']
-/** `closed`: archived, on a board. */
-const GONE = ['deleted', 'isdeleted', 'istrashed', 'trashed', 'closed', 'archived', 'canceled']
+/** Fields that mark a record as deleted. `closed` means archived on a board. */
+const DELETED = ['deleted', 'isdeleted', 'istrashed', 'trashed', 'closed', 'archived', 'canceled']
 const ID = ['id', 'taskid', 'globaltaskid', 'cardid']
 const PARENT = ['parent', 'parentid', 'parentglobaltaskid']
-const PLACE = ['position', 'pos', 'childorder', 'itemorder', 'order']
+const POSITION = ['position', 'pos', 'childorder', 'itemorder', 'order']
 const REPEATS = ['repeat', 'recurrence', 'repeating', 'isrecurring', 'taskrecurrenceid']
 const LIST = ['idlist', 'listname', 'listid', 'projectid', 'categoryid', 'list']
 const LISTS = ['lists', 'tasklists', 'projects', 'categories', 'category']
 const TASKS = ['items', 'listcontent', 'tasks', 'task', 'todos', 'cards', 'reminders', 'value', 'results', 'data']
-/** Parts of a task that are saved within it. */
-const STEPS = ['subtasks', 'checklistitems', 'checklist', 'steps', 'children', 'items']
+/** Fields that hold nested subtasks. */
+const SUBTASKS = ['subtasks', 'checklistitems', 'checklist', 'steps', 'children', 'items']
 const WRAPPERS = ['data', 'models', 'attributes']
 
-/** The lists in JSON. None if it is damaged. */
+/** The lists in a JSON text. Returns none if the JSON is invalid. */
 export function listsInRecords(json: string): readonly FoundList[] {
   try {
     const value = JSON.parse(json) as unknown
-    if (Array.isArray(value)) return listsAmong(value)
+    if (Array.isArray(value)) return listsInArray(value)
     const lists = listsOf(fieldsOf(value))
     const named = Object.entries(value as object)
-    // Lists by their names.
+    // Fall back to an object that maps list names to arrays.
     return lists.some(({ lines }) => lines.length > 0) || !named.every(([, list]) => Array.isArray(list))
       ? lists
-      : named.flatMap(([name, list]) => listsAmong(list as unknown[], name))
+      : named.flatMap(([name, list]) => listsInArray(list as unknown[], name))
   } catch {
     return []
   }
@@ -50,38 +50,38 @@ export function fieldsOf(value: unknown): Fields {
 }
 
 function listsOf(fields: Fields): readonly FoundList[] {
-  const [name, texts] = [cleanLine(wordsIn(fields, NAME)), textsIn(fields)]
-  const [lists, tasks] = [arrayIn(fields, LISTS), arrayIn(fields, TASKS)]
-  if (isGone(fields)) return []
+  const [name, texts] = [cleanLine(textField(fields, NAME)), textsIn(fields)]
+  const [lists, tasks] = [arrayField(fields, LISTS), arrayField(fields, TASKS)]
+  if (isDeleted(fields)) return []
   if (texts !== null) return [{ name, lines: asLines(texts.flatMap(itemsOf)) }]
-  if (lists !== null && tasks !== null) return byList(lists.map(fieldsOf), [...tasks.map(fieldsOf), ...partsIn(fields)])
-  return listsAmong(lists ?? tasks ?? [], name)
+  if (lists !== null && tasks !== null) return byList(lists.map(fieldsOf), [...tasks.map(fieldsOf), ...separateSubtasks(fields)])
+  return listsInArray(lists ?? tasks ?? [], name)
 }
 
-/** Of a note of Google Keep, whose `tasks` are its reminders, and of a chat. Null if it is neither. */
+/** The texts of a chat export or a Google Keep note (whose `tasks` are only reminders). Null for any other record. */
 function textsIn(fields: Fields): readonly string[] | null {
   const note = fields.get('textcontent')
   if (typeof note === 'string' && !fields.has('listcontent')) return [note]
-  return arrayIn(fields, ['messages'])?.map((message) => wordsIn(fieldsOf(message), ['text', 'content'])) ?? null
+  return arrayField(fields, ['messages'])?.map((message) => textField(fieldsOf(message), ['text', 'content'])) ?? null
 }
 
-/** `name`: that of the list that the tasks among them make. */
-function listsAmong(values: readonly unknown[], name = ''): readonly FoundList[] {
+/** Reads an array that may mix lists and tasks. `name` names the list formed by the loose tasks. */
+function listsInArray(values: readonly unknown[], name = ''): readonly FoundList[] {
   const all = values.map((value) => (typeof value === 'string' ? new Map([['text', value]]) : fieldsOf(value)))
   const hasState = (fields: Fields): boolean => statesIn(fields).length > 0
   const lists = all.filter((fields) => isList(fields) && !hasState(fields))
-  // Beside lists, a record without a state is an empty list.
+  // When the array contains lists, a record without a done state is an empty list, not a task.
   const tasks = lists.length === 0 ? all : all.filter(hasState)
   return [...byListName(tasks).map((list) => ({ ...list, name: list.name || name })), ...lists.flatMap(listsOf)]
 }
 
-/** Google Tasks saves an empty list without `items`. */
+/** Also checks `kind`, because Google Tasks saves an empty list without `items`. */
 const isList = (fields: Fields): boolean =>
-  arrayIn(fields, TASKS) !== null || textsIn(fields) !== null || /^tasks#task(?:s|List)$/.test(String(fields.get('kind')))
+  arrayField(fields, TASKS) !== null || textsIn(fields) !== null || /^tasks#task(?:s|List)$/.test(String(fields.get('kind')))
 
-/** Tasks that may have the name of their list. */
+/** Groups tasks by their optional list name field. */
 export function byListName(records: readonly Fields[]): readonly FoundList[] {
-  const nameOf = (fields: Fields): string => idIn(fields, ['listname', 'list'])
+  const nameOf = (fields: Fields): string => idField(fields, ['listname', 'list'])
   const names = new Set(records.map(nameOf).filter((name) => name !== ''))
   return byList(
     Array.from(names, (name) => fieldsOf({ id: name, name })),
@@ -89,63 +89,63 @@ export function byListName(records: readonly Fields[]): readonly FoundList[] {
   )
 }
 
-/** Lists and tasks that are saved beside each other. */
+/** Joins tasks to lists by id, for exports that store them in separate arrays. */
 function byList(lists: readonly Fields[], records: readonly Fields[]): readonly FoundList[] {
-  const among = new Map<string, Task[]>([['', []], ...lists.map((list): [string, Task[]] => [idIn(list, ID), []])])
+  const tasksByList = new Map<string, Task[]>([['', []], ...lists.map((list): [string, Task[]] => [idField(list, ID), []])])
   const listOf = new Map<string, string>()
   for (const task of inOrder(records.flatMap(tasksOf))) {
-    // A part has no list of its own in some programs. It follows its task.
+    // In some apps a subtask has no list id, so it inherits its parent's.
     const list = task.list || (listOf.get(task.parent) ?? '')
     listOf.set(task.id, list)
-    among.get(among.has(list) ? list : '')!.push(task)
+    tasksByList.get(tasksByList.has(list) ? list : '')!.push(task)
   }
-  const known = lists.flatMap((list) => (isGone(list) ? [] : [{ name: cleanLine(wordsIn(list, NAME)), id: idIn(list, ID) }]))
-  return [...known, { name: '', id: '' }].map(({ name, id }) => ({ name, lines: asLines(among.get(id) ?? []) }))
+  const known = lists.flatMap((list) => (isDeleted(list) ? [] : [{ name: cleanLine(textField(list, NAME)), id: idField(list, ID) }]))
+  return [...known, { name: '', id: '' }].map(({ name, id }) => ({ name, lines: asLines(tasksByList.get(id) ?? []) }))
 }
 
-/** Parts of tasks that are saved beside these: those of Wunderlist name their task, those of Trello are in checklists. */
-function partsIn(fields: Fields): readonly Fields[] {
+/** Subtasks stored apart from their tasks: Wunderlist's refer to a task id, and Trello's are in checklists. */
+function separateSubtasks(fields: Fields): readonly Fields[] {
   const all = (name: string, within = fields): readonly Fields[] =>
-    (arrayIn(within, [name]) ?? []).map(fieldsOf).toSorted((a, b) => Number(idIn(a, PLACE)) - Number(idIn(b, PLACE)))
-  // Each checklist counts its own places, so they are sorted here.
-  const under = (parent: unknown, part: Fields): Fields => new Map([...part, ['parent', parent], ['id', ''], ['pos', '']])
-  const gone = new Set((arrayIn(fields, TASKS) ?? []).map(fieldsOf).flatMap((task) => (isGone(task) ? [idIn(task, ID)] : [])))
+    (arrayField(within, [name]) ?? []).map(fieldsOf).toSorted((a, b) => Number(idField(a, POSITION)) - Number(idField(b, POSITION)))
+  // Positions are per checklist, so subtasks are sorted here and their position is cleared.
+  const withParent = (parent: unknown, part: Fields): Fields => new Map([...part, ['parent', parent], ['id', ''], ['pos', '']])
+  const deletedIds = new Set((arrayField(fields, TASKS) ?? []).map(fieldsOf).flatMap((task) => (isDeleted(task) ? [idField(task, ID)] : [])))
   return [
-    ...all('subtasks').map((part) => under(part.get('taskid'), part)),
-    ...all('checklists').flatMap((checklist) => all('checkitems', checklist).map((part) => under(checklist.get('idcard'), part))),
-  ].filter((part) => !gone.has(idIn(part, PARENT)))
+    ...all('subtasks').map((part) => withParent(part.get('taskid'), part)),
+    ...all('checklists').flatMap((checklist) => all('checkitems', checklist).map((part) => withParent(checklist.get('idcard'), part))),
+  ].filter((part) => !deletedIds.has(idField(part, PARENT)))
 }
 
-/** The task, followed by the parts that are saved within it. */
+/** The task, followed by its nested subtasks. */
 function tasksOf(fields: Fields): readonly Task[] {
-  const text = clean(wordsIn(fields, TEXT))
-  if (text === '' || isGone(fields)) return []
-  const place = idIn(fields, PLACE)
+  const text = clean(textField(fields, TEXT))
+  if (text === '' || isDeleted(fields)) return []
+  const place = idField(fields, POSITION)
   const task: Task = {
-    id: idIn(fields, ID),
-    parent: idIn(fields, PARENT),
-    list: idIn(fields, LIST),
+    id: idField(fields, ID),
+    parent: idField(fields, PARENT),
+    list: idField(fields, LIST),
     place: place === '' ? null : Number.isNaN(Number(place)) ? place : Number(place),
     text,
-    // TickTick gives 2 to what is done.
+    // TickTick uses status 2 for completed tasks.
     done: statesIn(fields).some((state) => TICKED.test(state)) || Number(fields.get('status')) === 2,
     repeats: REPEATS.some((name) => !/^(?:|0|false|null|undefined|none)$/i.test(String(fields.get(name)))),
   }
-  const steps = (arrayIn(fields, STEPS) ?? []).flatMap((step) => tasksOf(fieldsOf(step)))
+  const steps = (arrayField(fields, SUBTASKS) ?? []).flatMap((step) => tasksOf(fieldsOf(step)))
   return [task, ...steps.map((step) => (step.parent === '' ? { ...step, parent: task.id } : step))]
 }
 
-/** `duecomplete`: the tick of a card of Trello. */
+/** The values of all fields that may hold a done state. Trello's is `duecomplete`. */
 function statesIn(fields: Fields): readonly string[] {
   return [...fields].flatMap(([name, state]) => (namesTicks(name) || name === 'duecomplete' ? [String(state)] : []))
 }
 
-/** TickTick gives -1 to what somebody gave up. */
-const isGone = (fields: Fields): boolean =>
-  GONE.some((name) => /^(?:true|yes)$/i.test(String(fields.get(name)))) || /^(?:deleted|cancell?ed|-1)$/i.test(String(fields.get('status')))
+/** TickTick uses status -1 for abandoned tasks. */
+const isDeleted = (fields: Fields): boolean =>
+  DELETED.some((name) => /^(?:true|yes)$/i.test(String(fields.get(name)))) || /^(?:deleted|cancell?ed|-1)$/i.test(String(fields.get('status')))
 
-/** Numbers and texts name the same. */
-function idIn(fields: Fields, names: readonly string[]): string {
+/** The first of the named fields that is set, as a string, so that numeric and string ids compare equal. */
+function idField(fields: Fields, names: readonly string[]): string {
   for (const name of names) {
     const id = fields.get(name)
     if (typeof id === 'number' || (typeof id === 'string' && id !== '')) return String(id)
@@ -153,16 +153,16 @@ function idIn(fields: Fields, names: readonly string[]): string {
   return ''
 }
 
-/** Telegram saves a text with links as its parts. */
-function wordsIn(fields: Fields, names: readonly string[]): string {
+/** The text in the first of the named fields that is set. Telegram stores a text with links as an array of parts. */
+function textField(fields: Fields, names: readonly string[]): string {
   const found = names.map((name) => fields.get(name)).find((value) => (typeof value === 'string' && value !== '') || Array.isArray(value))
   if (typeof found === 'string') return found
   const parts = (found ?? []) as readonly unknown[]
-  return parts.map((part) => (typeof part === 'string' ? part : wordsIn(fieldsOf(part), ['text']))).join('')
+  return parts.map((part) => (typeof part === 'string' ? part : textField(fieldsOf(part), ['text']))).join('')
 }
 
-/** Any.do saves an object with `items` instead of an array. */
-function arrayIn(fields: Fields, names: readonly string[]): readonly unknown[] | null {
+/** The first of the named fields that is an array. Any.do wraps arrays in an object with `items`. */
+function arrayField(fields: Fields, names: readonly string[]): readonly unknown[] | null {
   const found = names.map((name) => fields.get(name)).map((value) => (Array.isArray(value) ? value : fieldsOf(value).get('items')))
   return (found.find(Array.isArray) as readonly unknown[] | undefined) ?? null
 }

@@ -1,4 +1,4 @@
-/** Reads a table as spreadsheets save it, and guesses which column has the items and which has the ticks. */
+/** Parses CSV and similar tables, and guesses which column holds the items and which their done state. */
 import Papa from 'papaparse'
 import { clean, cleanLine } from '../text/clean.ts'
 import { DONE_COLUMN, namesTicks, OPEN, OPEN_STATE, TICKED, ticksIn } from '../text/tick-words.ts'
@@ -8,67 +8,67 @@ import type { Found } from './types.ts'
 const IN_AND_OUT = textsOf('inAndOut')
 
 export interface Table {
-  /** The names of the columns that have text. */
+  /** Names of the non-empty columns. */
   readonly columns: readonly string[]
-  /** The position in `columns` that probably has the items. */
+  /** Index in `columns` of the most likely item column. */
   readonly likely: number
-  /** The columns that can say which items are done, by name, and the position of the one that probably does. Null: none does. */
+  /** Names of the columns that could hold the done state. `likelyBoxes` is the index of the most likely one, or null if there is none. */
   readonly boxes: readonly string[]
   readonly likelyBoxes: number | null
-  /** The lines with the text of this column, without empty ones. `boxes`: a position in these, or null. */
+  /** The non-empty lines of a column. `boxes`: an index into `boxes`, or null for no done column. */
   readonly linesOf: (column: number, boxes?: number | null) => readonly Found[]
 }
 
-/** Excel writes the separator into the first line of some files. */
-const SAYS_SEPARATOR = /^\ufeff?sep=(.)(?:\r\n?|\n)/i
-const ITEM =
+/** Excel declares the separator in the first line of some files. */
+const SEPARATOR_HINT = /^\ufeff?sep=(.)(?:\r\n?|\n)/i
+const ITEM_COLUMN =
   /^(?:items?|name|titles?|tasks?|to-?dos?|texts?|what|products?|things?|content|description|(?:card|task|item) name|subject|summary|articles?|artikel|aufgaben?|titel|betreff|produkte?|bezeichnung|was|text|nombre|asunto|tareas?|art[ií]culos?|producto|t[ií]tulo|nom|t[âa]ches?|titre|objet|produit|quoi|attività|tarefas?|taa?k|taken|zadani[ea]|úkol|uppgift|opgave|oppgave|задач[аи]|名前|項目|品名|商品|品目|タスク|内容|名称|任务|商品名|العنصر|الاسم|المهمة)$/iu
-/** Beside another column of items, these have a person or a note. The second is the less likely one. */
-const VAGUE = [/^(?:name|nombre|nom|名前|الاسم)$/iu, /^(?:description|content|内容)$/iu]
+/** Ambiguous headers: next to another item column, these hold a person or a note. The second is less likely to hold the items. */
+const AMBIGUOUS_COLUMNS = [/^(?:name|nombre|nom|名前|الاسم)$/iu, /^(?:description|content|内容)$/iu]
 /** Amounts, prices, dates and times. */
 const NUMBER = /^[\s\p{Sc}+\-−~]*[\d٠-٩][\d٠-٩\s.,:/'’-]*(?:\s*(?:[\p{Sc}%°]|[a-z]{1,3}\.?))?$/iu
 const SEPARATORS = ['\t', ';', '|', ',']
 const ROWS_TRIED = 50
-/** Programs write lines about the file above the names. */
-const ROWS_ABOVE = 10
+/** How many rows to search for the header, because apps write file metadata above it. */
+const HEADER_SEARCH_ROWS = 10
 const HEADER_ROWS = 2
-/** What a list has before its words. */
+/** A bullet or number that precedes a list item. */
 const MARK = /^(?:[^\p{L}\p{Nd}\s]{1,3}|[o§·]|\p{Nd}+[.)])$/u
-/** An item, whatever words it has. */
+/** A bulleted or checkbox line, which is never a header. */
 const ENTRY = /^\s*(?:[-*•☐☑☒]|\[[ xX]\]) /
-/** Markdown has a line below the names. */
+/** The separator row below the header of a Markdown table. */
 const RULE = /^:?-{2,}:?$/
-/** For a single column, whose cells may still be in quotes. */
-const NONE = '\u001f'
+/** Dummy separator for a single column, whose cells may still be quoted. */
+const NO_SEPARATOR = '\u001f'
 
 /**
- * The rows that have text. Null if the text is no table. `isSaved`: it comes from a file for tables. Otherwise only tabs separate columns,
- * unless the columns have names.
+ * The non-empty rows, or null if the text is not a table. Unless the text comes from a table file (`isTableFile`) or has a recognizable
+ * header, only tabs separate columns.
  */
-export function rowsOf(text: string, isSaved: boolean): readonly (readonly string[])[] | null {
-  const [, said] = SAYS_SEPARATOR.exec(text) ?? []
-  const body = (said === undefined ? text : text.replace(SAYS_SEPARATOR, '')).replaceAll(/\r\n?/g, '\n')
-  const separator = said ?? separatorIn(body, isSaved || hasNames(body) ? SEPARATORS : ['\t']) ?? (isSaved ? NONE : null)
-  if (separator === null || (separator === '\t' && !isSaved && isIndented(body))) return null
-  return withText(rowsIn(body, separator))
+export function rowsOf(text: string, isTableFile: boolean): readonly (readonly string[])[] | null {
+  const [, declared] = SEPARATOR_HINT.exec(text) ?? []
+  const body = (declared === undefined ? text : text.replace(SEPARATOR_HINT, '')).replaceAll(/\r\n?/g, '\n')
+  const separator = declared ?? detectSeparator(body, isTableFile || hasHeader(body) ? SEPARATORS : ['\t']) ?? (isTableFile ? NO_SEPARATOR : null)
+  if (separator === null || (separator === '\t' && !isTableFile && isIndented(body))) return null
+  return withText(parseRows(body, separator))
 }
 
 export function withText(rows: readonly (readonly string[])[]): readonly (readonly string[])[] {
   return rows.map((row) => row.map((cell) => clean(cell))).filter((row) => row.some((cell) => cell !== '' && !RULE.test(cell)))
 }
 
-/** Two names of columns in one line: a table, whatever its file is called. */
-function hasNames(text: string): boolean {
+/** A line with two known column names marks the text as a table, whatever the file name. */
+function hasHeader(text: string): boolean {
   const lines = text
-    .split('\n', ROWS_ABOVE)
+    .split('\n', HEADER_SEARCH_ROWS)
     .map((line) => line.replace(/^\ufeff/, ''))
     .filter((line) => !ENTRY.test(line))
-  return SEPARATORS.some((one) => lines.some((line) => areNames(line.split(one).map((cell) => cell.trim().replace(/^"(.*)"$/, '$1')))))
+  return SEPARATORS.some((one) => lines.some((line) => isHeader(line.split(one).map((cell) => cell.trim().replace(/^"(.*)"$/, '$1')))))
 }
 
-const areNames = (cells: readonly string[]): boolean => cells.filter((cell) => ITEM.test(cell) || DONE_COLUMN.test(cell)).length > 1
+const isHeader = (cells: readonly string[]): boolean => cells.filter((cell) => ITEM_COLUMN.test(cell) || DONE_COLUMN.test(cell)).length > 1
 
-/** Tabs also indent lines, and follow the marks of a list. */
+/** Whether all tabs only indent lines or follow list markers, rather than separate columns. */
 function isIndented(text: string): boolean {
   return text.split('\n').every((line) => {
     const [first = '', ...others] = line.trim().split('\t')
@@ -76,22 +76,22 @@ function isIndented(text: string): boolean {
   })
 }
 
-function rowsIn(text: string, delimiter: string, preview = 0): readonly (readonly string[])[] {
+function parseRows(text: string, delimiter: string, preview = 0): readonly (readonly string[])[] {
   const read = Papa.parse<string[]>(text, { delimiter, preview, skipEmptyLines: 'greedy' })
-  // An inch mark at the beginning of a cell is no quote. It would take in all further lines.
+  // An inch mark at the start of a cell is not a quote. Parsed as one, it would swallow all remaining lines.
   const isBroken = read.errors.some(({ code }) => code === 'MissingQuotes')
   return isBroken ? Papa.parse<string[]>(text, { delimiter, preview, skipEmptyLines: 'greedy', quoteChar: '\0' }).data : read.data
 }
 
-/** The separator with which most rows have the same number of cells, from the names of the columns on. Null if none gives columns. */
-function separatorIn(text: string, candidates: readonly string[]): string | null {
+/** The separator that gives the most rows the same number of cells, counting from the header. Null if none yields columns. */
+function detectSeparator(text: string, candidates: readonly string[]): string | null {
   let [best, most]: [string | null, number] = [null, 0.5]
   for (const one of candidates) {
-    const tried = rowsIn(text, one, ROWS_TRIED)
-    const names = tried.slice(0, ROWS_ABOVE).findIndex(areNames)
-    // Rows that were typed may lack their empty cells.
+    const tried = parseRows(text, one, ROWS_TRIED)
+    const names = tried.slice(0, HEADER_SEARCH_ROWS).findIndex(isHeader)
+    // A header in the first row is decisive, because hand-typed rows may omit empty cells.
     if (names === 0 && tried.length > 1) return one
-    // A small table may have more lines above it than rows.
+    // Skip the lines above the header: in a small table they may outnumber the rows.
     const rows = names < tried.length - 1 ? tried.slice(Math.max(names, 0)) : tried
     const widths = rows.map((row) => row.length)
     const usual = Math.max(...widths.map((width) => (width < 2 ? 0 : widths.filter((other) => other === width).length)), 0)
@@ -101,36 +101,36 @@ function separatorIn(text: string, candidates: readonly string[]): string | null
   return best
 }
 
-/** Null if no column has text. */
+/** Guesses the header, item column and done column. Null if no column has text. */
 export function tableOf(rows: readonly (readonly string[])[]): Table | null {
-  const names = headerIn(rows)
+  const names = findHeader(rows)
   const body = rows.slice(names + 1)
   const width = Math.max(0, ...rows.map((row) => row.length))
   const cells = (column: number): readonly string[] => body.map((row) => row[column] ?? '').filter((cell) => cell !== '')
   const name = (column: number): string => (names < 0 ? '' : cleanLine(rows[names]![column] ?? ''))
-  const called = (column: number): string => name(column) || IN_AND_OUT.columnNumber(column + 1)
+  const label = (column: number): string => name(column) || IN_AND_OUT.columnNumber(column + 1)
   const all = Array.from({ length: width }, (_, column) => column).filter((column) => cells(column).length > 0)
-  const boxes = all.filter((column) => mayTick(name(column), cells(column)))
+  const boxes = all.filter((column) => canBeDoneColumn(name(column), cells(column)))
   const tickOf = new Map(boxes.map((column) => [column, ticksIn(name(column), cells(column))]))
   const isTicked = (column: number, cell = ''): boolean => tickOf.get(column)!.test(cell)
-  const ticking = boxes.filter((column) => ticks(name(column), cells(column)))
-  const done = ticking.find((column) => cells(column).some((cell) => isTicked(column, cell))) ?? ticking[0] ?? null
+  const doneColumns = boxes.filter((column) => isLikelyDoneColumn(name(column), cells(column)))
+  const done = doneColumns.find((column) => cells(column).some((cell) => isTicked(column, cell))) ?? doneColumns[0] ?? null
   const shown = all.filter((column) => column !== done)
   if (shown.length === 0) return null
-  const isWords = (column: number): boolean => cells(column).filter((cell) => !NUMBER.test(cell)).length * 2 > cells(column).length
-  const vagueness = (column: number): number => VAGUE.findIndex((vague) => vague.test(name(column)))
-  const named = shown.filter((column) => ITEM.test(name(column))).toSorted((a, b) => vagueness(a) - vagueness(b))
-  const likely = named[0] ?? shown.find(isWords) ?? shown[0]!
+  const isText = (column: number): boolean => cells(column).filter((cell) => !NUMBER.test(cell)).length * 2 > cells(column).length
+  const vagueness = (column: number): number => AMBIGUOUS_COLUMNS.findIndex((vague) => vague.test(name(column)))
+  const named = shown.filter((column) => ITEM_COLUMN.test(name(column))).toSorted((a, b) => vagueness(a) - vagueness(b))
+  const likely = named[0] ?? shown.find(isText) ?? shown[0]!
   const likelyBoxes = done === null ? null : boxes.indexOf(done)
   return {
-    columns: shown.map(called),
+    columns: shown.map(label),
     likely: shown.indexOf(likely),
-    boxes: boxes.map(called),
+    boxes: boxes.map(label),
     likelyBoxes,
     linesOf: (at, from = likelyBoxes) =>
       rows.flatMap((row, line) => {
         const heading = line <= names
-        // A title above the table stands in its first column.
+        // A title above the table is in the first column, which may not be the chosen one.
         const title = heading && line < names ? (row.find((cell) => cell !== '') ?? '') : ''
         const text = row[shown[at]!] || title.replace(/^#+ /, '')
         return text === '' ? [] : [{ text, done: !heading && from !== null && isTicked(boxes[from]!, row[boxes[from]!]), heading }]
@@ -138,17 +138,17 @@ export function tableOf(rows: readonly (readonly string[])[]): Table | null {
   }
 }
 
-/** The row with the names of the columns, or -1. Rows above it are the title. */
-function headerIn(rows: readonly (readonly string[])[]): number {
+/** Index of the header row, or -1. Rows above it are the title. */
+function findHeader(rows: readonly (readonly string[])[]): number {
   const wide = rows.findIndex((row) => row.filter((cell) => cell !== '').length > 1)
   const hasNumber = (row: readonly string[]): boolean => row.some((cell) => NUMBER.test(cell))
-  // A word that is there again below, or above its opposite, is a state, not the name of the states.
+  // A word such as "Done" is a value, not a header, if its column repeats it or contains its opposite.
   const isState = (cell: string, column: number): boolean =>
     rows.filter((row) => row[column]?.toLowerCase() === cell.toLowerCase()).length > 1 ||
     (TICKED.test(cell) && rows.some((row) => OPEN_STATE.test(row[column] ?? '')))
   const isNamed = (row: readonly string[]): boolean =>
-    row.length > 1 && row.some((cell, column) => ITEM.test(cell) || (DONE_COLUMN.test(cell) && !isState(cell, column)))
-  // Names of groups of columns may be above it.
+    row.length > 1 && row.some((cell, column) => ITEM_COLUMN.test(cell) || (DONE_COLUMN.test(cell) && !isState(cell, column)))
+  // A row of column group names may precede the header.
   const named = rows.slice(0, rows.findIndex(hasNumber) >>> 0).findIndex(isNamed)
   if (named >= 0 && named - wide < HEADER_ROWS) return named
   const row = rows[wide]
@@ -164,16 +164,19 @@ function headerIn(rows: readonly (readonly string[])[]): number {
 
 const isBox = (cell: string): boolean => TICKED.test(cell) || OPEN.test(cell)
 
-/** Some columns of states have more words than those for done and open. In a column with another name, a date says something else. */
-function mayTick(name: string, cells: readonly string[]): boolean {
+/**
+ * Whether a column could hold the done state. A status column may also contain other states. Dates count as done only under a matching
+ * header.
+ */
+function canBeDoneColumn(name: string, cells: readonly string[]): boolean {
   if (!namesTicks(name)) return cells.every((cell) => isBox(cell) && !/\d./.test(cell))
-  // One other number may be the sum below the ticks.
+  // Tolerate one other number in the last row: it may be a total.
   return (
     cells.some(isBox) && !cells.some((cell, at) => NUMBER.test(cell) && !isBox(cell) && (at < cells.length - 1 || NUMBER.test(cells[0]!)))
   )
 }
 
-/** A column with another name says something else. Without a name, a column of 0 and 1 has amounts. */
-function ticks(name: string, cells: readonly string[]): boolean {
+/** Whether to use a candidate done column by default. Its header must say so; without a header, 0 and 1 are taken as amounts. */
+function isLikelyDoneColumn(name: string, cells: readonly string[]): boolean {
   return name === '' ? cells.every((cell) => !/[\d-]/.test(cell)) : namesTicks(name)
 }

@@ -1,24 +1,24 @@
-/** What is found in a text from elsewhere, and the order of tasks that have parts. */
+/** The importer's result types, and the ordering of tasks and their subtasks. */
 import type { NewItem } from '../view.ts'
 
-/** A line that may become an item. `heading`: it names a list, a column or a table, so it is left out at first. */
+/** A line that may become an item. `heading`: it names a list, column or table, so it is excluded by default. */
 export interface Found extends NewItem {
   readonly heading: boolean
 }
 
-/** `name`: empty if the text gives none. */
+/** `name` is empty if the source has none. */
 export interface FoundList {
   readonly name: string
   readonly lines: readonly Found[]
 }
 
-/** A task as other programs save it. An id is empty if there is none. */
+/** A task exported by another app. A missing id is the empty string. */
 export interface Task extends NewItem {
   readonly id: string
-  /** The task that it is a part of. */
+  /** Id of the parent task. */
   readonly parent: string
   readonly list: string
-  /** Its place among the parts of the same task. Null: the order is that of the file. */
+  /** Sort key among sibling tasks. Null keeps the file's order. */
   readonly place: number | string | null
   readonly repeats: boolean
 }
@@ -27,36 +27,36 @@ export function asLines(items: readonly NewItem[]): readonly Found[] {
   return items.map(({ text, done }) => ({ text, done, heading: false }))
 }
 
-/** Each task, followed by its parts. */
+/** Sorts tasks depth-first: each task is followed by its subtasks. */
 export function inOrder(tasks: readonly Task[]): readonly Task[] {
   const ids = new Set(tasks.map(({ id }) => id))
-  const parts = new Map<string, Task[]>()
+  const children = new Map<string, Task[]>()
   for (const task of tasks) {
     const parent = ids.has(task.parent) ? task.parent : ''
-    const among = parts.get(parent)
-    if (among === undefined) parts.set(parent, [task])
-    else among.push(task)
+    const siblings = children.get(parent)
+    if (siblings === undefined) children.set(parent, [task])
+    else siblings.push(task)
   }
   const ordered = new Set<Task>()
-  const waiting = placed(parts.get('')).toReversed()
-  for (let task = waiting.pop(); task !== undefined; task = waiting.pop()) {
-    const own = ordered.has(task) || task.id === '' ? [] : placed(parts.get(task.id)).toReversed()
+  const stack = sortByPlace(children.get('')).toReversed()
+  for (let task = stack.pop(); task !== undefined; task = stack.pop()) {
+    const subtasks = ordered.has(task) || task.id === '' ? [] : sortByPlace(children.get(task.id)).toReversed()
     ordered.add(task)
-    for (const part of own) waiting.push(part)
+    for (const part of subtasks) stack.push(part)
   }
-  // Tasks that are parts of each other follow at the end.
-  return withoutEarlierTimes([...ordered, ...tasks.filter((task) => !ordered.has(task))])
+  // Tasks in a parent cycle are appended at the end.
+  return withoutPastOccurrences([...ordered, ...tasks.filter((task) => !ordered.has(task))])
 }
 
-function placed(tasks: readonly Task[] = []): readonly Task[] {
+function sortByPlace(tasks: readonly Task[] = []): readonly Task[] {
   if (tasks.some(({ place }) => place === null)) return tasks
   return tasks.toSorted((a, b) => (a.place! < b.place! ? -1 : a.place! > b.place! ? 1 : 0))
 }
 
-/** A task that repeats is saved once for each time that it was done. While it is open, these are left out. */
-function withoutEarlierTimes(tasks: readonly Task[]): readonly Task[] {
-  const nameOf = ({ list, text }: Task): string => JSON.stringify([list, text])
-  const repeating = new Set(tasks.filter(({ repeats }) => repeats).map(nameOf))
-  const open = new Set(tasks.filter(({ done }) => !done).map(nameOf))
-  return tasks.filter((task) => !task.done || !repeating.has(nameOf(task)) || !open.has(nameOf(task)))
+/** Apps export a recurring task once per completion. Drops the completed copies if an open one exists. */
+function withoutPastOccurrences(tasks: readonly Task[]): readonly Task[] {
+  const keyOf = ({ list, text }: Task): string => JSON.stringify([list, text])
+  const repeating = new Set(tasks.filter(({ repeats }) => repeats).map(keyOf))
+  const open = new Set(tasks.filter(({ done }) => !done).map(keyOf))
+  return tasks.filter((task) => !task.done || !repeating.has(keyOf(task)) || !open.has(keyOf(task)))
 }

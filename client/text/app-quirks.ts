@@ -1,28 +1,28 @@
-/** Converts what other programs add to copied lines, or write in their own way. */
+/** Normalizes text copied from spreadsheets and chat apps. */
 import { isMessage, withoutStamps } from './chats.ts'
 import { DONE_COLUMN, OPEN, TICKED } from './tick-words.ts'
 
-/** A cell with several lines. Spreadsheets put it in quotes and double the quotes in it. */
+/** A multi-line cell. Spreadsheets quote it and double the quotes inside. */
 const QUOTED_CELL = /(?<=^|[\t\r\n])"((?:[^"]|"")*[\r\n](?:[^"]|"")*)"(?=[\t\r\n]|$)/g
-/** A spreadsheet's checkbox. */
+/** The localized TRUE or FALSE of a spreadsheet checkbox. */
 const CHECKBOX = /^(?:TRUE|WAHR|VRAI|VERDADERO|VERO|VERDADEIRO|WAAR|PRAWDA|FALSE|FALSCH|FAUX|FALSO|ONWAAR|FAŁSZ)$/
 
 export function withoutCells(text: string): string {
-  return text.replaceAll(QUOTED_CELL, (cell, words: string, at: number) => {
-    const plain = words.replaceAll('""', '"')
-    // If one cell is the whole text or a message, its lines count. In a table, each cell is one line.
+  return text.replaceAll(QUOTED_CELL, (cell, content: string, at: number) => {
+    const plain = content.replaceAll('""', '"')
+    // Keep the line breaks if the cell is the whole text or a chat message. In a table, each cell becomes one line.
     return cell === text.trim() || isMessage(text.slice(text.lastIndexOf('\n', at) + 1, at))
       ? plain
       : plain.replaceAll(/\s*[\r\n]+\s*/g, ' ')
   })
 }
 
-/** `lines` are cleaned. */
+/** Converts spreadsheet checkboxes and strips chat prefixes. `lines` must already be cleaned. */
 export function withoutPrograms(lines: readonly string[]): readonly string[] {
   return withoutStamps(withBoxes(lines))
 }
 
-/** The first or the last column may have the ticks: checkboxes, or any words below a name that says so. */
+/** Converts a first or last column to "[x]" marks if it holds checkboxes, or done states under a matching header. */
 function withBoxes(lines: readonly string[]): readonly string[] {
   const rows = lines.filter((line) => line !== '').map((line) => line.split('\t'))
   const [header = [], ...body] = rows

@@ -1,41 +1,47 @@
-/** Removes what chats write before each message when it is copied or exported: the time and the name of the sender. */
+/** Strips the timestamp and sender that chat apps put before each copied or exported message. */
 
 const TIME = String.raw`\p{Nd}{1,2}(?:[:.]|\sh\s)\p{Nd}{2}(?:[:.]\p{Nd}{2})?`
-const POINT = String.raw`[\u200e\u200f]?[./-]\s?`
+const DATE_SEPARATOR = String.raw`[\u200e\u200f]?[./-]\s?`
 /** "12/20/26, 6:04 PM - ", "20.12.26, 18:04 - ": WhatsApp on Android. */
-const DATED = String.raw`\u200f?\p{Nd}{1,4}${POINT}\p{Nd}{1,2}${POINT}\p{Nd}{1,4}[.,،]*\s[^\-–:]{0,12}${TIME}[^\-–:]{0,12}\s[\-–]\s`
-/** "[20.12.26, 18:04:11] ": WhatsApp on iPhones, and messages that were copied. */
+const DATED = String.raw`\u200f?\p{Nd}{1,4}${DATE_SEPARATOR}\p{Nd}{1,2}${DATE_SEPARATOR}\p{Nd}{1,4}[.,،]*\s[^\-–:]{0,12}${TIME}[^\-–:]{0,12}\s[\-–]\s`
+/** "[20.12.26, 18:04:11] ": WhatsApp on iPhone, and copied messages. */
 const BRACKETS = String.raw`\[[^\]]*${TIME}[^\]]*\]\s`
 const SENDER = String.raw`[^:\t]{1,60}:\s`
-/** What the program itself says has this invisible mark on iPhones. */
-const MARK = '\u200e'
-const SENT = new RegExp(`^${MARK}?(?:${BRACKETS}|${DATED})${SENDER}`, 'u')
+/** On iPhone, WhatsApp prefixes its system messages with this invisible left-to-right mark. */
+const SYSTEM_MARK = '\u200e'
+const WHATSAPP_PREFIX = new RegExp(`^${SYSTEM_MARK}?(?:${BRACKETS}|${DATED})${SENDER}`, 'u')
 /** "18:04 ⇥ ", "6:04 PM ⇥ ": LINE. */
 const TABBED = String.raw`(?:\p{L}{1,2}\s?)?${TIME}(?:\s?\p{L}{1,2})?\t`
-/** "18:04 ⇥ Robin ⇥ " of LINE, "[Robin] [6:04 PM] " and "2026. 12. 20. 오후 6:04, Robin : " of KakaoTalk. */
-const OTHER = new RegExp(String.raw`^(?:${TABBED}[^\t]+\t|\[[^\]]+\]\s${BRACKETS}|\p{Nd}{4}[^:,]{6,20}${TIME},\s[^:\t]{1,60}\s:\s)`, 'u')
-/** "Robin, [20.12.26 18:04]": a line of its own above a message of Telegram. */
-const ABOVE = new RegExp(String.raw`^[^\t]{1,60},\s\[[^\]]*${TIME}[^\]]*\]:?$`, 'u')
-/** "Robin created the group": no sender. */
-const NOTICE = new RegExp(`^${MARK}?(?:${BRACKETS}${MARK}|${DATED}(?!${SENDER}))`, 'u')
-const OTHER_NOTICE = new RegExp(String.raw`^${TABBED}(?:\t|[^\t]+$)`, 'u')
+/** Prefixes of LINE ("18:04 ⇥ Robin ⇥ ") and KakaoTalk ("[Robin] [6:04 PM] " or "2026. 12. 20. 오후 6:04, Robin : "). */
+const LINE_OR_KAKAO_PREFIX = new RegExp(String.raw`^(?:${TABBED}[^\t]+\t|\[[^\]]+\]\s${BRACKETS}|\p{Nd}{4}[^:,]{6,20}${TIME},\s[^:\t]{1,60}\s:\s)`, 'u')
+/** "Robin, [20.12.26 18:04]": Telegram puts this on its own line above a message. */
+const TELEGRAM_HEADER = new RegExp(String.raw`^[^\t]{1,60},\s\[[^\]]*${TIME}[^\]]*\]:?$`, 'u')
+/** A system notice without a sender, such as "Robin created the group". */
+const NOTICE = new RegExp(`^${SYSTEM_MARK}?(?:${BRACKETS}${SYSTEM_MARK}|${DATED}(?!${SENDER}))`, 'u')
+const LINE_NOTICE = new RegExp(String.raw`^${TABBED}(?:\t|[^\t]+$)`, 'u')
 const CHATS: readonly (readonly [sent: RegExp, notice: RegExp | null])[] = [
-  [SENT, NOTICE],
-  [OTHER, OTHER_NOTICE],
-  [ABOVE, null],
+  [WHATSAPP_PREFIX, NOTICE],
+  [LINE_OR_KAKAO_PREFIX, LINE_NOTICE],
+  [TELEGRAM_HEADER, null],
 ]
-/** WhatsApp on Android begins with some sentences about encryption. */
+/** An export from WhatsApp on Android starts with a long notice about encryption. */
 const ENCRYPTED = /^.{50,}[.。।]$/u
-/** "Saved on: 2026/12/20 18:10": the second line of LINE and KakaoTalk. */
+/** "Saved on: 2026/12/20 18:10": the second line of a LINE or KakaoTalk export. */
 const SAVED = new RegExp(String.raw`^[^:：\p{Nd}]{3,40}[:：].*\p{Nd}{4}.*\s${TIME}`, 'u')
-/** These have a line for each day. */
+/** The date separator lines in LINE and KakaoTalk exports. */
 const DAY = /^(?:-{5,}\s.*|(?:\p{L}+,\s)?\d{1,4}[./-]\d{1,2}[./-]\d{1,4}(?:\s?\(?\p{L}+\)?)?|\d{4}[年년]\s?\d+[月월]\s?\d+[日일].{0,8})$/u
-/** "<Media omitted>", "[Photo]", "IMG-20261220-WA0001.jpg (file attached)", and "null" for what WhatsApp cannot export. */
-const PICTURE = /^\u200e?(?:null|<[^<>]+>|\[\p{L}[^[\]]+\]|.+\.[a-z][a-z\d]{2,4} \([^()]+\))$/iu
-/** "<This message was edited>" */
+/**
+ * Attachment placeholders: "<Media omitted>", "[Photo]", "IMG-20261220-WA0001.jpg (file attached)", and "null" for content that WhatsApp
+ * cannot export.
+ */
+const ATTACHMENT = /^\u200e?(?:null|<[^<>]+>|\[\p{L}[^[\]]+\]|.+\.[a-z][a-z\d]{2,4} \([^()]+\))$/iu
+/** A suffix such as "<This message was edited>". */
 const EDITED = /\s\u200e?<[^<>]+\s[^<>]+>$/
 
-/** `lines` are cleaned. The same array if they are no chat. Single lines with a time are text: "[12:30] Lunch". */
+/**
+ * Returns the message texts, or the same array if `lines` (already cleaned) are not a chat. A single line with a time, such as "[12:30]
+ * Lunch", is ordinary text.
+ */
 export function withoutStamps(lines: readonly string[]): readonly string[] {
   const [first = '', second = ''] = lines.filter((line) => line !== '')
   const isSaved = SAVED.test(second)
@@ -48,12 +54,15 @@ export function withoutStamps(lines: readonly string[]): readonly string[] {
     const messages = isSaved ? lines.slice(lines.findIndex(isSent)).filter((line) => !DAY.test(line)) : lines
     return messages.flatMap((line) => {
       if (!isSent(line)) return isNotice(line) ? [] : [line]
-      const words = line.replace(stamp, '')
-      return words.startsWith(MARK) || PICTURE.test(words) ? [] : [words.replace(EDITED, '')]
+      const message = line.replace(stamp, '')
+      return message.startsWith(SYSTEM_MARK) || ATTACHMENT.test(message) ? [] : [message.replace(EDITED, '')]
     })
   }
   return lines
 }
 
-/** Of LINE. A quoted message has several lines, unlike the cell of a table. `before`: what the line has before the message. */
-export const isMessage = (before: string): boolean => OTHER.test(before)
+/**
+ * Whether `before`, the text preceding a quoted block, is a LINE message prefix. Unlike a table cell, a quoted message keeps its line
+ * breaks.
+ */
+export const isMessage = (before: string): boolean => LINE_OR_KAKAO_PREFIX.test(before)

@@ -1,25 +1,25 @@
-/** A list for other programs: as Markdown, and complete as JSON. For the readable copy, see saved-copy.ts. */
+/** Exports a list as Markdown or JSON. The plain-text format is in saved-copy.ts. */
 import type { NewItem } from '../view.ts'
 import { linesIn } from './clean.ts'
 
-/** Markdown would read these as formatting, and Logseq "name:: " as a property. */
+/** Characters to escape: Markdown would read them as formatting, and Logseq reads "name:: " as a property. */
 const FORMATTING = /[\\`*_[\]<>#|~]|&(?=#?\w+;)|:(?=: )/g
-/** At the start of a line, these begin a list, a heading or a quote. */
-const BEGINS = /^(\s*)([-+=>]|\d+(?=[.)]))/
+/** At the start of a line, these would begin a Markdown list, heading or quote. */
+const BLOCK_START = /^(\s*)([-+=>]|\d+(?=[.)]))/
 
 export function asMarkdown(name: string, items: readonly NewItem[]): string {
-  const title = name === '' ? [] : [`# ${asWritten(linesIn(name).join(' '))}`, '']
-  const lines = items.map(({ text, done }) => `- [${done ? 'x' : ' '}] ${linesIn(text).map(asWritten).join('\n  ')}`)
+  const title = name === '' ? [] : [`# ${escapeMarkdown(linesIn(name).join(' '))}`, '']
+  const lines = items.map(({ text, done }) => `- [${done ? 'x' : ' '}] ${linesIn(text).map(escapeMarkdown).join('\n  ')}`)
   return `${[...title, ...lines].join('\n')}\n`
 }
 
-function asWritten(line: string): string {
+function escapeMarkdown(line: string): string {
   return line
     .replaceAll(FORMATTING, '\\$&')
-    .replace(BEGINS, (_, indent: string, mark: string) => (/\d/.test(mark) ? `${indent}${mark}\\` : `${indent}\\${mark}`))
+    .replace(BLOCK_START, (_, indent: string, mark: string) => (/\d/.test(mark) ? `${indent}${mark}\\` : `${indent}\\${mark}`))
 }
 
-/** `flotilla`: the version of this format. */
+/** The `flotilla` field is the format version. */
 export function asJson(name: string, items: readonly NewItem[]): string {
   return `${JSON.stringify({ flotilla: 1, name, items: items.map(({ text, done }) => ({ text, done })) }, null, 2)}\n`
 }

@@ -1,27 +1,27 @@
 /**
- * Recognises what may precede the text of a line in a list: a box, a bullet, a dash or a number. Whether it really is a mark depends on
- * all lines together.
+ * Parses a possible list marker at the start of a line: a checkbox, bullet, dash or number. Whether an ambiguous marker counts is decided
+ * from all lines together, in pasted.ts.
  */
 import { HAN_NUMBER, valuesOf, type NumeralValues } from './numerals.ts'
 
-/** A line without its possible mark. */
+/** A line split into its possible list marker and the remaining text. */
 export interface Marked {
   readonly text: string
-  /** Null if it has no box. */
+  /** Null if the line has no checkbox. */
   readonly done: boolean | null
-  /** The character is used only for lists. */
+  /** The marker is unambiguous: it is only ever used in lists. */
   readonly isSure: boolean
   readonly dash: Dash | null
   readonly number: Numbered | null
 }
 
-/** A character that can also be a sign, a quotation or a footnote. */
+/** A dash-like marker, which could also be a sign, a quotation mark or a footnote. `isApart`: a space follows it. */
 export interface Dash {
   readonly character: string
   readonly isApart: boolean
 }
 
-/** "1.", "b)", "iv)". A letter may have two values. */
+/** A marker such as "1.", "b)" or "iv)". A letter such as "i" has both an alphabetic and a Roman value. */
 export interface Numbered {
   readonly isApart: boolean
   readonly closes: 'by a dot' | 'by a bracket'
@@ -33,16 +33,16 @@ export interface Numbered {
 const OPEN = '☐⬜◻◽▢□❏❐❑❒🔲🔳⬛◼\u{1f78e}\uf0a8\uf06f\uf071\uf072'
 const DONE = '☑☒▣✓✔✅🗹🗸🗷\uf0fe\uf0fd\uf052\uf053'
 const BULLETS = '•‣◦▪▫●○◯■◆◇∙·・⁃⁌⁍➢➤►▶▸▹❖❯✦✧\uf0b7\uf0a7\uf0d8\uf076\uf0fc\uf0e0'
-/** Bullets from symbol fonts, which Word copies as letters, and mail programs as letters followed by a gap. */
-const LETTERS = /^(?:[oqv§üØ·]\t|[o§Ø·]\s{2})/
+/** Symbol-font bullets, which Word copies as a letter and a tab, and mail programs as a letter and spaces. */
+const FONT_BULLET = /^(?:[oqv§üØ·]\t|[o§Ø·]\s{2})/
 /** Symbols that count as bullets only if several lines have them. Alone they may be part of the text. */
 const SYMBOLS = '‧∘⦁⦿⚫⚪⬤◘◎⊙🔘🔴🟠🟡🟢🔵🟣🟤🔹🔸🔷🔶👉📌📍➔➜➝➞→⇒➡⮚›☛☞✱✳★☆⭐✪※⁎∗―◾◽⬥⬦♦◊❥❧▾▫⌲_=°¤'
 
 const BOX = new RegExp(`^(?:([${OPEN}])|([${DONE}]))[\\ufe0e\\ufe0f]?\\s*`, 'u')
-/** Not "[x](address)", which is a Markdown link. Some programs put a backslash before brackets. */
+/** A checkbox in brackets, possibly backslash-escaped. Does not match the Markdown link "[x](address)". */
 const BRACKETS =
   /^(?:\\?\[\s*([xX×✓✔√✅☑*+/>-]?|done|completed?)[\ufe0e\ufe0f]?\s*\\?\]|［\s*([xX×✓✔√]?)\s*］|\(\s*([xX✓✔√]|\s)\s*\))(?![(\p{L}\p{Nd}]*\()\s*/iu
-/** Also the branches of a tree. */
+/** A bullet, or a box-drawing branch of a tree diagram. */
 const BULLET = new RegExp(`^(?:[${BULLETS}][\\ufe0e\\ufe0f]?|(?:[\u2500-\u257f]+\\s*)*[├└]─*)\\s*`, 'u')
 const CROSS = /^[❌✗✘✖❎][\ufe0e\ufe0f]?\s*/u
 const DASH = new RegExp(`^([-–—−*+>»~${SYMBOLS}])(?:\\ufe0f\\u20e3|[\\ufe0e\\ufe0f])?(\\s*)(?=\\S|$)`, 'u')
@@ -50,23 +50,23 @@ const NUMBER = new RegExp(
   `^([(（]?)(\\p{Nd}{1,3}|${HAN_NUMBER}|\\p{L}|[ivx]{2,5}|[IVX]{2,5})\\s?(\\.\\)|[.)．。）、])(\\s+|(?=\\p{L})|$)`,
   'u',
 )
-const WITHIN = /^(\d{1,2}(?:\.\d{1,2}){1,3})[.)]?\s+/
-/** A number in one character: ①, ⑵, ⒊, or a keycap. */
+const NESTED_NUMBER = /^(\d{1,2}(?:\.\d{1,2}){1,3})[.)]?\s+/
+/** A single-character number: ①, ⑵, ⒊ or a keycap emoji. */
 const ENCLOSED = /^(?:([①-⒛⓵-⓾❶-❿➀-➓])|(\d)\ufe0f?\u20e3|(🔟))\s*/u
 
 const PLAIN = { done: null, isSure: false, dash: null, number: null }
 
-/** `line` is cleaned and not empty. Null if it has no mark. */
+/** Parses the list marker of a cleaned, non-empty line. Null if there is none. */
 export function readMark(line: string): Marked | null {
   const box = readBox(line)
   if (box !== null) return box
   const first = readBullet(line) ?? readDash(line) ?? readNumber(line)
   if (first === null) return null
-  // "- [x] Pepper", "1. ☐ Eggs"
+  // A checkbox may follow another marker: "- [x] Pepper", "1. ☐ Eggs".
   return readBox(first.text) ?? first
 }
 
-/** "❌ Eggs" means not done, if other lines are marked as done. */
+/** The text after a leading cross, or null. "❌ Eggs" means not done if other lines are marked as done. */
 export function readCross(line: string): string | null {
   const cross = CROSS.exec(line)
   return cross === null ? null : line.slice(cross[0].length)
@@ -82,7 +82,7 @@ function readBox(line: string): Marked | null {
 }
 
 function readBullet(line: string): Marked | null {
-  const length = LETTERS.test(line) ? 2 : (BULLET.exec(line)?.[0].length ?? 0)
+  const length = FONT_BULLET.test(line) ? 2 : (BULLET.exec(line)?.[0].length ?? 0)
   return length === 0 ? null : { ...PLAIN, text: line.slice(length), isSure: true }
 }
 
@@ -100,7 +100,7 @@ function readNumber(line: string): Marked | null {
     const number: Numbered = { isApart: true, closes: 'by a bracket', values: { number: value }, within: null }
     return { ...PLAIN, text: line.slice(enclosed[0].length), number }
   }
-  const inner = WITHIN.exec(line)
+  const inner = NESTED_NUMBER.exec(line)
   if (inner !== null) {
     const number: Numbered = { isApart: true, closes: 'by a dot', values: {}, within: inner[1]!.split('.').map(Number) }
     return { ...PLAIN, text: line.slice(inner[0].length), number }

@@ -1,6 +1,6 @@
 /**
- * Turns a pasted list into clean items, whatever marks it has. Numbers, temperatures, prices and dates are text: "-5 °C", "10. November",
- * a single "2) ". So an ambiguous mark counts only if the lines agree on it.
+ * Turns a pasted list into items, stripping its list markers. Temperatures, prices and dates ("-5 °C", "10. November", a lone "2) ") must
+ * stay intact, so an ambiguous marker is stripped only if other lines confirm it.
  */
 import type { ListCopy, NewItem } from '../view.ts'
 import { withoutStamps } from './chats.ts'
@@ -15,32 +15,34 @@ interface PastedLine {
   readonly mark: Marked | null
 }
 
-/** The items of a text from elsewhere, in order. Recognises our own saved copies. Of several lists, the names are items, too. */
+/**
+ * The items in pasted text, in order. Recognizes Flotilla's own saved copies. If a copy has several lists, their names become items too.
+ */
 export function itemsOf(text: string): readonly NewItem[] {
   return (
-    readCopy(linesOf(text)) ??
+    readCopy(cleanedLines(text)) ??
     copiesIn(text)?.flatMap(({ name, items }) => [{ text: name, done: false }, ...items]) ??
-    readList(withoutPrograms(linesOf(withoutCells(text))).filter((line) => line !== ''))
+    readList(withoutPrograms(cleanedLines(withoutCells(text))).filter((line) => line !== ''))
   )
 }
 
-/** The lists of a saved copy, with their names. Null if the text is none. */
+/** The named lists in a saved copy, or null if the text is not one. */
 export function copiesIn(text: string): readonly ListCopy[] | null {
-  return readCopies(linesOf(text))
+  return readCopies(cleanedLines(text))
 }
 
-/** Messages with tabs between time, sender and text are no table. */
+/** Detects a chat export, so that tabs between time, sender and text are not mistaken for a table. */
 export function isChat(text: string): boolean {
-  const lines = linesOf(text)
+  const lines = cleanedLines(text)
   return withoutStamps(lines) !== lines
 }
 
-const linesOf = (words: string): readonly string[] => unquoted(linesIn(words).map(legible))
+const cleanedLines = (content: string): readonly string[] => unquoted(linesIn(content).map(legible))
 
-/** A line drawn between parts of a text, or around an example in Markdown. */
+/** A horizontal rule or a Markdown code fence. */
 const RULE = /^(?:(?:[-–—_*=~]\s*){3,}|```\w*)$/
 const HEADING = /^#{1,6}\s+(?=\S)/
-/** Ticked by hand: a tick or the tag of TaskPaper after the text, or the text crossed out. */
+/** Other ways to mark an item as done: a trailing tick, TaskPaper's @done tag, or strikethrough. */
 const TICKED = /^(.*\S)(?:\s*[✓✔✅☑🗹][\ufe0e\ufe0f]?|\s@done(?:\([^)]*\))?)$|^~~([^~]+)~~$|^~([^~]+)~$/u
 
 function readList(texts: readonly string[]): readonly NewItem[] {
@@ -48,45 +50,45 @@ function readList(texts: readonly string[]): readonly NewItem[] {
     .map((text) => withoutEnds(text))
     .filter((text) => texts.length === 1 || !RULE.test(text))
     .map((all): PastedLine => ({ all, mark: readMark(all) }))
-  const isMark = judge(lines)
+  const isMark = markerClassifier(lines)
   const hasDone = lines.some(({ mark }) => mark?.isSure === true && mark.done === true)
   return lines.flatMap((line) => {
     const { all, mark } = line
     const isMarked = mark !== null && isMark(mark)
     const crossed = hasDone && !isMarked ? readCross(all) : null
-    const words = clean(isMarked ? mark.text : (crossed ?? (lines.length > 1 ? all.replace(HEADING, '') : all)))
-    // If a line has a box, only the box counts.
-    const ticked = lines.length > 1 && (!isMarked || mark.done === null) ? TICKED.exec(words) : null
-    const text = ticked === null ? words : clean(ticked.slice(1).join(''))
-    // A mark without text is no item, unless it is the whole paste.
+    const content = clean(isMarked ? mark.text : (crossed ?? (lines.length > 1 ? all.replace(HEADING, '') : all)))
+    // A checkbox overrides trailing ticks and strikethrough.
+    const ticked = lines.length > 1 && (!isMarked || mark.done === null) ? TICKED.exec(content) : null
+    const text = ticked === null ? content : clean(ticked.slice(1).join(''))
+    // A marker without text is not an item, unless it is the whole paste.
     if (text === '') return lines.length === 1 ? [{ text: all, done: false }] : []
     return [{ text, done: ticked !== null || (isMarked && mark.done === true) }]
   })
 }
 
-/** Removes the ">" of quoted mails, which may be nested. */
+/** Removes the ">" prefixes of quoted email, at any nesting depth. */
 function unquoted(lines: readonly string[]): readonly string[] {
   const full = lines.filter((line) => line !== '')
   if (full.length < 2 || full.some((line) => !line.startsWith('>'))) return lines
   return unquoted(lines.map((line) => line.replace(/^> ?/, '')))
 }
 
-/** Decides from all lines together which marks are real. */
-function judge(lines: readonly PastedLine[]): (mark: Marked) => boolean {
+/** Decides from all lines together which possible markers really are list markers. */
+function markerClassifier(lines: readonly PastedLine[]): (mark: Marked) => boolean {
   const marks = lines.flatMap(({ mark }) => mark ?? [])
-  const isDash = judgeDashes(marks)
+  const isDash = dashClassifier(marks)
   const isList = marks.some((mark) => mark.isSure || (mark.dash !== null && isDash(mark, mark.dash)))
-  const isNumber = judgeNumbers(marks, isList)
+  const isNumber = numberClassifier(marks, isList)
   return (mark) => mark.isSure || (mark.dash !== null && isDash(mark, mark.dash)) || (mark.number !== null && isNumber(mark, mark.number))
 }
 
-/** "5 °C", "20 %", "€ 3": a sign before these changes their meaning. */
+/** Values such as "5 °C", "20 %" or "€ 3", before which a dash may be a minus sign. */
 const SIGNED = /^(?:[$€£¥₹]|[\d.,]+\s*(?:[°%‰℃℉$€£¥₹]|$))/u
 const AMOUNT = /^(?:[$€£¥₹]\s*)?[\d.,]+\s*(?:°\s*[CF]?|[%‰℃℉$€£¥₹])?$/iu
 
-/** A dash followed by a space is a mark before words, even on a single line. Before a number, it is one only if other lines show that. */
-function judgeDashes(marks: readonly Marked[]): (mark: Marked, dash: Dash) => boolean {
-  const agree = (of: string, isApart: boolean, fits: (text: string) => boolean): number =>
+/** A dash and a space before words is a marker, even on a single line. Before a number, it is a marker only if other lines confirm it. */
+function dashClassifier(marks: readonly Marked[]): (mark: Marked, dash: Dash) => boolean {
+  const countDashes = (of: string, isApart: boolean, fits: (text: string) => boolean): number =>
     marks.filter(({ dash, text }) => dash?.character === of && dash.isApart === isApart && fits(text)).length
   const isWords = (text: string): boolean => text !== '' && !/^[\p{Nd}.,$€£¥₹]/u.test(text)
   const counts = new Map<string, { apart: number; close: number; numbers: number }>()
@@ -94,16 +96,16 @@ function judgeDashes(marks: readonly Marked[]): (mark: Marked, dash: Dash) => bo
     if (dash === null || counts.has(dash.character)) continue
     const { character } = dash
     counts.set(character, {
-      apart: agree(character, true, isWords),
-      close: agree(character, false, isWords),
-      numbers: agree(character, true, (text) => !isWords(text) && !SIGNED.test(text)),
+      apart: countDashes(character, true, isWords),
+      close: countDashes(character, false, isWords),
+      numbers: countDashes(character, true, (text) => !isWords(text) && !SIGNED.test(text)),
     })
   }
   return ({ text }, { character, isApart }) => {
     const { apart, close, numbers } = counts.get(character)!
     if (text === '') return apart + close > 0
     if (AMOUNT.test(text)) return false
-    // "+ 49", "> 3" and "~ 5" on a single line have no bullets.
+    // On a single line, "+ 49", "> 3" and "~ 5" are not bulleted.
     const isBullet = /[-–—*]/.test(character)
     if (isApart && isWords(text)) return isBullet || apart + close + numbers > 1
     if (isApart) return apart > 0 || (numbers > 1 && !SIGNED.test(text))
@@ -113,12 +115,12 @@ function judgeDashes(marks: readonly Marked[]): (mark: Marked, dash: Dash) => bo
   }
 }
 
-/** Numbers are marks if they follow each other, or if the other lines are a list. */
-function judgeNumbers(marks: readonly Marked[], isList: boolean): (mark: Marked, number: Numbered) => boolean {
+/** Numbers are list markers if they are consecutive, or if the other lines form a list. */
+function numberClassifier(marks: readonly Marked[], isList: boolean): (mark: Marked, number: Numbered) => boolean {
   const numbers = marks.flatMap((mark) => (mark.number === null || isDate(mark) ? [] : [mark]))
   const counted = new Set(
     (['number', 'letter', 'roman'] as const).flatMap((kind) => {
-      // Numbers of another kind between them belong to a nested list.
+      // Compare only numerals of the same kind; others in between belong to a nested list.
       const same = numbers.flatMap((mark) => {
         const value = mark.number?.values[kind]
         return value === undefined ? [] : [{ mark, value }]
@@ -130,7 +132,7 @@ function judgeNumbers(marks: readonly Marked[], isList: boolean): (mark: Marked,
       )
     }),
   )
-  // "1.1" must follow "1.", and the next numbers belong to the same level.
+  // "1.1" counts only after "1.", and "1.2" only after another "1.x".
   for (const [at, mark] of numbers.entries()) {
     const [before, within] = [numbers[at - 1], mark.number?.within ?? null]
     if (before === undefined || within === null || !counted.has(before)) continue
@@ -143,19 +145,19 @@ function judgeNumbers(marks: readonly Marked[], isList: boolean): (mark: Marked,
   }
 }
 
-/** "10. November party": a date, in languages that write days with a dot. */
+/** Detects a date such as "10. November party", in languages that write a dot after the day. */
 function isDate({ text, number }: Marked): boolean {
   if (number?.closes !== 'by a dot' || number.values.number === undefined || number.values.number > 31) return false
   const word = /^\p{L}{3,}/u.exec(text)?.[0].toLowerCase()
   return word !== undefined && monthNames().has(word)
 }
 
-const WITH_DOTS = ['de', 'de-AT', 'da', 'nb', 'fi', 'et', 'lv', 'is', 'cs', 'sk', 'hu', 'sl', 'hr', 'sr-Latn', 'tr', 'en']
+const DOTTED_DAY_LOCALES = ['de', 'de-AT', 'da', 'nb', 'fi', 'et', 'lv', 'is', 'cs', 'sk', 'hu', 'sl', 'hr', 'sr-Latn', 'tr', 'en']
 let months: ReadonlySet<string> | null = null
 
 function monthNames(): ReadonlySet<string> {
   months ??= new Set(
-    WITH_DOTS.flatMap((language) =>
+    DOTTED_DAY_LOCALES.flatMap((language) =>
       (['long', 'short'] as const).flatMap((month) => {
         const format = new Intl.DateTimeFormat(language, { day: 'numeric', month })
         return Array.from({ length: 12 }, (_, at) => {

@@ -1,6 +1,6 @@
 /**
- * A list as readable text, which can be pasted to get the same list again: the name, an empty line, then the items, with "[x]" before
- * done ones. Further lines of an item are below its first line.
+ * The plain-text export format, which round-trips through pasting: the name, a blank line, then one "[ ]" or "[x]" line per item. An item's
+ * further lines are indented.
  */
 import type { ListCopy, NewItem } from '../view.ts'
 import { clean, cleanLine, linesIn } from './clean.ts'
@@ -9,37 +9,37 @@ import { textsOf } from '../i18n/language.svelte.ts'
 
 const IN_AND_OUT = textsOf('inAndOut')
 
-/** A spreadsheet would calculate a line that begins like this. */
+/** A spreadsheet would evaluate a line that starts like this as a formula. */
 export const FORMULA = /^[=+\-@\t]/
 const INDENT = '    '
 const BOX = /^\[([ x])\](?: |$)/
-/** A line of text that looks like an item. A backslash marks it as text. */
+/** A continuation line that looks like an item. It is escaped with a backslash. */
 const LOOKS_LIKE_BOX = /^(\s*)(\\*\[[ x]\])/
 
 export function asText(name: string, items: readonly NewItem[]): string {
   return `${[asTitle(name), '', ...items.map(asLines)].join('\n')}\n`
 }
 
-/** The name on one line, in quotes if it would be read as something else. */
+/** The list's name on one line, quoted if it would be read as an item or a formula. */
 export function asTitle(name: string): string {
   const title = linesIn(name).join(' ').trim()
   return BOX.test(title) || FORMULA.test(title) ? `“${title}”` : title
 }
 
-/** Several lists, one below the other. An empty one has an empty box, which tells its name from other text. */
+/** Formats several lists in one text. An empty list gets an empty checkbox, so that its name is recognized on import. */
 export function asTexts(lists: readonly ListCopy[]): string {
   return lists
     .map(({ name, items }) => asText(cleanLine(name) || IN_AND_OUT.file, items.length === 0 ? [{ text: '', done: false }] : items))
     .join('\n')
 }
 
-/** One item, without a line break at the end. */
+/** Formats one item, without a trailing line break. */
 export function asLines({ text, done }: NewItem): string {
   const [first = '', ...more] = linesIn(text)
   return [`[${done ? 'x' : ' '}] ${first}`, ...more.map((line) => INDENT + line.replace(LOOKS_LIKE_BOX, '$1\\$2'))].join('\n')
 }
 
-/** The items of such a text, with or without the name. Null if it is no such text. `lines` are cleaned. */
+/** Parses one list, with or without its name, from cleaned lines. Null if they are not in the saved-copy format. */
 export function readCopy(lines: readonly string[]): readonly NewItem[] | null {
   const start = lines.findIndex((line) => line !== '')
   const isNamed = start >= 0 && !BOX.test(lines[start]!) && lines[start + 1] === ''
@@ -59,7 +59,7 @@ export function readCopy(lines: readonly string[]): readonly NewItem[] | null {
   return items.length === 0 ? null : read.filter(({ text }) => text !== '')
 }
 
-/** All lists of a text that begins with the name of one. Null if it is no such text. `lines` are cleaned. */
+/** Parses one or more named lists from cleaned lines. Null if they are not in the saved-copy format. */
 export function readCopies(lines: readonly string[]): readonly ListCopy[] | null {
   const names = lines.flatMap((line, at) => (isName(line) && !lines[at - 1] && !lines[at + 1] ? [at] : []))
   if (names.length === 0 || names[0] !== lines.findIndex((line) => line !== '')) return null
@@ -81,7 +81,7 @@ function withoutQuotes(title: string): string {
 const NAME_BYTES = 200
 export type FileEnding = '.txt' | '.md' | '.json'
 
-/** Systems allow 255 bytes, and none allows all characters. */
+/** A safe file name for a list. File systems allow at most 255 bytes and forbid some characters. */
 export function fileNameOf(name: string, ending: FileEnding = '.txt'): string {
   const allowed = cleanLine(name)
     .replaceAll(/[\\/:*?"<>|]/g, ' ')

@@ -1,6 +1,6 @@
-/** How tables and records say in a column of their own which items are done. */
+/** Words that tables and records use for an item's done state, in many languages. */
 
-/** These name the column, or stand in it. */
+/** Words for "done", used both as column headers and as values. */
 const FINISHED = [
   'done|completed?|checked(?: ?off)?|finished|bought|purchased|packed|ticked|got(?: ?it)?',
   'erledigt|fertig|abgeschlossen|gekauft|gepackt|abgehakt|besorgt|(?:hech|comprad|completad|terminad)[oa]|faite?|(?:achet|achev|termin|coch)[ée]e?',
@@ -13,7 +13,7 @@ const UNFINISHED = [
 ].join('|')
 const STATES = 'check(?:box)?|date ?completed|completion ?date|status|state|progress|statut|état|estado|stato|stan|stav|статус|состояние'
 
-/** The names of such a column, also without spaces. A column of yes and no with another name ("Organic") says something else. */
+/** Matches the header of a done column, with or without spaces. A yes/no column with another header ("Organic") does not count. */
 export const DONE_COLUMN = new RegExp(
   `^(?:(?:is[ _]?|% ?)?(?:${FINISHED})(?:[ _]?(?:at|on|date|am))?|${STATES}|状态|狀態|状態|進捗状況|ステータス|チェック|상태|الحالة)\\s*(?:[?:？]|\\(.*\\))?$`,
   'iu',
@@ -21,17 +21,17 @@ export const DONE_COLUMN = new RegExp(
 
 const TICK = /^[✓✔☑✅][\ufe0e\ufe0f]?$/u
 
-/** For a cell that is known to be a name. A tick alone does not tell names from other rows. */
+/** Also accepts a bare tick as the header. Use only on a known header cell, because data rows contain ticks too. */
 export const namesTicks = (name: string): boolean => DONE_COLUMN.test(name) || TICK.test(name)
 
-/** Planners put a picture before the name of a state. */
+/** Matches any of the words, after the optional emoji that planner apps put before a status. */
 const anyOf = (...words: readonly string[]): RegExp => new RegExp(`^(?:\\p{Extended_Pictographic}\\ufe0f? )?(?:${words.join('|')})$`, 'iu')
 
 export const TICKED = anyOf(
   FINISHED,
   'true|wahr|vrai|verdadero|vero|verdadeiro|waar|sant|prawda|истина|[x×☒√✓✔☑✅][\\ufe0e\\ufe0f]?|[yj]|yes|ok|ja|oui|s[iíì]|sim|tak|да|はい|是|نعم|closed|resolved',
   '1|1[.,]0+|100(?:[.,]0+)? ?%',
-  // The day on which it was done.
+  // A completion date.
   '(?:\\p{L}+,? )?(?:\\d{1,4}([./-])(?:\\d{1,2}|\\p{L}{3})\\1\\d{1,4}|(?:\\p{L}+\\.? \\d{1,2},|\\d{1,2}\\.? \\p{L}+\\.?) \\d{4}).*',
 )
 
@@ -46,7 +46,7 @@ export const OPEN_STATE = anyOf(UNFINISHED)
 const CIRCLE = /^[o○◯〇]$/i
 const JAPANESE_OR_KOREAN = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/u
 
-/** The ticks in a column. In Japanese and Korean, a circle means yes, and a cross beside circles means no. */
+/** The pattern for "done" in a column. In Japanese and Korean a circle means yes, and a cross among circles means no. */
 export function ticksIn(name: string, cells: readonly string[]): RegExp {
   return JAPANESE_OR_KOREAN.test(name) && cells.some((cell) => CIRCLE.test(cell)) ? CIRCLE : TICKED
 }

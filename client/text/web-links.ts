@@ -1,22 +1,22 @@
-/** Finds web addresses in texts. Only http and https become links. */
+/** Finds URLs in text. Only http and https URLs become links. */
 
 export interface WebLink {
-  /** As it was written. */
+  /** The URL as the user wrote it. */
   readonly text: string
   readonly href: string
 }
 
 const ADDRESS = /(?<![\p{L}\p{N}@])(?:https?:\/\/|www\.)[^\s<>"“”«»]+/giu
-/** Punctuation at the end does not belong to the address. */
-const AFTER = /[.,;:!?…'’*_~、。！？]+$/u
+/** Trailing punctuation is not part of the URL. */
+const TRAILING_PUNCTUATION = /[.,;:!?…'’*_~、。！？]+$/u
 const BRACKETS = { ')': '(', ']': '[', '}': '{' } as const
 
-/** The text in pieces, in order. Joined, they are the text again. */
+/** Splits a text into plain strings and links. Concatenated, they give the original text. */
 export function withLinks(text: string): readonly (string | WebLink)[] {
   const pieces: (string | WebLink)[] = []
   let at = 0
   for (const { 0: found, index } of text.matchAll(ADDRESS)) {
-    const written = withoutEnd(found)
+    const written = trimUrl(found)
     const href = hrefOf(written)
     if (href === null) continue
     if (index > at) pieces.push(text.slice(at, index))
@@ -31,12 +31,12 @@ export function linksIn(text: string): readonly WebLink[] {
   return withLinks(text).filter((piece) => typeof piece !== 'string')
 }
 
-function withoutEnd(found: string): string {
-  const cut = found.replace(AFTER, '')
+function trimUrl(found: string): string {
+  const cut = found.replace(TRAILING_PUNCTUATION, '')
   const last = cut.at(-1)
-  // A bracket that opens before the address closes after it.
+  // Drop an unmatched closing bracket: it was opened before the URL.
   const opens = last !== undefined && last in BRACKETS ? BRACKETS[last as keyof typeof BRACKETS] : null
-  if (opens !== null && cut.split(opens).length < cut.split(last!).length) return withoutEnd(cut.slice(0, -1))
+  if (opens !== null && cut.split(opens).length < cut.split(last!).length) return trimUrl(cut.slice(0, -1))
   return cut
 }
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The whole page. It draws a screen and emits wishes, and decides nothing itself (types in view.ts). */
+  /** The root component. It renders a screen and emits actions, and makes no decisions itself. */
   import type { Component } from 'svelte'
   import './flotilla.css'
   import { leaveToInputMethod } from './rows/composition.ts'
@@ -14,15 +14,15 @@
   interface Props {
     /** Null while there is nothing to show yet. */
     screen: Screen | null
-    /** `link`: of the list on whose page the user acted. */
+    /** `link`: the share link of the list on whose page the action happened. */
     onaction: (action: Action, link?: string) => void
     parts: LaterParts
-    /** Loaded before there is a list to show. */
+    /** Returns the list page component, which is loaded before any list screen is passed in. */
     listPage: () => Component<ListProps>
   }
   let { screen, onaction, parts, listPage }: Props = $props()
 
-  /** The picture in index.html, shown while the page loads. */
+  /** Removes the loading placeholder in index.html. */
   $effect(() => {
     if (screen !== null) document.getElementById('opening')?.remove()
   })
@@ -30,9 +30,9 @@
   $effect(() => bearTranslation(document.body))
   $effect(keepFocus)
 
-  /** A blinking caret takes as much power as all else in a tab at rest. */
-  const rests = $derived(screen?.at === 'list' && screen.view.fleet.rests === true)
-  $effect(() => document.body.style.setProperty('caret-animation', rests ? 'manual' : 'auto'))
+  /** In an idle tab, a blinking caret uses as much power as everything else together. */
+  const isIdle = $derived(screen?.at === 'list' && screen.view.fleet.rests === true)
+  $effect(() => document.body.style.setProperty('caret-animation', isIdle ? 'manual' : 'auto'))
 </script>
 
 <svelte:window onkeydowncapture={leaveToInputMethod} onpagehide={leaveTyped} />

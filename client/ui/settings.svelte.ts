@@ -11,7 +11,7 @@ class Settings {
   #singleKeys = $state(read('localStorage', KEYS) !== 'off')
 
   constructor() {
-    show(this.#theme)
+    applyTheme(this.#theme)
   }
 
   get theme(): Theme {
@@ -20,7 +20,7 @@ class Settings {
   set theme(theme: Theme) {
     this.#theme = theme
     write('localStorage', THEME, theme)
-    show(theme)
+    applyTheme(theme)
   }
 
   get singleKeys(): boolean {
@@ -36,7 +36,7 @@ function themeFrom(stored: string | null): Theme {
   return stored === 'light' || stored === 'dark' ? stored : 'system'
 }
 
-function show(theme: Theme): void {
+function applyTheme(theme: Theme): void {
   if (theme === 'system') delete document.documentElement.dataset['theme']
   else document.documentElement.dataset['theme'] = theme
 }

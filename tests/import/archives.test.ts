@@ -1,4 +1,4 @@
-/** Archives and workbooks, as list programs and spreadsheets save them. */
+/** Tests importing zip archives and Excel workbooks. */
 import { strToU8, zipSync, type Zippable } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { FILE_BYTES } from '../../client/import/file-text.ts'
@@ -11,8 +11,8 @@ const zip = (files: Readonly<Record<string, string | Uint8Array>>) =>
   )
 const read = (file: string, bytes: Uint8Array) => textsIn(file, Uint8Array.from(bytes), ['en'])
 
-describe('an archive', () => {
-  test('gives the lists in it, without pictures and what was added to it', async () => {
+describe('zip archive import', () => {
+  test('reads the lists in a zip archive and a nested one, skipping images and auxiliary files', async () => {
     const inner = zip({ 'Food.csv': 'Item,Done\nRye,yes\n' })
     const texts = await read(
       'takeout.zip',
@@ -30,7 +30,7 @@ describe('an archive', () => {
     expect(texts.flatMap(({ file, text }) => asNewLists(text, file))).toEqual(['Trip: ✓Tent', 'Food: ✓Rye'])
   })
 
-  test('that is too large once it is unpacked, damaged, or of a program that is unknown here, is refused', async () => {
+  test('rejects an archive that is too large when unzipped, corrupt, or in an unsupported office format', async () => {
     expect(await read('a.zip', zip({ 'a.txt': 'a'.repeat(FILE_BYTES), 'b.txt': 'b' }))).toBe('too-large')
     expect(await read('a.zip', zip({ 'a.txt': 'Milk' }).subarray(0, 40))).toBe('workbook')
     expect(await read('a.ods', zip({ mimetype: 'application/vnd.oasis.opendocument.spreadsheet', 'content.xml': '<a/>' }))).toBe('workbook')
@@ -38,7 +38,7 @@ describe('an archive', () => {
   })
 })
 
-describe('a workbook', () => {
+describe('Excel workbook import', () => {
   const MAIN = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main'
   const OFFICE = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships'
   const cell = (value: string | boolean | number): string =>
@@ -66,7 +66,7 @@ describe('a workbook', () => {
     })
   }
 
-  test('gives its table with the ticks', async () => {
+  test('reads a one-sheet workbook as a table, with boolean cells as the done state', async () => {
     const texts = await read(
       'Shop.xlsx',
       workbook({
@@ -81,7 +81,7 @@ describe('a workbook', () => {
     expect(texts.map(({ file, text }) => shown(text, file))).toEqual(['(Item) | ✓Milk; "fresh" | Eggs'])
   })
 
-  test('gives a list for each sheet that has text', async () => {
+  test('creates one list for each non-empty sheet of a workbook', async () => {
     const texts = await read('Trip.xlsx', workbook({ Food: [['Rye'], ['Oats']], Tools: [['Rope'], ['Kite']], Empty: [] }))
     if (typeof texts === 'string') throw new Error(texts)
     expect(texts.flatMap(({ file, text }) => asNewLists(text, file))).toEqual(['Food: Rye | Oats', 'Tools: Rope | Kite'])

@@ -1,11 +1,11 @@
-/** What other list programs export. The samples have the fields that these programs write. */
+/** Tests importing other list apps' exports. The samples use the fields that those apps write. */
 import { describe, expect, test } from 'vitest'
 import { asNewLists, shown } from './preview.ts'
 
 const json = (value: unknown): string => JSON.stringify(value, null, 2)
 
-describe('exports in JSON', () => {
-  test('a checklist and a text of Google Keep, but no deleted note', () => {
+describe('JSON exports', () => {
+  test('imports Google Keep checklists and text notes, but not trashed notes', () => {
     const note = { color: 'DEFAULT', isTrashed: false, isPinned: false, isArchived: true, title: 'Trip' }
     const listContent = [
       { textHtml: '<p>Tent</p>', text: 'Tent', isChecked: true },
@@ -16,7 +16,7 @@ describe('exports in JSON', () => {
     expect(shown(json({ ...note, isTrashed: true, listContent }), 'Trip.json')).toBe('<JSON>')
   })
 
-  test('several lists of Google Tasks, with parts below their tasks', () => {
+  test('imports several Google Tasks lists, with subtasks below their parents', () => {
     const task = (id: string, title: string, position: string, more = {}) => ({
       kind: 'tasks#task',
       id,
@@ -47,7 +47,7 @@ describe('exports in JSON', () => {
     expect(shown(text, 'Tasks.json')).toBe('(Garden) | ✓Hedge | Left side | Rake | (Shopping) | Seeds')
   })
 
-  test('lists of Microsoft To Do, with steps', () => {
+  test('imports Microsoft To Do lists with their checklist steps', () => {
     const text = json([
       {
         displayName: 'Flat',
@@ -63,7 +63,7 @@ describe('exports in JSON', () => {
     expect(shown(json({ value: [{ id: 'x', title: 'Mail', status: 'completed' }] }), 'tasks.json')).toBe('✓Mail')
   })
 
-  test('a board of Trello, without what is archived', () => {
+  test('imports a Trello board without its archived cards and lists', () => {
     const text = json({
       id: 'b',
       name: 'Move',
@@ -86,7 +86,7 @@ describe('exports in JSON', () => {
     expect(asNewLists(text, 'move.json')).toEqual(['To do: Boxes | ✓Small ones | Van', 'Done: ✓Lease'])
   })
 
-  test('both forms of Wunderlist', () => {
+  test('imports both the old and the new Wunderlist format', () => {
     const older = {
       exported: '2020-01-01T08:00:00.000Z',
       data: {
@@ -102,7 +102,7 @@ describe('exports in JSON', () => {
     expect(asNewLists(json(newer), 'Tasks.json')).toEqual(['inbox: ✓Bread | Rye'])
   })
 
-  test('Any.do, Things and Telegram', () => {
+  test('imports JSON from Any.do, Things and Telegram', () => {
     const anyDo = {
       categories: [{ id: 'c', name: 'Home' }],
       tasks: [
@@ -133,13 +133,13 @@ describe('exports in JSON', () => {
     expect(asNewLists(json(telegram), 'result.json')).toEqual(['Robin: See example.org'])
   })
 
-  test('the times of a repeating task of Google Tasks, while it is open', () => {
+  test('skips completed occurrences of a recurring Google task that is still open', () => {
     const time = (status: string) => ({ title: 'Water', status, task_recurrence_id: 'r' })
     const items = [time('completed'), time('completed'), time('needsAction'), { title: 'Milk', status: 'completed' }]
     expect(asNewLists(json({ kind: 'tasks#taskLists', items: [{ title: 'Home', items }] }), 'Tasks.json')).toEqual(['Home: Water | ✓Milk'])
   })
 
-  test('tasks as the services of Todoist and Asana answer, and as Taskwarrior exports them', () => {
+  test('imports Todoist and Asana API responses and Taskwarrior exports', () => {
     const results = [
       { id: '1', content: 'Rye', checked: true },
       { id: '2', content: 'Oats', checked: false },
@@ -150,12 +150,12 @@ describe('exports in JSON', () => {
     expect(asNewLists(json([{ description: 'Rye', status: 'completed' }]), 'a.json')).toEqual(['a: ✓Rye'])
   })
 
-  test('lists that somebody made by hand', () => {
+  test('imports hand-written JSON: an object of named arrays, or an array of tasks', () => {
     expect(asNewLists(json({ Food: ['Rye', 'Oats'], Tools: ['Nails'] }), 'a.json')).toEqual(['Food: Rye | Oats', 'Tools: Nails'])
     expect(shown(json([{ task: 'Rye', done: true }, { task: 'Oats' }]), 'a.json')).toBe('✓Rye | Oats')
   })
 
-  test('a task that repeats comes once while it is open', () => {
+  test('imports an open recurring JSON task once, but keeps duplicates of non-recurring tasks', () => {
     const task = (title: string, done: boolean, repeat: string) => ({ title, done, repeat })
     expect(
       shown(json([task('Water', true, ''), task('Water', false, 'daily'), task('Milk', true, ''), task('Milk', false, '')]), 'a.json'),
@@ -163,8 +163,8 @@ describe('exports in JSON', () => {
   })
 })
 
-describe('exports as tables', () => {
-  test('Todoist: without settings and comments, sections as they are', () => {
+describe('CSV exports', () => {
+  test('skips settings and comment rows in a Todoist CSV, and imports sections as items', () => {
     const text =
       '\ufeffTYPE,CONTENT,DESCRIPTION,PRIORITY,INDENT,AUTHOR,RESPONSIBLE,DATE,DATE_LANG,TIMEZONE\r\nmeta,view_style=list,,,,,,,,\r\n' +
       'task,Tent,the big one,4,1,Robin (1),,,en,Europe/Oslo\r\nnote,It is in the cellar,,,,Robin (1),,,,\r\n,,,,,,,,,\r\n' +
@@ -173,7 +173,7 @@ describe('exports as tables', () => {
     expect(asNewLists(text, 'Trip [2203306141].csv')).toEqual(['Trip: Tent | Food | Dry things | Rice, 2 kg'])
   })
 
-  test('Todoist: without labels and formatting, by the id of a newer file, in any separator, and under any name', () => {
+  test('strips labels and formatting from a Todoist CSV, with any separator or file name', () => {
     const text =
       'TYPE,CONTENT,DESCRIPTION,IS_COLLAPSED,PRIORITY,INDENT,AUTHOR\n' +
       'task,Oil the windows @home @now,,,2,1,\ntask,Read **chapter 4**,,,4,2,\ntask,[Report](https://a.example/b),,,4,1,\n'
@@ -184,12 +184,12 @@ describe('exports as tables', () => {
     expect(shown(text, '')).toBe(items)
   })
 
-  test('TickTick: without what somebody gave up', () => {
+  test('skips abandoned tasks in a TickTick backup', () => {
     const text = '"Date: 2026-11-01+0000"\n"List Name","Title","Status"\n"Home","Hedge","0"\n"Home","Pond","-1"\n"Home","Mower","2"\n'
     expect(asNewLists(text, 'backup.csv')).toEqual(['Home: Hedge | ✓Mower'])
   })
 
-  test('TickTick: each list, with the parts of a task', () => {
+  test('imports each list of a TickTick backup, with subtasks and checklist items', () => {
     const row = (...cells: readonly string[]): string => cells.map((cell) => `"${cell}"`).join(',')
     const text = [
       row('Date: 2026-11-01+0000'),
@@ -204,7 +204,7 @@ describe('exports as tables', () => {
     expect(asNewLists(text, 'TickTick-backup.csv')).toEqual(['Garden: Mower | ✓Blades | Hedge | left | ✓right', 'Inbox: ✓Mail'])
   })
 
-  test('cards of Trello, and reminders with their lists', () => {
+  test('groups Trello cards and reminders in a CSV by list name, skipping archived cards', () => {
     const cards =
       'Card ID,Card Name,Card URL,List ID,List Name,Archived,Due Complete\nc1,Boxes,https://x,l1,To do,false,\nc2,Van,https://y,l1,To do,true,\n'
     expect(asNewLists(cards, 'board.csv')).toEqual(['To do: Boxes'])
@@ -213,7 +213,7 @@ describe('exports as tables', () => {
     expect(asNewLists(cards.replace('false', 'TRUE'), 'board.csv')).toEqual([])
   })
 
-  test('tasks of Outlook, in two languages', () => {
+  test('reads the done state of Outlook tasks in English and German', () => {
     const english = '"Subject","Due Date","Date Completed","% Complete","Status"\r\n'
     expect(shown(`${english}"Report","12/15/2026",,"0.050","In Progress"\r\n"Rent",,"11/20/2026","1.000","Complete"\r\n`)).toBe(
       '(Subject) | Report | ✓Rent',
@@ -223,22 +223,22 @@ describe('exports as tables', () => {
     )
   })
 
-  test('names above the header, and line ends of two systems', () => {
+  test('reads a CSV with a title row above the header, mixed line endings, or no data rows', () => {
     expect(shown('Trip,,Now\r\nItem,Amount,Done\r\nTent,1,x\nRope,2,\n')).toBe('(Trip) | (Item) | ✓Tent | Rope')
     expect(shown('Item,Amount,Done\n')).toBe('')
   })
 
-  test('a table of Notion has its ticks', () => {
+  test('reads the Done column of a Notion table', () => {
     expect(shown('\ufeffName,Tags,Done\nTent,Camp,Yes\nRope,,No\n', 'Packing 1f2e.csv')).toBe('(Name) | ✓Tent | Rope')
   })
 })
 
-describe('calendars', () => {
+describe('iCalendar import', () => {
   const todo = (...lines: readonly string[]): string => ['BEGIN:VTODO', 'DTSTAMP:20261001T080000Z', ...lines, 'END:VTODO', ''].join('\r\n')
   const calendar = (name: string, ...parts: readonly string[]): string =>
     `BEGIN:VCALENDAR\r\nVERSION:2.0\r\n${name === '' ? '' : `X-WR-CALNAME:${name}\r\n`}${parts.join('')}END:VCALENDAR\r\n`
 
-  test('tasks with their ticks, escaped and folded text, and parts', () => {
+  test('imports iCalendar tasks with their done state, subtasks, and escaped or folded text', () => {
     const text = calendar(
       'Errands',
       todo('UID:2', 'RELATED-TO;RELTYPE=PARENT:1', 'SUMMARY:Tape', 'STATUS:NEEDS-ACTION'),
@@ -250,7 +250,7 @@ describe('calendars', () => {
     expect(asNewLists(text, 'a.ics')).toEqual(['Errands: ✓Pay the plumber | Parcel, heavy; fragile\nfor Kim | Tape'])
   })
 
-  test('a task that repeats comes once, and tasks with the same id are all there', () => {
+  test('imports a recurring iCalendar task once, but keeps distinct tasks that share a UID', () => {
     const text = calendar(
       '',
       todo('UID:1', 'SUMMARY:Water', 'RRULE:FREQ=DAILY'),
@@ -261,7 +261,7 @@ describe('calendars', () => {
     expect(asNewLists(text, 'Home.ics')).toEqual(['Home: Water | Milk | ✓Eggs'])
   })
 
-  test('several calendars in one file are several lists, and one without tasks is refused', () => {
+  test('creates one list per calendar in a file, and rejects a calendar without tasks', () => {
     expect(asNewLists(calendar('A', todo('SUMMARY:x')) + calendar('B', todo('SUMMARY:y')), 'all.ics')).toEqual(['A: x', 'B: y'])
     expect(shown(calendar('', 'BEGIN:VEVENT\r\nSUMMARY:Party\r\nEND:VEVENT\r\n'), 'a.ics')).toBe('<iCalendar>')
   })

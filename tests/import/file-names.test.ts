@@ -8,9 +8,9 @@ test.each([
   ['2019-03-05T10_00_00.000+01_00.json', '2019-03-05 10:00'],
   ['v1.2 plan.txt', 'v1.2 plan'],
   ['Call [Ana or Ben].txt', 'Call [Ana or Ben]'],
-])('%s is the list %s', (file, name) => expect(nameIn(file)).toBe(name))
+])('the file %s gives the list name %s', (file, name) => expect(nameIn(file)).toBe(name))
 
-test('of a list that a program saved twice, one is taken', () => {
+test('keeps only one file of a list that Google Keep or Notion exported twice', () => {
   const id = '1f2e3d4c5b6a79880123456789abcdef'
   const names = [
     'Keep/Trip.html',

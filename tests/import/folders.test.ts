@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { filesIn } from '../../client/import/folders.ts'
 
-/** As browsers give them: a hundred entries at a time, then none. */
+/** A fake directory entry. Like a browser's, it returns 100 entries per read, then an empty batch. */
 function folder(fullPath: string, entries: readonly FileSystemEntry[]): FileSystemEntry {
   const batches = Array.from({ length: Math.ceil(entries.length / 100) }, (_, at) => entries.slice(at * 100, at * 100 + 100))
-  const readEntries = (give: (some: readonly FileSystemEntry[]) => void): void => give(batches.shift() ?? [])
+  const readEntries = (callback: (batch: readonly FileSystemEntry[]) => void): void => callback(batches.shift() ?? [])
   return { isDirectory: true, isFile: false, fullPath, createReader: () => ({ readEntries }) } as unknown as FileSystemEntry
 }
 
@@ -14,11 +14,11 @@ function file(fullPath: string): FileSystemEntry {
     isDirectory: false,
     isFile: true,
     fullPath,
-    file: (give: (one: File) => void) => give(new File([''], name)),
+    file: (callback: (one: File) => void) => callback(new File([''], name)),
   } as unknown as FileSystemEntry
 }
 
-test('a dropped folder gives its files that may have lists, however many and however deep', async () => {
+test('collects the importable files of a dropped folder, across subfolders and batches of entries', async () => {
   const notes = Array.from({ length: 250 }, (_, at) => file(`/Takeout/Keep/${at}.json`))
   const keep = folder('/Takeout/Keep', [...notes, file('/Takeout/Keep/photo.jpg'), file('/Takeout/Keep/Labels.txt')])
   const names = (await filesIn([folder('/Takeout', [keep, file('/Takeout/archive_browser.html')]), file('/list')])).map(({ name }) => name)

@@ -1,4 +1,4 @@
-/** Exports with parts that are empty, archived, added later, or in another language. */
+/** Tests importing exports with empty, archived, extra or non-English parts. */
 import { describe, expect, test } from 'vitest'
 import { mayHaveLists } from '../../client/import/file-names.ts'
 import { textOf } from '../../client/import/file-text.ts'
@@ -6,16 +6,16 @@ import { asNewLists, shown } from './preview.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 
-describe('records', () => {
-  test('a text of Google Keep that has a reminder', () => {
+describe('irregular JSON exports', () => {
+  test('imports the text of a Google Keep note that also has a reminder', () => {
     expect(asNewLists(json({ title: 'Trip', textContent: 'Tent\nRope', tasks: [{ id: 'a' }] }), 'a.json')).toEqual(['Trip: Tent | Rope'])
   })
 
-  test('an empty list of Google Tasks is no task', () => {
+  test('does not import an empty Google Tasks list as a task', () => {
     expect(shown(json({ kind: 'tasks#taskLists', items: [{ kind: 'tasks#tasks', id: 'a', title: 'My Tasks' }] }), 'a.json')).toBe('<JSON>')
   })
 
-  test('the checklists of a card of Trello follow each other, and are left out with an archived card', () => {
+  test('imports a Trello card’s checklists one after another, and skips those of archived cards', () => {
     const checklist = (idCard: string, pos: number, name: string) => ({
       idCard,
       pos,
@@ -32,7 +32,7 @@ describe('records', () => {
     expect(asNewLists(json(board), 'a.json')).toEqual(['To do: Pack | Food 1 | Food 2 | Gear 1 | Gear 2'])
   })
 
-  test('reminders that name their lists are several lists', () => {
+  test('groups JSON reminders into lists by their list name', () => {
     const reminders = [
       { title: 'Milk', list: 'Shop', completionDate: '2026-10-01T08:00:00Z' },
       { title: 'Post', list: 'Errands', completionDate: null },
@@ -40,7 +40,7 @@ describe('records', () => {
     expect(asNewLists(json(reminders), 'a.json')).toEqual(['Shop: ✓Milk', 'Errands: Post'])
   })
 
-  test('Telegram gives each line of each message, and nothing that the program says', () => {
+  test('imports each line of each Telegram message, and skips service messages', () => {
     const messages = [
       { type: 'service', action: 'create_group', title: 'Flat', text: '' },
       { type: 'message', text: '- Milk\n- Eggs' },
@@ -49,7 +49,7 @@ describe('records', () => {
   })
 })
 
-describe('ticks are the same in a table, a table with lists, and JSON', () => {
+describe('done columns in plain tables, tables with lists, and JSON', () => {
   test.each([
     ['Done', 'x', ''],
     ['Done', 'ok', ''],
@@ -68,7 +68,7 @@ describe('ticks are the same in a table, a table with lists, and JSON', () => {
     ['Completed on', '2026/12/20', ''],
     ['Completed', 'Dec 20, 2026 at 10:00', ''],
     ['Completed', '20-Dec-26', 'None'],
-  ])('%s: %s', (name, done, open) => {
+  ])('a column or field named %s marks an item as done with the value %s', (name, done, open) => {
     expect(shown(`Item;${name}\nTent;${done}\nRope;${open}\n`)).toBe('(Item) | ✓Tent | Rope')
     expect(shown(`Title;List;${name}\nTent;Trip;${done}\nRope;Trip;${open}\n`)).toBe('✓Tent | Rope')
     const tasks = [
@@ -80,39 +80,39 @@ describe('ticks are the same in a table, a table with lists, and JSON', () => {
 })
 
 test.each([
-  ['beside circles, a cross means no', '품목,완료\n우유,O\n계란,X\n', '(품목) | ✓우유 | 계란'],
-  ['the same in Japanese', '品名,購入済\n牛乳,○\n卵,×\n', '(品名) | ✓牛乳 | 卵'],
-  ['elsewhere, a circle is an empty box', 'Item,Done\nTent,x\nRope,o\n', '(Item) | ✓Tent | Rope'],
-  ['states without names above them', 'Tent,Done\nRope,Open\n', '✓Tent | Rope'],
-  ['ticks without names above them', 'Tent,✓\nRope,\n', '✓Tent | Rope'],
-  ['a sum below the ticks', 'Item,Done\nTent,x\nRope,x\nKite,\nSum,2\n', '(Item) | ✓Tent | ✓Rope | Kite | Sum'],
-  ['states beside the ticks', 'Task,Status,Done\nTent,In progress,TRUE\nRope,To do,FALSE\n', '(Task) | ✓Tent | Rope'],
-  ['who does it, before the task', 'Name,Task,Done\nKim,Tent,x\nRobin,Rope,\n', '(Task) | ✓Tent | Rope'],
-  ['a description before the item', 'Description,Name\nthe big one,Tent\n', '(Name) | Tent'],
-  ['most rows without their empty cells', 'Item,Done\nTent,x\nRope\nKite\nSail\n', '(Item) | ✓Tent | Rope | Kite | Sail'],
-])('a table: %s', (_, text, wanted) => expect(shown(text)).toBe(wanted))
+  ['in Korean, a circle means done and a cross open', '품목,완료\n우유,O\n계란,X\n', '(품목) | ✓우유 | 계란'],
+  ['in Japanese, a circle means done and a cross open', '品名,購入済\n牛乳,○\n卵,×\n', '(品名) | ✓牛乳 | 卵'],
+  ['in English, a circle means open', 'Item,Done\nTent,x\nRope,o\n', '(Item) | ✓Tent | Rope'],
+  ['reads done states without a header', 'Tent,Done\nRope,Open\n', '✓Tent | Rope'],
+  ['reads ticks without a header', 'Tent,✓\nRope,\n', '✓Tent | Rope'],
+  ['tolerates a total in the done column', 'Item,Done\nTent,x\nRope,x\nKite,\nSum,2\n', '(Item) | ✓Tent | ✓Rope | Kite | Sum'],
+  ['uses the checkbox column beside a status column', 'Task,Status,Done\nTent,In progress,TRUE\nRope,To do,FALSE\n', '(Task) | ✓Tent | Rope'],
+  ['prefers a Task column to a Name column', 'Name,Task,Done\nKim,Tent,x\nRobin,Rope,\n', '(Task) | ✓Tent | Rope'],
+  ['prefers a Name column to a Description column', 'Description,Name\nthe big one,Tent\n', '(Name) | Tent'],
+  ['accepts rows that omit their empty cells', 'Item,Done\nTent,x\nRope\nKite\nSail\n', '(Item) | ✓Tent | Rope | Kite | Sail'],
+])('table import: %s', (_, text, wanted) => expect(shown(text)).toBe(wanted))
 
-describe('calendars', () => {
+describe('irregular iCalendar files', () => {
   const calendar =
     'BEGIN:VCALENDAR\r\nBEGIN:VTODO\r\nSUMMARY:Käse\r\nEND:VTODO\r\nBEGIN:VTODO\r\nSUMMARY:Öl\r\nEND:VTODO\r\nEND:VCALENDAR\r\n'
 
-  test('a line may be folded within a letter', () => {
+  test('decodes an iCalendar line that is folded inside a multi-byte character', () => {
     const bytes = [...new TextEncoder().encode(calendar)]
-    const got = textOf(Uint8Array.from(bytes.toSpliced(calendar.indexOf('ä') + 1, 0, 13, 10, 32)), 'de')
-    expect(got.ok && shown(got.text, 'a.ics')).toBe('Käse | Öl')
+    const decoded = textOf(Uint8Array.from(bytes.toSpliced(calendar.indexOf('ä') + 1, 0, 13, 10, 32)), 'de')
+    expect(decoded.ok && shown(decoded.text, 'a.ics')).toBe('Käse | Öl')
   })
 
-  test('one that is cut off is refused', () => {
+  test('rejects a truncated iCalendar file', () => {
     expect(shown(calendar.slice(0, calendar.lastIndexOf('END:VTODO')), 'a.ics')).toBe('<iCalendar>')
   })
 })
 
-test('WhatsApp in Arabic, and a message that it could not export', () => {
-  const sent = (words: string): string => `\u200f20\u200f/12\u200f/2026، 6:04 م - علي: ${words}\n`
+test('imports an Arabic WhatsApp export, skipping a "null" placeholder message', () => {
+  const sent = (message: string): string => `\u200f20\u200f/12\u200f/2026، 6:04 م - علي: ${message}\n`
   expect(shown(['حليب', 'null', 'بيض'].map(sent).join(''), 'chat.txt')).toBe('حليب | بيض')
 })
 
-test('the first page of Google Takeout is no list, in any language', () => {
+test('skips the Google Takeout index page when its name is localized', () => {
   expect(['Takeout/Archiv_Übersicht.html', 'Takeout/Notizen/Reise.html'].map(mayHaveLists)).toEqual([false, true])
 })
 
@@ -122,4 +122,4 @@ test.each([
   ['plain lines beside a box', 'a\n[x] b\n', 'a | ✓b'],
   ['a list between two rules', '---\n- a\n---\n- b\n', 'a | b'],
   ['a list above a table', '- [x] a\n\n| Item | Done |\n|--|--|\n| c | x |\n', '✓a | (| Item | Done |) | (|--|--|) | (| c | x |)'],
-])('Markdown: %s', (_, text, wanted) => expect(shown(text, 'a.md')).toBe(wanted))
+])('Markdown import handles %s', (_, text, wanted) => expect(shown(text, 'a.md')).toBe(wanted))

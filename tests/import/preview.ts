@@ -1,6 +1,9 @@
 import { contentOf, listsIn } from '../../client/import/parse.ts'
 
-/** What the preview shows of the likely column: "(…)" is left out at first, and "<…>" is a format in which no list was found. */
+/**
+ * The import preview as one line, using the guessed item column. "(…)" marks a line excluded by default, and "<…>" a format in which no
+ * list was found.
+ */
 export function shown(text: string, name = 'list.csv'): string {
   const content = contentOf(name, text)
   if (content.is === 'unknown') return `<${content.format}>`
@@ -8,7 +11,7 @@ export function shown(text: string, name = 'list.csv'): string {
   return lines.map((line) => (line.heading ? `(${line.text})` : `${line.done ? '✓' : ''}${line.text}`)).join(' | ')
 }
 
-/** The new lists from a file, each as "name: items". */
+/** The new lists that a file would create, each as "name: items". */
 export function asNewLists(text: string, name: string): readonly string[] {
   return listsIn(name, text).map((list) => `${list.name}: ${list.items.map((item) => `${item.done ? '✓' : ''}${item.text}`).join(' | ')}`)
 }

@@ -1,10 +1,10 @@
-/** What is recognised as code is refused, and what people wrote is not. */
+/** Tests that the importer rejects code and data files, but accepts hand-written text. */
 import { describe, expect, test } from 'vitest'
 import { asNewLists, shown } from './preview.ts'
 
 const json = (value: unknown): string => JSON.stringify(value, null, 2)
 
-describe('what programs wrote for programs is refused by name', () => {
+describe('format detection', () => {
   test.each([
     ['package.json', json({ name: 'x', version: '1.0.0', scripts: { start: 'node .' }, files: ['dist'] }), 'JSON'],
     ['damaged.json', '{"items": [{"text": "Milk"}', 'JSON'],
@@ -18,23 +18,23 @@ describe('what programs wrote for programs is refused by name', () => {
     ['page.js', 'const a = 1\nconst b = 2', 'code'],
     ['', 'function add(a) {\n  const b = a + 1;\n  return b;\n}\n', 'code'],
     ['', 'body {\n  margin: 0;\n  color: red;\n}', 'code'],
-  ])('%s', (file, text, format) => {
+  ])('rejects code or data that has no list, and reports its format: %s', (file, text, format) => {
     expect(shown(text, file)).toBe(`<${format}>`)
     expect(asNewLists(text, file)).toEqual([])
   })
 
-  test('tabs that indent lines or follow their marks make no table', () => {
+  test('does not treat tabs that indent lines or follow list markers as table columns', () => {
     expect(shown('Milk\n\t- oat\n\t- soy\nEggs', '')).toBe('Milk | oat | soy | Eggs')
     expect(shown('•\tMilk\n•\tEggs', '')).toBe('Milk | Eggs')
     expect(shown('☑\tMilk\n☐\tEggs', '')).toBe('✓Milk | Eggs')
   })
 
-  test('a line above others that are marked is their name', () => {
+  test('uses a first line above checkboxes, or ending in a colon above bullets, as the list name', () => {
     expect(asNewLists('Trip\n☐ Tent\n☑ Rope', '')).toEqual(['Trip: Tent | ✓Rope'])
     expect(shown('Trip\n☐ Tent\n☑ Rope', '')).toBe('(Trip) | Tent | ✓Rope')
     expect(asNewLists('Food:\n• Rye\n• Oats', '')).toEqual(['Food: Rye | Oats'])
     expect(shown('Trip\n☐ Tent\nRope', '')).toBe('Trip | Tent | Rope')
-    // Whoever selects a list with the mouse often misses its first mark.
+    // A mouse selection often misses the first bullet, so that line must stay an item.
     expect(shown('Rye\n• Oats\n• Rice', '')).toBe('Rye | Oats | Rice')
   })
 
@@ -43,7 +43,7 @@ describe('what programs wrote for programs is refused by name', () => {
     ['[12:30] Lunch\n[18:00] Dinner', '[12:30] Lunch | [18:00] Dinner'],
     ['{Milk}\n{Eggs}', '{Milk} | {Eggs}'],
     ['Milk (\n2 l)\nEggs, Bread,', 'Milk ( | 2 l) | Eggs, Bread,'],
-  ])('text stays text: %j', (text, items) => {
+  ])('imports text that only resembles code as plain lines: %j', (text, items) => {
     expect(shown(text, 'a.txt')).toBe(items)
   })
 })

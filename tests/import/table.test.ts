@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { contentOf } from '../../client/import/parse.ts'
 import { asNewLists, shown } from './preview.ts'
 
-describe('tables as people save them', () => {
+describe('CSV import', () => {
   test.each([
     ['commas and a header', 'Name,Amount,Shop\nTomatoes,6,Market\nSourdough,1,Bakery\n', '(Name) | Tomatoes | Sourdough'],
     ['semicolons and decimal commas', 'Artikel;Preis\r\nMilch;1,50\r\nEier;2,30\r\n', '(Artikel) | Milch | Eier'],
     ['semicolons and decimal commas, without a header', 'Milch;1,50\r\nEier;2,30\r\n', 'Milch | Eier'],
     ['tabs', 'Shop\tItem\nMarket\tTomatoes\nBakery\tBread\n', '(Item) | Tomatoes | Bread'],
-    ['a line that names the separator', 'sep=|\r\nItem|Shop\r\nMilk, 2 l|Market\r\n', '(Item) | Milk, 2 l'],
+    ['a "sep=" line', 'sep=|\r\nItem|Shop\r\nMilk, 2 l|Market\r\n', '(Item) | Milk, 2 l'],
     [
       'quoted line breaks, quotes and separators',
       'Item,Shop\n"Tent,\nthe ""big"" one",Outdoor\nRope,\n',
@@ -19,24 +19,24 @@ describe('tables as people save them', () => {
       'Market on Friday,,\n,,\nItem,Amount,Shop\n,,\nMilk,2,Dairy\n\n\nEggs,6,\n',
       '(Market on Friday) | (Item) | Milk | Eggs',
     ],
-    ['ticks of a spreadsheet', 'Item,Done\nMilk,TRUE\nEggs,FALSE\n', '(Item) | ✓Milk | Eggs'],
-    ['ticks by hand', 'Was;erledigt\nMilch;x\nEier;\nBrot;\n', '(Was) | ✓Milch | Eier | Brot'],
-    ['a header known by the numbers below', 'Besorgung,Menge\nMilch,2\nEier,6\n', '(Besorgung) | Milch | Eier'],
+    ['TRUE and FALSE in the done column', 'Item,Done\nMilk,TRUE\nEggs,FALSE\n', '(Item) | ✓Milk | Eggs'],
+    ['a hand-typed x in the done column', 'Was;erledigt\nMilch;x\nEier;\nBrot;\n', '(Was) | ✓Milch | Eier | Brot'],
+    ['a header recognizable only by the numbers below it', 'Besorgung,Menge\nMilch,2\nEier,6\n', '(Besorgung) | Milch | Eier'],
     ['no header', 'Milk,Dairy\nEggs,Market\n', 'Milk | Eggs'],
-    ['numbers first', '1,Milk\n2,Eggs\n', 'Milk | Eggs'],
-    ['an inch mark that is no quote', 'Item,Shop\n"6" pipe,Hardware\nNails,Hardware\n', '(Item) | "6" pipe | Nails'],
+    ['numbers in the first column', '1,Milk\n2,Eggs\n', 'Milk | Eggs'],
+    ['an inch mark that is not a quote', 'Item,Shop\n"6" pipe,Hardware\nNails,Hardware\n', '(Item) | "6" pipe | Nails'],
     ['one column', 'Item\nMilk\nEggs\n', 'Item | Milk | Eggs'],
     ['one column with commas in quotes', '"Milk, 2 l"\n"Eggs, ten"\n', 'Milk, 2 l | Eggs, ten'],
-    ['formulas stay text', 'Item,Shop\n=SUM(A1:A2),Market\n+49 30 1234,Phone\n', '(Item) | =SUM(A1:A2) | +49 30 1234'],
+    ['formulas, which stay text', 'Item,Shop\n=SUM(A1:A2),Market\n+49 30 1234,Phone\n', '(Item) | =SUM(A1:A2) | +49 30 1234'],
     ['a byte order mark', '\ufeffItem,Shop\nMilk,Market\n', '(Item) | Milk'],
-    ['yes and no that are no ticks', 'Item;Organic;Shop\nMilk;yes;Market\nEggs;no;Farm\n', '(Item) | Milk | Eggs'],
-    ['checkboxes that are no ticks', 'Item,Frozen\nPeas,TRUE\nEggs,FALSE\n', '(Item) | Peas | Eggs'],
-    ['ticks beside another column of yes and no', 'Item,Organic,Got it?\nMilk,yes,no\nEggs,no,yes\n', '(Item) | Milk | ✓Eggs'],
-    ['ticks without a name', 'Milk,yes\nEggs,no\n', '✓Milk | Eggs'],
-    ['states of tasks', 'Name,Status\nPack,Done\nPaint,In progress\nCall,Waiting\n', '(Name) | ✓Pack | Paint | Call'],
-    ['the time when a task was done', 'Name,Completed at\nPack,2026-10-01\nPaint,\n', '(Name) | ✓Pack | Paint'],
-    ['one column and its ticks', 'Item;Erledigt\r\nMilch;ja\r\nEier;nein\r\n', '(Item) | ✓Milch | Eier'],
-  ])('%s', (_, text, wanted) => {
+    ['a yes/no column that is not the done state', 'Item;Organic;Shop\nMilk;yes;Market\nEggs;no;Farm\n', '(Item) | Milk | Eggs'],
+    ['a checkbox column that is not the done state', 'Item,Frozen\nPeas,TRUE\nEggs,FALSE\n', '(Item) | Peas | Eggs'],
+    ['a done column beside another yes/no column', 'Item,Organic,Got it?\nMilk,yes,no\nEggs,no,yes\n', '(Item) | Milk | ✓Eggs'],
+    ['a done column without a header', 'Milk,yes\nEggs,no\n', '✓Milk | Eggs'],
+    ['a status column', 'Name,Status\nPack,Done\nPaint,In progress\nCall,Waiting\n', '(Name) | ✓Pack | Paint | Call'],
+    ['a completion date column', 'Name,Completed at\nPack,2026-10-01\nPaint,\n', '(Name) | ✓Pack | Paint'],
+    ['only an item column and a done column', 'Item;Erledigt\r\nMilch;ja\r\nEier;nein\r\n', '(Item) | ✓Milch | Eier'],
+  ])('reads a CSV with %s', (_, text, wanted) => {
     expect(shown(text)).toBe(wanted)
   })
 
@@ -54,49 +54,49 @@ describe('tables as people save them', () => {
     ['タスク,状態\nテント,完了\nロープ,未完了\n', '(タスク) | ✓テント | ロープ'],
     ['المهمة,الحالة\nخيمة,مكتمل\nحبل,غير مكتمل\n', '(المهمة) | ✓خيمة | حبل'],
     ['Milch;erledigt\nEier;\nBrot;erledigt\n', '✓Milch | Eier | ✓Brot'],
-  ])('a tick in any spelling: %j', (text, wanted) => expect(shown(text)).toBe(wanted))
+  ])('recognizes the done column and its values in %j', (text, wanted) => expect(shown(text)).toBe(wanted))
 
-  test('all columns with text can be chosen, and the ticks are none of them', () => {
+  test('offers every non-empty column as the item column, except the done column', () => {
     const content = contentOf('a.csv', 'Amount,Name,Notes,Done\n2,Milk,,x\n6,Eggs,,\n')
     expect(content.is === 'table' && [content.table.columns, content.table.likely]).toEqual([['Amount', 'Name'], 1])
     expect(content.is === 'table' && content.table.linesOf(0).map(({ text }) => text)).toEqual(['Amount', '2', '6'])
   })
 
-  test('if it is not sure which column has the ticks, another one can be chosen', () => {
+  test('lets the user choose the done column when several columns could be it', () => {
     const content = contentOf('a.csv', 'Item,Organic,Done\nMilk,yes,no\nEggs,no,yes\n')
-    if (content.is !== 'table') throw new Error('This is no table.')
+    if (content.is !== 'table') throw new Error('expected the text to parse as a table')
     const { table } = content
     expect([table.columns, table.boxes, table.likelyBoxes]).toEqual([['Item', 'Organic'], ['Organic', 'Done'], 1])
     const ticked = (boxes: number | null) => table.linesOf(0, boxes).flatMap(({ text, done }) => (done ? [text] : []))
     expect([ticked(0), ticked(1), ticked(null)]).toEqual([['Milk'], ['Eggs'], []])
   })
 
-  test('commas in plain lines make no columns', () => {
+  test('does not split plain lines in a .txt file at commas', () => {
     expect(shown('Eggs, ten\nMilk, two\n', 'list.txt')).toBe('Eggs, ten | Milk, two')
   })
 })
 
-test('columns as planners and databases name them', () => {
+test('recognizes the column names of planner and database exports, such as Summary and Checkbox', () => {
   expect(shown('Name,Checkbox\nTent,Yes\nRope,No\n')).toBe('(Name) | ✓Tent | Rope')
   expect(shown('Issue key,Summary,Status\nA-1,Tent,Done\nA-2,Rope,To Do\n')).toBe('(Summary) | ✓Tent | Rope')
   expect(shown('Name,Completion Date\nTent,2026-12-20 10:00:00 +0000\nRope,\n')).toBe('(Name) | ✓Tent | Rope')
 })
 
-describe('other files', () => {
+describe('JSON, Markdown and pasted cell import', () => {
   test.each([
     [
-      'our complete copy',
+      'Flotilla’s own JSON export',
       'a.json',
       '{"flotilla":1,"name":"Trip","items":[{"text":"Tent","done":true},{"text":"Rope\\nlong","done":false}]}',
       '✓Tent | Rope\nlong',
     ],
     [
-      'notes of another program',
+      'another app’s JSON note',
       'note.json',
       '{"title":"Trip","listContent":[{"text":"Tent","isChecked":true},{"text":"Rope"}]}',
       '✓Tent | Rope',
     ],
-    ['a plain list of texts', 'a.json', '["Tent", "Rope", "", 3, null]', 'Tent | Rope'],
+    ['a JSON array of strings', 'a.json', '["Tent", "Rope", "", 3, null]', 'Tent | Rope'],
     ['text that only begins like JSON', 'a.txt', '[x] Tent\n[ ] Rope', '✓Tent | Rope'],
     [
       'Markdown with headings',
@@ -111,18 +111,18 @@ describe('other files', () => {
       '# Trip\n\n- [ ] Tent\n\n## Food\n- [x] Rice\n\n## About\nWe leave at nine.',
       '(Trip) | Tent | Food | ✓Rice | (About) | (We leave at nine.)',
     ],
-    ['the properties of a note', 'a.md', '---\ntitle: Trip\ntags: [a, b]\n---\n- Tent\n- Rope\n', 'Tent | Rope'],
-    ['two pasted columns, one with ticks', '', 'Item\tDone\nMilk\tyes\nEggs\tno', '(Item) | ✓Milk | Eggs'],
+    ['Markdown with front matter', 'a.md', '---\ntitle: Trip\ntags: [a, b]\n---\n- Tent\n- Rope\n', 'Tent | Rope'],
+    ['two pasted columns, one with the done state', '', 'Item\tDone\nMilk\tyes\nEggs\tno', '(Item) | ✓Milk | Eggs'],
     ['pasted cells', '', 'Item\tShop\nMilk\tMarket\nEggs\tMarket', '(Item) | Milk | Eggs'],
-  ])('%s', (_, name, text, wanted) => {
+  ])('imports %s', (_, name, text, wanted) => {
     expect(shown(text, name)).toBe(wanted)
   })
 })
 
-test('TickTick: a single task below all the lines about the file', () => {
+test('imports a TickTick backup whose metadata lines outnumber its one task', () => {
   const above = '"Date: 2026-11-01+0000"\n"Version: 7.1"\n"Status: \n0 Normal\n1 Completed\n2 Archived"\n'
   const text = `${above}"Folder Name","List Name","Title","Kind","Content","Status"\n"","Home","Paint","TEXT","","2"\n`
   expect(asNewLists(text, 'TickTick.csv')).toEqual(['Home: ✓Paint'])
-  // Two names in the last line make no table.
+  // Two column names in the last line do not make a header.
   expect(shown('Milk\nEggs\nTasks, items', 'list.csv')).toBe('Milk | Eggs | Tasks, items')
 })

@@ -1,8 +1,8 @@
-/** Text files in which programs keep their tasks. */
+/** Tests importing plain-text task formats: todo.txt, Org mode and Logseq. */
 import { describe, expect, test } from 'vitest'
 import { asNewLists, shown } from './preview.ts'
 
-describe('todo.txt', () => {
+describe('todo.txt import', () => {
   const tasks = [
     'x 2026-01-02 2026-01-01 Buy milk +home @shop',
     'x 2026-01-01 (A) Eggs',
@@ -11,19 +11,19 @@ describe('todo.txt', () => {
   ]
   const wanted = '✓Buy milk | ✓Eggs | Ask @kim about +garden tools | Train at 10:30 https://a.example/b'
 
-  test('finished tasks are ticked, without dates, priorities and labels, whatever the file is called', () => {
+  test('ticks finished todo.txt tasks and strips dates, priorities and tags, under any file name', () => {
     expect(shown(`${tasks.join('\r\n')}\r\n`, 'todo.txt')).toBe(wanted)
     expect(shown(tasks.join('\n'), '')).toBe(wanted)
     expect(shown('x Rye\n(A) Oats\nRice\n', 'todo.txt')).toBe('✓Rye | Oats | Rice')
   })
 
-  test('other lists in a file of this name are as they were', () => {
+  test('does not apply todo.txt rules to ordinary lists, even in a file named todo.txt', () => {
     expect(shown('- [x] Rye\n- Oats +2 @home\n', 'todo.txt')).toBe('✓Rye | Oats +2 @home')
     expect(shown('x rays\nOats', 'list.txt')).toBe('x rays | Oats')
   })
 })
 
-describe('Org', () => {
+describe('Org mode import', () => {
   const text = `#+TITLE: Trip
 #+STARTUP: overview
 * Packing [1/3]
@@ -43,7 +43,7 @@ describe('Org', () => {
 - [-] Oats
 `
 
-  test('tasks have their ticks, headings between them stay, and what is about a task is left out', () => {
+  test('imports Org tasks with their done state and the headings between them, without metadata or notes', () => {
     expect(asNewLists(text, 'trip.org')).toEqual(['Trip: Tent | ✓Rope (https://a.example/b) | Food | ✓Rye | dark | Oats'])
     expect(shown(text, 'trip.org')).toBe(
       '(Trip) | (Packing) | Tent | (It is in the cellar.) | ✓Rope (https://a.example/b) | Food | ✓Rye | dark | Oats',
@@ -51,16 +51,16 @@ describe('Org', () => {
     expect(asNewLists('* TODO Rye\n* DONE Oats\n', '')).toEqual(['List: Rye | ✓Oats'])
   })
 
-  test('headings with tasks are lists, and headings alone are items', () => {
+  test('turns Org headings with tasks into lists, and headings without tasks into items', () => {
     expect(asNewLists('* Food\n** TODO Rye\n* Tools\n** DONE Nails\n', 'a.org')).toEqual(['Food: Rye', 'Tools: ✓Nails'])
     expect(shown('* Rye\n* Oats\n', 'a.org')).toBe('Rye | Oats')
   })
 })
 
-test('Logseq: tasks in Markdown, without their properties', () => {
+test('imports Logseq tasks from Markdown without their properties', () => {
   expect(shown('- TODO Rye\n- DONE Oats\n  collapsed:: true\n- LATER Rice\n', 'a.md')).toBe('Rye | ✓Oats | Rice')
 })
 
-test('a plain list in YAML is a list', () => {
+test('imports a plain YAML sequence as items', () => {
   expect(shown('- Rye\n- Oats: 2\n', 'a.yaml')).toBe('Rye | Oats: 2')
 })

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { clean, cleanLine, linesIn } from '../../client/text/clean.ts'
 
-const UNSEEN = ['\u200b', '\u200c', '\u200d', '\u200e', '\u200f', '\u2060', '\ufeff', '\u00ad', '\u2028', '\u0000', '\u001b', '\u007f']
-const MORE = [
+const INVISIBLE = ['\u200b', '\u200c', '\u200d', '\u200e', '\u200f', '\u2060', '\ufeff', '\u00ad', '\u2028', '\u0000', '\u001b', '\u007f']
+const MORE_INVISIBLE = [
   '\u061c',
   '\u034f',
   '\u115f',
@@ -19,9 +19,9 @@ const MORE = [
   '\t',
 ]
 
-describe('characters without width', () => {
-  test.each([...UNSEEN, ...MORE].map((one) => [`U+${one.codePointAt(0)!.toString(16)}`, one]))(
-    '%s is nothing by itself or at an end',
+describe('invisible characters', () => {
+  test.each([...INVISIBLE, ...MORE_INVISIBLE].map((one) => [`U+${one.codePointAt(0)!.toString(16)}`, one]))(
+    'clean removes %s when it stands alone or at either end',
     (_, one) => {
       expect(clean(one)).toBe('')
       expect(clean(`${one} ${one}`)).toBe('')
@@ -31,29 +31,29 @@ describe('characters without width', () => {
   )
 
   test.each([
-    ['a family', '👨\u200d👩\u200d👧 tent'],
-    ['a family at the end', 'Tent for 👨\u200d👩\u200d👧'],
-    ['a heart in colour', 'Ana ❤\ufe0f'],
-    ['a key', 'Room 3\ufe0f\u20e3'],
+    ['a family emoji', '👨\u200d👩\u200d👧 tent'],
+    ['a trailing family emoji', 'Tent for 👨\u200d👩\u200d👧'],
+    ['a heart with a variation selector', 'Ana ❤\ufe0f'],
+    ['a keycap emoji', 'Room 3\ufe0f\u20e3'],
     ['the flag of Scotland', 'Go \u{1f3f4}\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}'],
     ['a Persian word', 'می\u200cخواهم'],
     ['a Persian year', '۱۴۰۰ ه\u200d'],
     ['a letter of Malayalam', 'അവന\u0d4d\u200d'],
     ['a word of Thai', 'กิน\u200bข้าว'],
     ['English in Hebrew', 'ספר \u2066C++\u2069 טוב'],
-    ['a mark of direction', 'קנה C++\u200e, חלב'],
-  ])('%s stays whole', (_, text) => {
+    ['Hebrew with a left-to-right mark', 'קנה C++\u200e, חלב'],
+  ])('clean keeps the invisible characters in %s', (_, text) => {
     expect(clean(text)).toBe(text)
   })
 
-  test('strays within words go, too', () => {
+  test('clean removes soft hyphens, zero-width spaces and control characters inside words, and unpaired bidi marks', () => {
     expect(clean('Ein\u00adkaufs\u00adliste')).toBe('Einkaufsliste')
     expect(clean('Mi\u200blk\u0007')).toBe('Milk')
     expect(clean('\u2068Ana\u2069 brings cake')).toBe('Ana brings cake')
   })
 })
 
-test('lines end as programs end them, and names have one', () => {
+test('all kinds of line break are recognized, and cleanLine joins the lines', () => {
   expect(linesIn('a\r\nb\vc\u2028d\u0085e\ff\rg')).toEqual(['a', 'b', 'c', 'd', 'e', 'f', 'g'])
   expect(clean('Tea\vCoffee \t3\r\n')).toBe('Tea\nCoffee 3')
   expect(cleanLine('Game\r\nnight\t\u200b')).toBe('Game night')

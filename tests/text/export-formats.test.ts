@@ -15,16 +15,16 @@ const ITEMS = [
 const read = (name: string, text: string) => {
   const content = contentOf(name, text)
   return content.is === 'lines'
-    ? content.lines.filter(({ heading }) => !heading).map(({ text: words, done }) => ({ text: words, done }))
+    ? content.lines.filter(({ heading }) => !heading).map(({ text: content, done }) => ({ text: content, done }))
     : []
 }
 
-describe('copies for other programs', () => {
-  test('everything comes back from JSON', () => {
+describe('export formats', () => {
+  test('a JSON export imports as the same items', () => {
     expect(read('a.json', asJson('Trip', ITEMS))).toEqual(ITEMS)
   })
 
-  test('Markdown shows the texts as they are, and comes back', () => {
+  test('a Markdown export escapes formatting characters and imports as the same items', () => {
     expect(asMarkdown('# Trip', ITEMS.slice(0, 3))).toBe(
       '# \\# Trip\n\n- [ ] Tent, \\*the big one\\*\n- [x] \\- 5 °C bag\n- [ ] 1\\. not a number\n',
     )
@@ -32,7 +32,7 @@ describe('copies for other programs', () => {
   })
 
   test.each(['Tasks, items, status', 'a; name; done', 'Kim: This message was deleted'])(
-    'the item %j comes back from every copy',
+    'the item %j survives a round trip through every export format',
     (text) => {
       const items = [true, false, false].map((done) => ({ text, done }))
       const copies = { 'a.txt': asText, 'a.md': asMarkdown, 'a.json': asJson, '': asMessage }
@@ -41,20 +41,20 @@ describe('copies for other programs', () => {
     },
   )
 
-  test('a line that looks like a property of Logseq comes back from Markdown', () => {
+  test('a line that looks like a Logseq property survives a Markdown round trip', () => {
     const items = [{ text: 'Rename\nstd:: names', done: false }]
     expect(read('a.md', asMarkdown('Trip', items))).toEqual(items)
   })
 
-  test.each(['x 2026-01-01 Trip', '["Trip"]', '* TODO Trip'])('a saved list called %j is no file of another program', (name) => {
+  test.each(['x 2026-01-01 Trip', '["Trip"]', '* TODO Trip'])('a text export of a list named %j is not mistaken for another app’s format', (name) => {
     expect(listsIn('a.txt', asText(name, ITEMS))).toEqual([{ name, items: ITEMS }])
   })
 
-  test.each(['@home', '=SUM(A1)', '+1', '-5 °C'])('in a message, the name %s is no formula for a spreadsheet', (name) => {
+  test.each(['@home', '=SUM(A1)', '+1', '-5 °C'])('the chat format quotes the list name %s, so that a spreadsheet does not evaluate it', (name) => {
     expect(asMessage(name, []).split('\n')).toEqual([`“${name}”`])
   })
 
-  test('a message has the name and a box for each item', () => {
+  test('the chat format has the list name and one checkbox line per item', () => {
     expect(asMessage('Trip', [ITEMS[0]!, ITEMS[4]!, ITEMS[5]!])).toBe('Trip\n☐ Tent, *the big one*\n☐ Two\n   lines\n☑ C:\\files')
   })
 })

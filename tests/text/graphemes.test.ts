@@ -5,7 +5,7 @@ const SCOTLAND = '\u{1f3f4}\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f
 
 afterEach(() => vi.unstubAllGlobals())
 
-/** Loads the module as in a browser with or without a segmenter. */
+/** Loads a fresh copy of the module, with or without `Intl.Segmenter`. */
 async function load(segments: boolean) {
   vi.resetModules()
   if (!segments) vi.stubGlobal('Intl', { DateTimeFormat: Intl.DateTimeFormat })
@@ -13,16 +13,16 @@ async function load(segments: boolean) {
 }
 
 describe.each([
-  ['with a segmenter', true],
-  ['without one', false],
-])('characters as people count them, %s', (_, segments) => {
-  test('stay whole', async () => {
+  ['with Intl.Segmenter', true],
+  ['without Intl.Segmenter', false],
+])('grapheme clusters, %s', (_, segments) => {
+  test('splits text into graphemes without breaking emoji sequences or combining marks', async () => {
     const { characters } = await load(segments)
     const whole = ['A', 'é', 'e\u0301', FAMILY, '👍🏽', '🇩🇪', '🇫🇷', '3️⃣', '❤️', SCOTLAND, 'न', '한', ' ', '\n']
     expect([...characters(whole.join(''))]).toEqual(whole)
   })
 
-  test('are counted, and fit or do not', async () => {
+  test('truncates and counts text by whole graphemes', async () => {
     const { charactersFrom, fitting } = await load(segments)
     expect(fitting(`ab${FAMILY}c`, 9)).toBe('ab')
     expect(fitting(`ab${FAMILY}c`, 10)).toBe(`ab${FAMILY}`)

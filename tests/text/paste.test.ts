@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { pastedInto } from '../../client/ui/browser/paste.ts'
 
-/** In "Buy |for Ana" the bar is the caret. Each item is one line. */
+/** Pastes `text` into `field`, where "|" marks the caret. Returns the inserted text, or the items with "✓" before done ones. */
 const paste = (field: string, text: string) => {
   const [before = '', after = ''] = field.split('|')
   const pasted = pastedInto({ before, after }, text)
@@ -13,23 +13,23 @@ test.each([
   ['a cell without a space', 'Buy |for Ana', 'bread\r\n', 'bread '],
   ['a cell before a comma', 'Buy |, now', '\tbread\t', 'bread'],
   ['a cell at the end', 'Buy |', 'bread\t\r\n', 'bread'],
-  ['a word with its space, to write on', '|', 'Buy ', 'Buy '],
+  ['a word with a trailing space', '|', 'Buy ', 'Buy '],
   ['a word after a word', 'Buy|', ' bread', ' bread'],
   ['a dash within words', 'Rice |', '- basmati', '- basmati'],
   ['a marked line in an empty field', '|', '• Milk', 'Milk'],
-  ['what nobody sees', 'Buy |', '\u200b\n\u2060', ''],
+  ['only invisible characters', 'Buy |', '\u200b\n\u2060', ''],
   ['a temperature', '|', '-5 °C sleeping bag', '-5 °C sleeping bag'],
-])('words go to the caret: %s', (_, field, text, words) => {
-  expect(paste(field, text)).toBe(words)
+])('a single-line paste is inserted at the caret: %s', (_, field, text, inserted) => {
+  expect(paste(field, text)).toBe(inserted)
 })
 
 test.each([
-  ['a slide', '|', 'Tea\vCoffee\vSugar', ['Tea', 'Coffee', 'Sugar']],
+  ['slide text with vertical tabs', '|', 'Tea\vCoffee\vSugar', ['Tea', 'Coffee', 'Sugar']],
   ['a ticked line in an empty field', '|', '[x] Salt', ['✓Salt']],
-  ['lines between words', 'Buy |for Ana', '- [x] bread\n- [x] milk\n- rye ', ['Buy bread', '✓milk', 'rye for Ana']],
-  ['whole lines between words', 'Tent|Stove', '\nRope\nKite\n', ['Tent', 'Rope', 'Kite', 'Stove']],
-  ['lines after a word', 'Sugar|', ' brown\nMilk', ['Sugar brown', 'Milk']],
-  ['lines that nobody sees', '|', 'Milk\n\u200b\n\u200e\n\u2060\nEggs', ['Milk', 'Eggs']],
-])('a list becomes items: %s', (_, field, text, items) => {
+  ['several lines in the middle of a text', 'Buy |for Ana', '- [x] bread\n- [x] milk\n- rye ', ['Buy bread', '✓milk', 'rye for Ana']],
+  ['complete lines in the middle of a text', 'Tent|Stove', '\nRope\nKite\n', ['Tent', 'Rope', 'Kite', 'Stove']],
+  ['several lines after a word', 'Sugar|', ' brown\nMilk', ['Sugar brown', 'Milk']],
+  ['a list with invisible lines', '|', 'Milk\n\u200b\n\u200e\n\u2060\nEggs', ['Milk', 'Eggs']],
+])('a paste becomes items when it is %s', (_, field, text, items) => {
   expect(paste(field, text)).toEqual(items)
 })

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { itemsOf } from '../../client/text/pasted.ts'
 
-/** Each item is one line. "✓" marks items that arrive as done. */
+/** Parses the lines as one paste. Returns the item texts, with "✓" before done ones. */
 const read = (...lines: readonly string[]) => itemsOf(lines.join('\n')).map(({ text, done }) => (done ? `✓${text}` : text))
 
-describe('a pasted list gives clean items', () => {
-  test('whatever marks its lines came with', () => {
+describe('parsing a pasted list', () => {
+  test('strips mixed bullets, numbers and checkboxes from a paste, but keeps temperatures, amounts and dates', () => {
     const list = `
 - Bananas
 * Apples
@@ -44,45 +44,45 @@ describe('a pasted list gives clean items', () => {
   test.each([
     ['numbers', ['1. Rice', '2. Beans', '10. Milk'], ['Rice', 'Beans', '10. Milk']],
     ['numbers from ten on', ['9. Rice', '10. Beans', '11. Milk'], ['Rice', 'Beans', 'Milk']],
-    ['numbers of Markdown', ['1. Rice', '1. Beans'], ['Rice', 'Beans']],
+    ['a repeated "1.", as in Markdown', ['1. Rice', '1. Beans'], ['Rice', 'Beans']],
     ['numbers in brackets', ['(1) Rice', '(2) Beans'], ['Rice', 'Beans']],
-    ['numbers close to their words', ['1.Rice', '2.Beans'], ['Rice', 'Beans']],
+    ['numbers without a following space', ['1.Rice', '2.Beans'], ['Rice', 'Beans']],
     ['full-width digits', ['１．牛乳', '２．卵'], ['牛乳', '卵']],
     ['Arabic digits', ['١. حليب', '٢. بيض'], ['حليب', 'بيض']],
     ['digits in circles', ['① 牛乳', '② 卵'], ['牛乳', '卵']],
-    ['keys', ['1️⃣ Rice', '2️⃣ Beans'], ['Rice', 'Beans']],
+    ['keycap emoji', ['1️⃣ Rice', '2️⃣ Beans'], ['Rice', 'Beans']],
     ['letters', ['a) Rice', 'b) Beans'], ['Rice', 'Beans']],
     ['letters of another script', ['а) Рис', 'б) Фасоль'], ['Рис', 'Фасоль']],
-    ['a list within a list', ['1) Milk', '   a) oat', '   b) soy', '2) Eggs'], ['Milk', 'oat', 'soy', 'Eggs']],
-    ['marks of direction before the mark', ['\u200e1. Rice', '\u200f2. Beans'], ['Rice', 'Beans']],
-    ['lines drawn across', ['- Rice', '---', '* * *', '- Beans'], ['Rice', 'Beans']],
+    ['a nested list', ['1) Milk', '   a) oat', '   b) soy', '2) Eggs'], ['Milk', 'oat', 'soy', 'Eggs']],
+    ['bidi marks before the numbers', ['\u200e1. Rice', '\u200f2. Beans'], ['Rice', 'Beans']],
+    ['horizontal rules', ['- Rice', '---', '* * *', '- Beans'], ['Rice', 'Beans']],
     ['Roman numbers', ['i. Rice', 'ii. Beans', 'iii. Milk', 'iv. Salt'], ['Rice', 'Beans', 'Milk', 'Salt']],
-    ['bullets of Word', ['·\tRice', 'o\tBeans', '§\tMilk', '\uf0b7\tSalt'], ['Rice', 'Beans', 'Milk', 'Salt']],
-    ['dashes close to their words', ['-Rice', '-Beans', '-5 °C bag'], ['Rice', 'Beans', '-5 °C bag']],
+    ['Word bullets', ['·\tRice', 'o\tBeans', '§\tMilk', '\uf0b7\tSalt'], ['Rice', 'Beans', 'Milk', 'Salt']],
+    ['dashes without a following space', ['-Rice', '-Beans', '-5 °C bag'], ['Rice', 'Beans', '-5 °C bag']],
     ['dashes before amounts', ['- 2 eggs', '- 500 g flour'], ['2 eggs', '500 g flour']],
     ['crosses beside ticks', ['✅ Rice', '❌ Beans'], ['✓Rice', 'Beans']],
     ['escaped brackets', ['\\[ \\] Rice', '\\[x\\] Beans'], ['Rice', '✓Beans']],
-    ['an answer to a mail', ['> - Rice', '> - Beans', '>', '> - [x] Milk'], ['Rice', 'Beans', '✓Milk']],
-    ['marks without words', ['- Rice', '-', '•', '☐ ', '- Beans'], ['Rice', 'Beans']],
+    ['email quoting', ['> - Rice', '> - Beans', '>', '> - [x] Milk'], ['Rice', 'Beans', '✓Milk']],
+    ['markers without text', ['- Rice', '-', '•', '☐ ', '- Beans'], ['Rice', 'Beans']],
     [
-      'symbols of all sorts',
+      'symbols and emoji as bullets',
       ['⦁ Rice', '⦁ Beans', '🔹 Milk', '🔹Salt', '👉 2 eggs', '👉 Tea'],
       ['Rice', 'Beans', 'Milk', 'Salt', '2 eggs', 'Tea'],
     ],
-    ['bullets of Outlook', ['o\u00a0\u00a0 Rice', '§  Beans'], ['Rice', 'Beans']],
-    ['bullets that are keys', ['*️⃣ Rice', '*️⃣ Beans'], ['Rice', 'Beans']],
-    ['branches of a tree', ['├── Rice', '│   └── brown', '└── Beans'], ['Rice', 'brown', 'Beans']],
-    ['boxes with anything in them', ['[✔️] Rice', '[✅] Beans', '[*] Milk', '[ ] Salt'], ['✓Rice', '✓Beans', '✓Milk', 'Salt']],
-    ['ticks behind the words', ['Rice ✅', 'Beans', '- Milk ✔️', 'Salt☑'], ['✓Rice', 'Beans', '✓Milk', '✓Salt']],
-    ['words struck out', ['- ~~Rice~~', '- Beans', '~Milk~'], ['✓Rice', 'Beans', '✓Milk']],
+    ['Outlook bullets', ['o\u00a0\u00a0 Rice', '§  Beans'], ['Rice', 'Beans']],
+    ['keycap emoji as bullets', ['*️⃣ Rice', '*️⃣ Beans'], ['Rice', 'Beans']],
+    ['tree diagram branches', ['├── Rice', '│   └── brown', '└── Beans'], ['Rice', 'brown', 'Beans']],
+    ['various tick characters in brackets', ['[✔️] Rice', '[✅] Beans', '[*] Milk', '[ ] Salt'], ['✓Rice', '✓Beans', '✓Milk', 'Salt']],
+    ['trailing ticks', ['Rice ✅', 'Beans', '- Milk ✔️', 'Salt☑'], ['✓Rice', 'Beans', '✓Milk', '✓Salt']],
+    ['strikethrough', ['- ~~Rice~~', '- Beans', '~Milk~'], ['✓Rice', 'Beans', '✓Milk']],
     ['headings', ['# Food', '## Dry', '- Rice', '- Beans'], ['Food', 'Dry', 'Rice', 'Beans']],
     ['Chinese numbers', ['九、米', '十、豆', '十一、奶'], ['米', '豆', '奶']],
     ['Korean syllables', ['가. 쌀', '나. 콩'], ['쌀', '콩']],
     ['Arabic letters', ['أ) أرز', 'ب) فول', 'ج) حليب'], ['أرز', 'فول', 'حليب']],
-    ['numbers within numbers', ['1. Milk', '1.1. oat', '1.2 soy', '2. Eggs'], ['Milk', 'oat', 'soy', 'Eggs']],
-    ['messages of a chat', ['[12/12, 18:04] Ana: Rice', '[12/12, 18:05] Ben: - Beans', '- Milk'], ['Rice', 'Beans', 'Milk']],
+    ['nested numbering', ['1. Milk', '1.1. oat', '1.2 soy', '2. Eggs'], ['Milk', 'oat', 'soy', 'Eggs']],
+    ['copied chat messages', ['[12/12, 18:04] Ana: Rice', '[12/12, 18:05] Ben: - Beans', '- Milk'], ['Rice', 'Beans', 'Milk']],
     [
-      'a chat that a phone exported',
+      'a WhatsApp export from Android',
       [
         '12/20/26, 6:03 PM - Messages and calls are end-to-end encrypted. Only people in this chat can read them.',
         '12/20/26, 6:04 PM - Robin: Rice',
@@ -93,7 +93,7 @@ describe('a pasted list gives clean items', () => {
       ['Rice', 'Beans: two cans', 'Milk'],
     ],
     [
-      'a chat that another phone exported',
+      'a WhatsApp export from an iPhone',
       [
         '[20.12.26, 18:03:00] Robin: \u200eNachrichten sind verschlüsselt.',
         '[20.12.26, 18:04:11] Robin: Reis',
@@ -103,7 +103,7 @@ describe('a pasted list gives clean items', () => {
       ['Reis', 'Bohnen'],
     ],
     [
-      'a chat with messages that were edited, and with files',
+      'edited chat messages and attachments',
       [
         '20/12/2026, 18:04 - Robin: Rice <This message was edited>',
         '20/12/2026, 18:05 - Kim: IMG-20261220-WA0001.jpg (file attached)',
@@ -111,8 +111,8 @@ describe('a pasted list gives clean items', () => {
       ],
       ['Rice', 'Beans (two)'],
     ],
-    ['messages below their senders', ['Robin, [20.12.26 18:04]', 'Rice', '', 'Kim, [20.12.26 18:05]', 'Beans'], ['Rice', 'Beans']],
-    ['messages with tabs', ['18:04\tRobin\tRice', '18:05\tKim\tBeans'], ['Rice', 'Beans']],
+    ['Telegram messages below their senders', ['Robin, [20.12.26 18:04]', 'Rice', '', 'Kim, [20.12.26 18:05]', 'Beans'], ['Rice', 'Beans']],
+    ['tab-separated chat messages', ['18:04\tRobin\tRice', '18:05\tKim\tBeans'], ['Rice', 'Beans']],
     [
       'an exported chat with a single message',
       [
@@ -123,7 +123,7 @@ describe('a pasted list gives clean items', () => {
       ],
       ['Rice', 'Beans'],
     ],
-    ['times with an h', ['2026-12-20 18 h 04 - Ana: Riz', '2026-12-20 18 h 05 - Ben: Lait'], ['Riz', 'Lait']],
+    ['chat times written as "18 h 04"', ['2026-12-20 18 h 04 - Ana: Riz', '2026-12-20 18 h 05 - Ben: Lait'], ['Riz', 'Lait']],
     [
       'an exported chat with a line for each day, and a list in one message',
       [
@@ -142,7 +142,7 @@ describe('a pasted list gives clean items', () => {
       ['Rice', 'Beans', 'Milk'],
     ],
     [
-      'a Korean chat of a computer',
+      'a KakaoTalk export from a computer',
       [
         'Kim 님과 카카오톡 대화',
         '저장한 날짜 : 2026-12-20 18:10:00',
@@ -154,7 +154,7 @@ describe('a pasted list gives clean items', () => {
       ['쌀', '콩'],
     ],
     [
-      'a Korean chat of a phone',
+      'a KakaoTalk export from a phone',
       [
         'Kim 님과 카카오톡 대화',
         '저장한 날짜 : 2026년 12월 20일 오후 6:10',
@@ -165,13 +165,13 @@ describe('a pasted list gives clean items', () => {
       ],
       ['쌀', '콩'],
     ],
-    ['two columns of which one says what is done', ['Item\tDone', 'Rice\tyes', 'Beans\tno', 'Milk\t'], ['✓Rice', 'Beans', 'Milk']],
-    ['a column before the others that says what is done', ['Erledigt\tWas\tMenge', 'x\tReis\t2', '\tBohnen\t1'], ['✓Reis 2', 'Bohnen 1']],
-    ['boxes of a spreadsheet', ['TRUE\tRice\t2', 'FALSE\tBeans'], ['✓Rice 2', 'Beans']],
-    ['boxes behind the words in a spreadsheet', ['Rice\tWAHR', 'Beans\tFALSCH'], ['✓Rice', 'Beans']],
-    ['cells of several lines', ['"Rice', 'or ""wild"" rice"\t2', 'Beans\t1'], ['Rice or "wild" rice 2', 'Beans 1']],
+    ['a done column at the end', ['Item\tDone', 'Rice\tyes', 'Beans\tno', 'Milk\t'], ['✓Rice', 'Beans', 'Milk']],
+    ['a done column at the start', ['Erledigt\tWas\tMenge', 'x\tReis\t2', '\tBohnen\t1'], ['✓Reis 2', 'Bohnen 1']],
+    ['spreadsheet checkboxes before the text', ['TRUE\tRice\t2', 'FALSE\tBeans'], ['✓Rice 2', 'Beans']],
+    ['spreadsheet checkboxes after the text', ['Rice\tWAHR', 'Beans\tFALSCH'], ['✓Rice', 'Beans']],
+    ['multi-line cells', ['"Rice', 'or ""wild"" rice"\t2', 'Beans\t1'], ['Rice or "wild" rice 2', 'Beans 1']],
     ['one cell that is a list', ['"Rice', 'Beans', 'Milk"', ''], ['Rice', 'Beans', 'Milk']],
-  ])('%s', (_, lines, items) => {
+  ])('extracts the items from a paste with %s', (_, lines, items) => {
     expect(read(...lines)).toEqual(items)
   })
 
@@ -197,7 +197,7 @@ describe('a pasted list gives clean items', () => {
     [['24.12.26, 18:00 - Goose', '25.12.26, 12:00 - Lunch: soup']],
     [['20.12.2026', 'Saved on 3 shelves: jam 2026', '18:04 train']],
     [['Dentist 10:30', 'Hairdresser 12:00']],
-  ])('text stays text: %j', (lines) => {
+  ])('leaves pasted lines unchanged when they only resemble a list: %j', (lines) => {
     expect(read(...lines)).toEqual(lines)
   })
 
@@ -223,7 +223,7 @@ describe('a pasted list gives clean items', () => {
     ['# Milk', '# Milk'],
     ['★ Milk', '★ Milk'],
     ['[ ] Milk ✅', 'Milk ✅'],
-  ])('a lone line: %j', (line, item) => {
+  ])('strips a marker from a single pasted line only if it is unambiguous: %j', (line, item) => {
     expect(read(line)).toEqual([item])
   })
 })

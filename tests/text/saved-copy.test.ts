@@ -8,7 +8,7 @@ import { asText, asTexts, fileNameOf, FORMULA } from '../../client/text/saved-co
 
 const SEED = 20_261_217
 
-const anyWords = fc
+const anyText = fc
   .array(
     fc.oneof(
       fc.constantFrom('[ ]', '[x]', '[', '\\', '- ', '1. ', '☑', '\n', '\n\n', '    ', ' ', '>', '“', '"', '✅', 'TRUE'),
@@ -19,10 +19,10 @@ const anyWords = fc
     },
   )
   .map((parts) => clean(parts.join('')))
-const anyItems = fc.array(fc.record({ text: anyWords.filter((text) => text !== ''), done: fc.boolean() }), { minLength: 1, maxLength: 6 })
+const anyItems = fc.array(fc.record({ text: anyText.filter((text) => text !== ''), done: fc.boolean() }), { minLength: 1, maxLength: 6 })
 
-describe('a saved copy', () => {
-  test('reads as a message', () => {
+describe('text export of one list', () => {
+  test('a text export has the name, a blank line and one checkbox line per item', () => {
     const items = [
       { text: 'Tent, the big one', done: true },
       { text: 'Food\nfor two days', done: false },
@@ -31,9 +31,9 @@ describe('a saved copy', () => {
     expect(asText('Island weekend', items)).toBe('Island weekend\n\n[x] Tent, the big one\n[ ] Food\n    for two days\n[ ] - 5 °C bag\n')
   })
 
-  test('comes back as the same list, whatever its items and its name say', () => {
+  test('a text export parses back to the same items, for any item texts and list name', () => {
     fc.assert(
-      fc.property(anyItems, anyWords, (items, name) => {
+      fc.property(anyItems, anyText, (items, name) => {
         expect(itemsOf(asText(name, items))).toEqual(items)
         expect(itemsOf(asText(name, items).replaceAll('\n', '\r\n'))).toEqual(items)
       }),
@@ -41,7 +41,7 @@ describe('a saved copy', () => {
     )
   })
 
-  test('of an older build, and one that lost the ends of its lines on the way', () => {
+  test('parses a text export that has a byte order mark, email quoting or trimmed line ends', () => {
     const items = [
       { text: 'Milk and bread', done: false },
       { text: '[x] marks the spot', done: true },
@@ -51,12 +51,12 @@ describe('a saved copy', () => {
     expect(itemsOf('Camping\n\n[ ] Milk and bread\n[x] [x] marks the spot\n\n[ ]')).toEqual(items)
   })
 
-  test('a text that only looks like one keeps its first line', () => {
+  test('keeps the first line as an item when a text only resembles a text export', () => {
     expect(itemsOf('Bread\n\n[ ] Milk\nEggs').map(({ text }) => text)).toEqual(['Bread', 'Milk', 'Eggs'])
     expect(itemsOf('[ ] Fruit\n    [x] Apples\n    [ ] Pears').map(({ text }) => text)).toEqual(['Fruit', 'Apples', 'Pears'])
   })
 
-  test('is a file with a name that every system takes, cut between characters', () => {
+  test('an export’s file name drops forbidden characters and is truncated between graphemes', () => {
     expect(fileNameOf('Food / drinks: *all*')).toBe('Food   drinks   all.txt')
     expect(fileNameOf(' .. ')).toBe('List.txt')
     const name = fileNameOf('👨‍👩‍👧'.repeat(20))
@@ -65,7 +65,7 @@ describe('a saved copy', () => {
   })
 })
 
-describe('a copy of several lists', () => {
+describe('text export of several lists', () => {
   const lists = [
     {
       name: 'Camping',
@@ -85,7 +85,7 @@ describe('a copy of several lists', () => {
     { name: '=SUM(A1)', items: [{ text: '[x] a box', done: false }] },
   ]
 
-  test('reads as one text, and no line of it is a formula', () => {
+  test('exports several lists as one text in which no line is a spreadsheet formula', () => {
     const text = asTexts(lists)
     expect(text).toBe(
       'Camping\n\n[x] Tent\n[ ] Food\n    for two days\n\nرحلة\n\n[ ] \n\nCamping\n\n[ ] =1+1\n[ ] 買い物\n\n“=SUM(A1)”\n\n[ ] [x] a box\n',
@@ -93,26 +93,26 @@ describe('a copy of several lists', () => {
     expect(text.split('\n').filter((line) => FORMULA.test(line))).toEqual([])
   })
 
-  test('comes back as the same lists, whatever their names and items say', () => {
-    const anyName = anyWords.map(cleanLine).filter((name) => name !== '' && !/^“.*”$/u.test(name))
+  test('a multi-list export parses back to the same lists, for any names and item texts', () => {
+    const anyName = anyText.map(cleanLine).filter((name) => name !== '' && !/^“.*”$/u.test(name))
     const anyLists = fc.array(fc.record({ name: anyName, items: fc.oneof(anyItems, fc.constant([])) }), { minLength: 1, maxLength: 4 })
     fc.assert(
-      fc.property(anyLists, (some) => {
-        expect(copiesIn(asTexts(some))).toEqual(some)
-        expect(copiesIn(`\ufeff${asTexts(some).replaceAll('\n', '\r\n')}`)).toEqual(some)
+      fc.property(anyLists, (generated) => {
+        expect(copiesIn(asTexts(generated))).toEqual(generated)
+        expect(copiesIn(`\ufeff${asTexts(generated).replaceAll('\n', '\r\n')}`)).toEqual(generated)
       }),
       { seed: SEED, numRuns: 2_000 },
     )
   })
 
-  test('brought into one list, it gives all items, and the names look like headings', () => {
+  test('importing a multi-list export into one list gives all items, with the list names as headings', () => {
     const content = contentOf('Flotilla.txt', asTexts(lists))
     const lines = content.is === 'lines' ? content.lines : []
     expect(lines.filter(({ heading }) => heading).map(({ text }) => text)).toEqual(lists.map(({ name }) => name))
     expect(lines.filter(({ heading }) => !heading)).toHaveLength(5)
   })
 
-  test('has thousands of items', () => {
+  test('parses a multi-list export with 5,000 items per list', () => {
     const items = Array.from({ length: 5_000 }, (_, at) => ({ text: `Item ${at}`, done: at % 2 === 0 }))
     const long = [
       { name: 'Long', items },
@@ -121,7 +121,7 @@ describe('a copy of several lists', () => {
     expect(copiesIn(asTexts(long))).toEqual(long)
   })
 
-  test('other contents become one list, called as they say or as their file', () => {
+  test('importing a single-list file creates one list, named by its content or else by the file', () => {
     const [camping] = lists
     const { name, items } = camping!
     for (const [file, text] of [

@@ -1,4 +1,4 @@
-/** Web addresses in a text become links, and nothing else does. */
+/** Tests that web URLs in a text become links, and that nothing else does. */
 import { expect, test } from 'vitest'
 import { linksIn, withLinks } from '../../client/text/web-links.ts'
 
@@ -13,7 +13,7 @@ test.each([
   ['https://пример.example/страница и текст', ['https://пример.example/страница']],
   ['https://a.example:8080/#part', ['https://a.example:8080/#part']],
   ['https://a.example/a,b and https://c.example…', ['https://a.example/a,b', 'https://c.example']],
-])('in %j', (text, links) => {
+])('finds the URLs in %j', (text, links) => {
   expect(found(text)).toEqual(links)
   const together = withLinks(text).map((piece) => (typeof piece === 'string' ? piece : piece.text))
   expect(together.join('')).toBe(text)
@@ -28,4 +28,4 @@ test.each([
   'ana@www.a.example',
   'awww.a.example',
   '2.50',
-])('%j is text', (text) => expect(withLinks(text)).toEqual([text]))
+])('does not turn %j into a link', (text) => expect(withLinks(text)).toEqual([text]))

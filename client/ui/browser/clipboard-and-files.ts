@@ -1,4 +1,4 @@
-/** Browser features that the page uses directly: clipboard, files, and the share sheet of a phone. */
+/** Browser features that components use directly: clipboard, file downloads and media queries. */
 import { fileNameOf, type FileEnding } from '../../text/saved-copy.ts'
 
 export async function copyText(text: string): Promise<boolean> {
@@ -6,12 +6,12 @@ export async function copyText(text: string): Promise<boolean> {
     await navigator.clipboard.writeText(text)
     return true
   } catch {
-    // There is no secure context or no permission. The old method still works in most browsers.
-    return copyTheOldWay(text)
+    // No secure context or no permission. `execCommand` still works in most browsers.
+    return copyWithExecCommand(text)
   }
 }
 
-function copyTheOldWay(text: string): boolean {
+function copyWithExecCommand(text: string): boolean {
   const field = document.createElement('textarea')
   field.value = text
   field.style.cssText = 'position:fixed;opacity:0'
@@ -34,6 +34,6 @@ export function saveAsFile(name: string, text: string, ending: FileEnding = '.tx
 }
 
 export const isMac = /Mac|iPhone|iPad/.test(navigator.platform)
-/** True for the phone layout: one column, dock and hand bar. */
+/** Matches the phone layout: one column, with the dock and the item toolbar. */
 export const narrow = matchMedia('(max-width: 40rem)')
 export const calmMotion = matchMedia('(prefers-reduced-motion: reduce)')

@@ -1,4 +1,4 @@
-/** Lets the fields of a list's page submit their text before the tab goes on to another list or to the front page. */
+/** Lets a list page's fields submit their text before the tab navigates to another list or the front page. */
 const handlers = new Set<() => void>()
 
 /** Returns a function that removes the handler. */
@@ -7,7 +7,9 @@ export function beforeListCloses(handler: () => void): () => void {
   return () => void handlers.delete(handler)
 }
 
-/** Call while the list is still open. Teardown is too late, and Svelte shows it outdated state, so text would be submitted twice. */
+/**
+ * Call while the list is still open. Component teardown is too late: Svelte exposes stale state there, so text would be submitted twice.
+ */
 export function submitTypedText(): void {
   for (const handler of handlers) handler()
 }

@@ -1,12 +1,9 @@
-/**
- * Copies rows that were selected with the mouse as lines: without button labels and empty lines, and with boxes for done items as in a
- * saved copy.
- */
+/** Copies selected rows as plain lines, without button labels or blank lines. Done items get checkboxes, as in a saved copy. */
 import type { Item } from '../../view.ts'
 import { itemsOf } from '../../text/pasted.ts'
 import { asLines, FORMULA } from '../../text/saved-copy.ts'
 
-/** Attach this to the list. `visible`: its rows in the order of the screen, including those that are not drawn yet. */
+/** Attachment for the list element. `visible`: its items in display order, including rows that are not rendered yet. */
 export function copying(visible: () => readonly Item[]): (list: HTMLElement) => () => void {
   return (list) => {
     const oncopy = (event: ClipboardEvent): void => {
@@ -31,36 +28,36 @@ function selectedText(list: HTMLElement, visible: readonly Item[]): string | nul
   const last = selection.getRangeAt(selection.rangeCount - 1)
   range.setEnd(last.endContainer, last.endOffset)
   const parts = [...list.querySelectorAll<HTMLElement>('[data-item], [data-gap]')]
-  const touched = parts.filter((part) => range.intersectsNode(part) && (isGap(part) || wordsIn(range, part) !== ''))
+  const touched = parts.filter((part) => range.intersectsNode(part) && (isGap(part) || selectedIn(range, part) !== ''))
   const [first, end] = [touched[0], touched.at(-1)]
   if (first === undefined || end === undefined) return null
-  if (first === end && !isGap(first)) return wordsIn(range, first)
-  const placeOf = (part: HTMLElement | undefined): number => visible.findIndex(({ id }) => id === part?.dataset['item'])
-  // A gap covers all rows between its neighbours.
-  const from = isGap(first) ? placeOf(parts[parts.indexOf(first) - 1]) + 1 : placeOf(first)
-  const next = isGap(end) ? placeOf(parts[parts.indexOf(end) + 1]) : placeOf(end) + 1
+  if (first === end && !isGap(first)) return selectedIn(range, first)
+  const indexOf = (part: HTMLElement | undefined): number => visible.findIndex(({ id }) => id === part?.dataset['item'])
+  // A gap element stands for all unrendered rows between its neighbours.
+  const from = isGap(first) ? indexOf(parts[parts.indexOf(first) - 1]) + 1 : indexOf(first)
+  const next = isGap(end) ? indexOf(parts[parts.indexOf(end) + 1]) : indexOf(end) + 1
   return linesOf(visible.slice(from, next < 0 ? undefined : next))
 }
 
 const isGap = (part: HTMLElement): boolean => part.hasAttribute('data-gap')
 
 /** The selected part of an item's text. */
-function wordsIn(range: Range, row: HTMLElement): string {
-  const words = document.createRange()
-  words.selectNodeContents(row.querySelector('.text') ?? row)
-  if (range.compareBoundaryPoints(Range.START_TO_START, words) > 0) words.setStart(range.startContainer, range.startOffset)
-  if (range.compareBoundaryPoints(Range.END_TO_END, words) < 0) words.setEnd(range.endContainer, range.endOffset)
-  return words.toString()
+function selectedIn(range: Range, row: HTMLElement): string {
+  const textRange = document.createRange()
+  textRange.selectNodeContents(row.querySelector('.text') ?? row)
+  if (range.compareBoundaryPoints(Range.START_TO_START, textRange) > 0) textRange.setStart(range.startContainer, range.startOffset)
+  if (range.compareBoundaryPoints(Range.END_TO_END, textRange) < 0) textRange.setEnd(range.endContainer, range.endOffset)
+  return textRange.toString()
 }
 
-/** Boxes are written only if some item is done, or if the text alone would be read differently, here or in a spreadsheet. */
+/** Adds checkboxes only if an item is done, or if the plain text would be misread when pasted here or into a spreadsheet. */
 function linesOf(items: readonly Item[]): string {
   const plain = items.map(({ text }) => text).join('\n')
   const read = itemsOf(plain)
-  const saysAll =
+  const roundTrips =
     read.length === items.length &&
     items.every(({ text, done }, at) => !done && !FORMULA.test(text) && read[at]!.text === text && !read[at]!.done)
-  return saysAll ? plain : items.map(asLines).join('\n')
+  return roundTrips ? plain : items.map(asLines).join('\n')
 }
 
 function asHtml(text: string): string {

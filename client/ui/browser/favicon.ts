@@ -1,4 +1,4 @@
-/** The icon in the browser's tab strip: the mark in the accent colour, or in ochre while edits are not agreed yet. */
+/** Colours the favicon: the accent colour normally, ochre while edits are not yet agreed. */
 export function showFavicon(pending: boolean): void {
   const link = document.querySelector<HTMLLinkElement>('link[rel=icon]')
   if (link === null) return

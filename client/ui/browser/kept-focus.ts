@@ -1,73 +1,73 @@
 /**
- * A button that is pressed by key may take itself away, as "Undo" does. The focus then goes on beside its place. Browsers remember that place
- * only for the next press of Tab, and until then no other key works.
+ * Moves focus to a nearby element when a keyboard-focused button, such as "Undo", removes itself. Browsers remember the position only for
+ * the next Tab press, and until then no other key works.
  */
 
-/** Where something is: in which element, and as which of its children. */
-type Place = readonly [parent: Element, at: number]
+/** A DOM position: the parent element and the child index. */
+type DomPosition = readonly [parent: Element, at: number]
 
-const PRESSED = 'button, a'
-const REACHED = 'a[href], button, input, textarea, [tabindex="0"]'
+const PRESSABLE = 'button, a'
+const FOCUSABLE = 'a[href], button, input, textarea, [tabindex="0"]'
 
-/** Call this once for the whole page. Returns how to end it. */
+/** Call once for the whole page. Returns a cleanup function. */
 export function keepFocus(): () => void {
   let pressed: Element | null = null
-  let places: readonly Place[] = []
+  let positions: readonly DomPosition[] = []
   const removals = new MutationObserver(() => {
     if (pressed?.isConnected !== false) return
     pressed = null
-    // Whoever moves the focus on purpose does so in this frame.
-    requestAnimationFrame(() => document.activeElement === document.body && document.hasFocus() && goOnBeside(places))
+    // Wait one frame, so that code that moves focus deliberately goes first.
+    requestAnimationFrame(() => document.activeElement === document.body && document.hasFocus() && focusNearest(positions))
   })
   const forget = (): void => {
     pressed = null
     removals.disconnect()
   }
-  const client = new AbortController()
-  const { signal } = client
+  const controller = new AbortController()
+  const { signal } = controller
   window.addEventListener('pointerdown', forget, { capture: true, signal })
   window.addEventListener(
     'focusin',
     ({ target }) => {
       forget()
-      // Most of the time a row or a field has the focus. They keep it themselves.
-      if (!(target instanceof Element) || !target.matches(PRESSED) || !target.matches(':focus-visible')) return
+      // Track only buttons and links. Rows and fields, which usually have focus, restore it themselves.
+      if (!(target instanceof Element) || !target.matches(PRESSABLE) || !target.matches(':focus-visible')) return
       pressed = target
-      places = placesOf(target)
+      positions = positionsOf(target)
       removals.observe(document.body, { childList: true, subtree: true })
     },
     { signal },
   )
   return () => {
     forget()
-    client.abort()
+    controller.abort()
   }
 }
 
-/** From the inside out. */
-function placesOf(element: Element): readonly Place[] {
+/** The position of the element and of each ancestor, innermost first. */
+function positionsOf(element: Element): readonly DomPosition[] {
   const parent = element.parentElement
-  return parent === null ? [] : [[parent, [...parent.children].indexOf(element)], ...placesOf(parent)]
+  return parent === null ? [] : [[parent, [...parent.children].indexOf(element)], ...positionsOf(parent)]
 }
 
-/** What follows comes first. Of what stands before, buttons come last: a second press would do something that nobody sees coming. */
-function goOnBeside(places: readonly Place[]): void {
-  for (const [parent, at] of places) {
+/** Prefers following elements. Among preceding ones, buttons come last, because a repeated key press would trigger an unexpected action. */
+function focusNearest(positions: readonly DomPosition[]): void {
+  for (const [parent, at] of positions) {
     if (!parent.isConnected) continue
     const around = [...parent.children]
-    if (around.slice(at).flatMap(reachedIn).some(takesFocus)) return
-    const before = around.slice(0, at).flatMap(reachedIn).toReversed()
-    if (before.toSorted((a, b) => Number(a.matches('button')) - Number(b.matches('button'))).some(takesFocus)) return
+    if (around.slice(at).flatMap(focusableIn).some(tryFocus)) return
+    const before = around.slice(0, at).flatMap(focusableIn).toReversed()
+    if (before.toSorted((a, b) => Number(a.matches('button')) - Number(b.matches('button'))).some(tryFocus)) return
   }
 }
 
-function reachedIn(element: Element): readonly HTMLElement[] {
-  const within = [...element.querySelectorAll<HTMLElement>(REACHED)]
-  return (element.matches(REACHED) ? [element as HTMLElement, ...within] : within).filter(({ tabIndex }) => tabIndex >= 0)
+function focusableIn(element: Element): readonly HTMLElement[] {
+  const within = [...element.querySelectorAll<HTMLElement>(FOCUSABLE)]
+  return (element.matches(FOCUSABLE) ? [element as HTMLElement, ...within] : within).filter(({ tabIndex }) => tabIndex >= 0)
 }
 
-/** What is hidden or disabled does not. */
-function takesFocus(element: HTMLElement): boolean {
+/** Tries to focus the element. Returns false if it is hidden or disabled. */
+function tryFocus(element: HTMLElement): boolean {
   element.focus()
   return document.activeElement === element
 }

@@ -1,15 +1,15 @@
 /**
- * Runs functions before the page closes. The listener is added when this file is loaded, so it runs before those that close the list: a
- * browser calls the window's listeners in the order in which they were added, capturing or not.
+ * Runs handlers on `pagehide`. The listener is added at module load, so that it runs before the listeners that close the list: browsers
+ * call window listeners in registration order, capturing or not.
  */
-const acts = new Set<() => void>()
+const handlers = new Set<() => void>()
 
 addEventListener('pagehide', () => {
-  for (const act of acts) act()
+  for (const handler of handlers) handler()
 })
 
-/** Returns a function that removes it. */
-export function beforeLeaving(act: () => void): () => void {
-  acts.add(act)
-  return () => void acts.delete(act)
+/** Returns a function that removes the handler. */
+export function beforeLeaving(handler: () => void): () => void {
+  handlers.add(handler)
+  return () => void handlers.delete(handler)
 }

@@ -1,4 +1,6 @@
-/** Pasting into a field for items. Words are inserted at the caret. A list becomes items, together with the text around the caret. */
+/**
+ * Handles pasting into an item field. A single line is inserted at the caret. A list becomes items, merged with the text around the caret.
+ */
 import type { NewItem } from '../../view.ts'
 import { clean, cleanLine } from '../../text/clean.ts'
 import { itemsOf } from '../../text/pasted.ts'
@@ -12,7 +14,10 @@ interface CaretSides {
 
 export type Pasted = { readonly words: string } | { readonly items: readonly NewItem[] }
 
-/** For `onpaste` of a field. `add` is given the items, which then contain all text of the field. Words are inserted here. */
+/**
+ * `onpaste` handler for an item field. Inserts a single line itself. For a list, calls `add` with items that include the field's existing
+ * text.
+ */
 export function takePaste(
   event: ClipboardEvent & { readonly currentTarget: HTMLTextAreaElement },
   add: (items: readonly NewItem[]) => void,
@@ -21,64 +26,61 @@ export function takePaste(
   const ticked = tickedIn(event.clipboardData?.getData('text/html') ?? '')
   const { value, selectionStart, selectionEnd } = event.currentTarget
   const pasted = pastedInto({ before: value.slice(0, selectionStart), after: value.slice(selectionEnd) }, text, ticked)
-  // Nothing has to be changed, so the browser does it.
+  // The text needs no cleaning, so let the browser paste it.
   if ('words' in pasted && pasted.words === text) return
   event.preventDefault()
   if ('items' in pasted) add(pasted.items)
   else if (pasted.words !== '') insert(event.currentTarget, pasted.words)
 }
 
-/** For `onpaste` of a field with one line. The browser can undo it, unlike a text that the page joined afterwards. */
+/** `onpaste` handler for a single-line field. Joins the lines before inserting them, so that the browser's undo still works. */
 export function pasteAsLine(event: ClipboardEvent & { readonly currentTarget: HTMLTextAreaElement }): void {
   const text = event.clipboardData?.getData('text/plain') ?? ''
   if (!/[\r\n]/.test(text)) return
   event.preventDefault()
-  insert(event.currentTarget, fitted({ before: event.currentTarget.value, after: '' }, text, cleanLine(text)))
+  insert(event.currentTarget, withSpacing({ before: event.currentTarget.value, after: '' }, text, cleanLine(text)))
 }
 
-/** Pure. */
+/** Decides whether a paste becomes inline text or items. Has no side effects. */
 export function pastedInto({ before, after }: CaretSides, text: string, ticked: ReadonlySet<string> = new Set()): Pasted {
   const items = itemsOf(text).map((item) => (ticked.has(item.text) ? { ...item, done: true } : item))
   const [first] = items
   if (first === undefined) return { words: '' }
   const isAll = before.trim() === '' && after.trim() === ''
   const isOneLine = items.length === 1 && !first.text.includes('\n')
-  // In a field, the tick would be lost.
+  // A done line pasted into an empty field becomes an item, because inline text would lose its tick.
   if (isOneLine && !(isAll && first.done))
-    return { words: fitted({ before, after }, text, before.trim() === '' ? first.text : clean(text)) }
-  return { items: joined({ before, after }, text, items) }
+    return { words: withSpacing({ before, after }, text, before.trim() === '' ? first.text : clean(text)) }
+  return { items: mergeAtCaret({ before, after }, text, items) }
 }
 
-/** Replaces spaces and line breaks at the ends of copied words: by one space between words, otherwise by nothing. */
-function fitted({ before, after }: CaretSides, text: string, words: string): string {
+/** Normalizes whitespace around pasted text: one space where it separates words, otherwise none. */
+function withSpacing({ before, after }: CaretSides, text: string, content: string): string {
   const leading = /^\s/.test(text) && /\S$/.test(before) ? ' ' : ''
   const isBetween = after === '' ? /[ \u00a0]\s*$/.test(text) : /\s$/.test(text) && !/^[\s.,;:!?…)\]}»”’、。،؛؟]/.test(after)
-  return `${leading}${words}${isBetween ? ' ' : ''}`
+  return `${leading}${content}${isBetween ? ' ' : ''}`
 }
 
-/**
- * The first item continues the text before the caret, and the text after it continues the last. A line break between them keeps them
- * apart.
- */
-function joined({ before, after }: CaretSides, text: string, items: readonly NewItem[]): readonly NewItem[] {
+/** Joins the first item to the text before the caret, and the last to the text after it, unless a line break separates them. */
+function mergeAtCaret({ before, after }: CaretSides, text: string, items: readonly NewItem[]): readonly NewItem[] {
   const all = [...items]
-  const own = (words: string): NewItem => ({ text: clean(words), done: false })
+  const toItem = (content: string): NewItem => ({ text: clean(content), done: false })
   if (before.trim() !== '') {
-    if (/^[^\S\r\n]*[\r\n]/.test(text)) all.unshift(own(before))
-    else all[0] = own(`${before}${/^\s/.test(text) ? ' ' : ''}${all[0]!.text}`)
+    if (/^[^\S\r\n]*[\r\n]/.test(text)) all.unshift(toItem(before))
+    else all[0] = toItem(`${before}${/^\s/.test(text) ? ' ' : ''}${all[0]!.text}`)
   }
   if (after.trim() !== '') {
-    if (/[\r\n]\s*$/.test(text)) all.push(own(after))
-    else all[all.length - 1] = own(`${all.at(-1)!.text}${/\s$/.test(text) ? ' ' : ''}${after}`)
+    if (/[\r\n]\s*$/.test(text)) all.push(toItem(after))
+    else all[all.length - 1] = toItem(`${all.at(-1)!.text}${/\s$/.test(text) ? ' ' : ''}${after}`)
   }
   return all
 }
 
-/** Inserts the text like typed text, so that the browser can undo it. */
-export function insert(field: HTMLTextAreaElement, words: string): void {
-  // Otherwise it belongs to what was typed before, and one undo would take back both.
+/** Inserts text as if typed, so that the browser can undo it. */
+export function insert(field: HTMLTextAreaElement, content: string): void {
+  // Starts a new undo step. Otherwise one undo would also revert the preceding typing.
   field.setSelectionRange(field.selectionStart, field.selectionEnd)
-  if (document.execCommand('insertText', false, words)) return
-  field.setRangeText(words, field.selectionStart, field.selectionEnd, 'end')
-  field.dispatchEvent(new InputEvent('input', { bubbles: true, inputType: 'insertText', data: words }))
+  if (document.execCommand('insertText', false, content)) return
+  field.setRangeText(content, field.selectionStart, field.selectionEnd, 'end')
+  field.dispatchEvent(new InputEvent('input', { bubbles: true, inputType: 'insertText', data: content }))
 }

@@ -1,14 +1,14 @@
-/** Tells the stylesheet how much of the window the on-screen keyboard covers. Returns a function that stops it. */
+/** Sets the CSS variable `--keyboard` to the height that the on-screen keyboard covers. Returns a cleanup function. */
 export function fitKeyboard(): (() => void) | undefined {
-  const keyboard = window.visualViewport
-  if (keyboard === null) return
-  const fit = () => {
-    const covered = Math.max(0, Math.round(window.innerHeight - keyboard.height - keyboard.offsetTop))
+  const viewport = window.visualViewport
+  if (viewport === null) return
+  const update = () => {
+    const covered = Math.max(0, Math.round(window.innerHeight - viewport.height - viewport.offsetTop))
     // Zooming also changes the visible height, but covers nothing.
-    document.documentElement.style.setProperty('--keyboard', keyboard.scale > 1.01 ? '0px' : `${covered}px`)
+    document.documentElement.style.setProperty('--keyboard', viewport.scale > 1.01 ? '0px' : `${covered}px`)
   }
-  const client = new AbortController()
-  keyboard.addEventListener('resize', fit, { signal: client.signal })
-  keyboard.addEventListener('scroll', fit, { signal: client.signal })
-  return () => client.abort()
+  const controller = new AbortController()
+  viewport.addEventListener('resize', update, { signal: controller.signal })
+  viewport.addEventListener('scroll', update, { signal: controller.signal })
+  return () => controller.abort()
 }

@@ -1,6 +1,6 @@
 /**
- * Null if all stylesheets are there. Scripts wait for those at the end of the body in Chromium and Firefox, but not in WebKit. The promise is
- * fulfilled at the latest when the whole page has loaded, also if one of them failed.
+ * Waits for pending stylesheets, or returns null if all are loaded. Chromium and Firefox delay scripts for stylesheets at the end of the
+ * body, but WebKit does not. Resolves on the window's `load` event at the latest, even if a stylesheet failed.
  */
 export function missingStylesheets(): Promise<unknown> | null {
   const missing = [...document.querySelectorAll<HTMLLinkElement>('link[rel="stylesheet"]')].filter(({ sheet }) => sheet === null)

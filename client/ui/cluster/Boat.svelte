@@ -1,15 +1,15 @@
 <script lang="ts">
   /**
-   * A tab as a boat. Its shape shows the role, so that colour is not needed. Two sails: follower. Hollow dashed sails: candidate. Taller,
-   * with a pennant: leader. Hollow pennant: leader of an older term. Mainsail only: learner. Bare mast with two bars: paused. Dashed
-   * without sails: not connected. A lighthouse: the server, which keeps the list; its light is on while it leads.
+   * A tab's icon, a boat whose shape shows the Raft role without relying on colour. Two sails: follower. Hollow dashed sails: candidate.
+   * Taller, with a pennant: leader. Hollow pennant: leader of an older term. Mainsail only: learner. Bare mast with two bars: paused.
+   * Dashed without sails: disconnected. The keeper is a lighthouse, lit while it leads.
    */
   import type { Hue } from '../../view.ts'
 
   interface Props {
     is: 'follower' | 'candidate' | 'leader' | 'old' | 'learner' | 'paused' | 'lost' | 'keeper' | 'keeper-leads'
     hue: Hue | 'pending'
-    /** In px. By default the size of the boats in the masthead, where the leader's is drawn larger in the same room. */
+    /** In px. Defaults to the size used in the page header, where the leader's boat is drawn larger in the same space. */
     size?: number | null
   }
   let { is, hue, size = null }: Props = $props()

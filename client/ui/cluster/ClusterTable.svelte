@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The cluster as a table: who is here, in which role, and how far each log has come. */
+  /** The cluster panel: a table of the members with their roles, terms and log positions. */
   import { tick, untrack } from 'svelte'
   import Boat from './Boat.svelte'
   import Flag from './Flag.svelte'
@@ -18,27 +18,27 @@
     fleet: ClusterView
     parts: LaterParts
     whole: boolean
-    /** Set if there is no leader and the list can go on without the missing devices. */
+    /** Set if there is no leader and the user may force a new cluster without the missing devices. */
     offer: Offer | null
     onaction: (action: Action) => void
     ongoon: () => void
-    /** Opened by a key, so the focus goes to the panel. */
+    /** The panel was opened by keyboard, so it takes focus. */
     byKey: boolean
   }
   let { fleet, parts, whole, offer, onaction, ongoon, byKey }: Props = $props()
 
-  /** When the panel closes, the focus returns to where it was. */
-  function open(panel: HTMLElement): () => void {
+  /** Attachment that returns focus to the previously focused element when the panel closes. */
+  function manageFocus(panel: HTMLElement): () => void {
     const opener = document.activeElement
     if (untrack(() => byKey)) panel.focus({ preventScroll: true })
     return () => {
       const isLost = document.activeElement === document.body || panel.contains(document.activeElement)
-      // On a phone the list is hidden until then.
+      // Wait for the DOM update: on a phone, the list is hidden until then.
       if (isLost && opener instanceof HTMLElement) void tick().then(() => opener.focus({ preventScroll: true }))
     }
   }
 
-  /** What the picture shows: slightly earlier than `fleet`, or a moment that somebody went back to. Null without a picture. */
+  /** The state that the visualizer shows: slightly behind the live cluster, or a moment the user rewound to. Null without a visualizer. */
   let drawn = $state.raw<(() => ClusterView) | null>(null)
   let shown = $derived(drawn?.() ?? fleet)
   let term = $derived(shown.tabs.find((tab) => tab.me)?.term ?? null)
@@ -94,7 +94,7 @@
   </div>
 {/snippet}
 
-<aside class={whole ? 'whole' : 'panel'} aria-label={WORDS.cluster} tabindex="-1" {@attach open}>
+<aside class={whole ? 'whole' : 'panel'} aria-label={WORDS.cluster} tabindex="-1" {@attach manageFocus}>
   {#if !whole}<header>
       <div>
         <h2>{WORDS.cluster}</h2>
@@ -123,7 +123,7 @@
 <style>
   .panel {
     position: relative;
-    /* Above the box for new items, which covers the remarks beside the rows below it. */
+    /* Stacks above the add box, which itself covers the margin notes of the rows below it. */
     z-index: 3;
     min-height: calc(100dvh - var(--masthead));
     padding: var(--s4) var(--s5) var(--s5);
@@ -165,14 +165,14 @@
     color: var(--ink-2);
     font-size: var(--text-s);
   }
-  /* It always has two lines of room, so that the picture below stays where it is. */
+  /* Always reserves two lines, so that the visualizer below does not move. */
   header + p {
     min-height: 2lh;
   }
   .obstacle {
     margin-block: var(--s4);
   }
-  /* With large letters on a phone. */
+  /* Scrolls horizontally on a phone with a large font size. */
   .scrolls {
     overflow-x: auto;
   }
@@ -245,7 +245,7 @@
   .lost {
     color: var(--ink-2);
   }
-  /* Reserves the room for the picture, so that the table does not move when it is loaded. */
+  /* Reserves space for the visualizer, so that the table does not move when it loads. */
   .room {
     height: 27rem;
   }
@@ -281,7 +281,7 @@
       padding-inline: 0.25rem;
     }
   }
-  /* At 400 % zoom. The boats tell the tabs apart. */
+  /* At 400% zoom, hide the tab codes. The boat icons still distinguish the tabs. */
   @media (max-width: 24rem) {
     code {
       display: none;
@@ -290,7 +290,7 @@
       min-width: 4rem;
     }
   }
-  /* With large letters on a phone the table is scrolled anyway, so names stay whole. */
+  /* With a large font size on a phone the table scrolls anyway, so names are not broken. */
   @media (max-width: 15rem) {
     tbody th {
       min-width: 6.75rem;

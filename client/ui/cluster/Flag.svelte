@@ -14,7 +14,7 @@
 </script>
 
 <script lang="ts">
-  /** A person's flag: colour and pattern. The name is beside it, so screen readers skip the flag. */
+  /** A user's flag avatar: a colour and a pattern. Hidden from screen readers, because the name is next to it. */
   import type { Flag } from '../../view.ts'
 
   let { flag, size = 18 }: { flag: Flag; size?: number } = $props()

@@ -1,8 +1,8 @@
 <script lang="ts">
   /**
-   * The cluster button: describes the tabs in words and boats. This tab's boat comes first, and the leader's is always drawn. Short
-   * states are not shown, so that a normal edit or handover does not flicker. The button keeps its size whatever it says, and boats slide
-   * when one arrives or leaves, so that nothing jumps.
+   * The header button that summarizes the cluster as a status text and one boat icon per tab. This tab's boat comes first, and the leader's
+   * is always visible. Short-lived states are hidden, so that a normal edit or leadership transfer does not flicker. The button has a fixed
+   * size and boats slide in and out, to avoid layout jumps.
    */
   import { isAlone } from '../list/offline-status.ts'
   import Boat from './Boat.svelte'
@@ -15,7 +15,7 @@
 
   interface Props {
     fleet: ClusterView
-    /** Replaces the usual words while joining, or if nobody is connected. */
+    /** Overrides the status text while joining, or when no peer is connected. */
     words?: readonly [string, string] | null
     open: boolean
     onclick: () => void
@@ -30,18 +30,18 @@
 
   const WIDE_MAX = 7
   const NARROW_MAX = 5
-  /** Well above WIDE_MAX, so that boats still slide when the number beside them appears. */
+  /** Well above WIDE_MAX, so that boats still slide when the "+N" counter appears. */
   const SLIDING_MAX = 16
   const sending = held(() => fleet.sending > 0, 400)
   const choosing = held(() => fleet.mood === 'choosing', 600)
 
-  let says = $derived(words ?? fleetWords(fleet, { sending: sending.on, choosing: choosing.on }))
+  let status = $derived(words ?? fleetWords(fleet, { sending: sending.on, choosing: choosing.on }))
   let pending = $derived(words === null && !isAlone(fleet) && (fleet.mood === 'too-few' || sending.on || choosing.on))
   let count = $derived(fleet.tabs.length)
   let drawn: readonly SmallBoat[] = []
-  /** The same array as long as the boats look the same: for a new one, the browser has to lay out the page to find out which of them slide. */
+  /** Returns the same array while the boats are unchanged. A new array would force a layout, to measure the slide animations. */
   let boats = $derived.by(() => {
-    const next = lineUp(fleet)
+    const next = displayOrder(fleet)
       .slice(0, SLIDING_MAX)
       .map((tab) => ({ id: tab.id, is: shape(tab), hue: hueOf(tab) }))
     if (next.length !== drawn.length || next.some((boat, at) => !isSame(boat, drawn[at]!))) drawn = next
@@ -50,7 +50,7 @@
 
   const isSame = (a: SmallBoat, b: SmallBoat): boolean => a.id === b.id && a.is === b.is && a.hue === b.hue
 
-  function lineUp({ tabs, leader }: ClusterView): readonly Tab[] {
+  function displayOrder({ tabs, leader }: ClusterView): readonly Tab[] {
     const own = tabs.filter((tab) => tab.me)
     const others = tabs.filter((tab) => !tab.me).sort((a, b) => Number(a.reach === 'lost') - Number(b.reach === 'lost') || byNumber(a, b))
     const line = [...own, ...others]
@@ -63,15 +63,15 @@
     if (tab.reach === 'lost') return 'lost'
     if (tab.device === 'server') return tab.id === fleet.leader ? 'keeper-leads' : 'keeper'
     if (!tab.voter) return 'learner'
-    // The page shows only one pennant. An old leader without followers gets none.
+    // Only the current leader gets a pennant. A stale leader is drawn as a follower.
     return tab.role === 'leader' && tab.id !== fleet.leader ? 'follower' : tab.role
   }
 
-  /** While a class arrives, boats would move all the time in each of its tabs. */
-  const isStill = (): boolean => calmMotion.matches || count > SLIDING_MAX
+  /** No animation in large clusters: while a whole classroom joins, boats would move constantly in every tab. */
+  const skipsAnimation = (): boolean => calmMotion.matches || count > SLIDING_MAX
 
   function along(node: Element, { nth }: { nth: number }) {
-    if (isStill()) return { duration: 0 }
+    if (skipsAnimation()) return { duration: 0 }
     const from = getComputedStyle(node).direction === 'rtl' ? -24 : 24
     return {
       duration: 180,
@@ -80,16 +80,16 @@
     }
   }
 
-  /** To its new place. */
+  /** Animates a boat to its new position. */
   function slide(node: Element, { from, to }: { from: DOMRect; to: DOMRect }) {
     void node
     const by = from.left - to.left
-    return { duration: isStill() ? 0 : 180, css: (_: number, rest: number) => `transform: translateX(${rest * by}px)` }
+    return { duration: skipsAnimation() ? 0 : 180, css: (_: number, rest: number) => `transform: translateX(${rest * by}px)` }
   }
 </script>
 
 <button type="button" class="fleet" class:pending aria-labelledby="fleet" aria-describedby="helm" aria-expanded={open} {onclick}>
-  {#key `${says.join('')} ${count}`}<span class="words"><b><Said words={says[0]} /></b>{says[1]}</span>{/key}
+  {#key `${status.join('')} ${count}`}<span class="words"><b><Said words={status[0]} /></b>{status[1]}</span>{/key}
   {#each boats.slice(0, WIDE_MAX) as { id, is, hue }, nth (id)}
     <span class="place" class:wide={nth >= NARROW_MAX} transition:along={{ nth }} animate:slide><Boat {is} {hue} /></span>
   {/each}
@@ -97,7 +97,7 @@
   {#if count > WIDE_MAX}<span class="more wide" data-more="+{count - WIDE_MAX}"></span>{/if}
   {#if count > NARROW_MAX}<span class="more narrow" data-more="+{count - NARROW_MAX}"></span>{/if}
 </button>
-<span id="fleet" hidden><Said words={CLUSTER.label(says.join(''))} /></span>
+<span id="fleet" hidden><Said words={CLUSTER.label(status.join(''))} /></span>
 <span class="hide" id="helm"><Said words={fleetAtHelm(fleet)} /></span>
 
 <style>

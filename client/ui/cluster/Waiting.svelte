@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Shown while there is no list yet: first that the page is looking, then the reason and two things to do. */
+  /** Shown until the list arrives: first that the page is searching for peers, then why it is still waiting and what the user can do. */
   import { onMount } from 'svelte'
   import Icon from '../components/Icon.svelte'
   import { linksHere } from '../list/phone-links.ts'
@@ -10,21 +10,21 @@
 
   let { view, onremind, onaction }: { view: View; onremind: () => void; onaction: (action: Action) => void } = $props()
 
-  /** Null while the page is still looking. */
+  /** Null while the page is still searching for peers. */
   let why = $derived(view.list.at === 'waiting' ? view.list.why : null)
-  let obstacle = $derived(view.fleet.obstacle ?? null)
+  let iceProblem = $derived(view.fleet.obstacle ?? null)
   let { onServer } = $derived(view)
 
   const REASONS: { readonly [why in Alone]: readonly [string, string] } = $derived({
     nobody: [WORDS.waiting, WORDS.waitingMore],
-    networks: [WORDS.apart, sentences(obstacle === null ? WORDS.apartHelp : obstacleWords(obstacle), WORDS.apartMore)],
+    networks: [WORDS.apart, sentences(iceProblem === null ? WORDS.apartHelp : obstacleWords(iceProblem), WORDS.apartMore)],
     older: [WORDS.older, WORDS.olderMore],
     browser: [WORDS.noLinks, WORDS.noLinksMore],
     server: [WORDS.noServer, WORDS.noServerMore],
     full: [WORDS.full, WORDS.fullMore],
   })
 
-  /** Where this computer may have stored the list. Asked for at once, so that nothing moves when the answer comes. */
+  /** Other origins of this computer that may have stored the list. Fetched up front, so that the answer causes no layout shift. */
   const elsewhere = linksHere(location.href)
 
   const QUIET_MS = 400

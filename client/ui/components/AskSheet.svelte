@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A question with two answers. It says what each of them means. */
+  /** A confirmation dialog with an explanation and two buttons. */
   import Said from './UserText.svelte'
   import Sheet from './Sheet.svelte'
 
@@ -8,7 +8,7 @@
     text: string
     yes: string
     no: string
-    /** The action loses nothing. */
+    /** Confirming loses no data, so its button is styled as the primary one. */
     isSafe?: boolean
     onyes: () => void
     onclose: () => void
@@ -18,8 +18,8 @@
 
 <Sheet {title} {onclose}>
   <p><Said words={text} /></p>
-  <div class="acts">
-    <!-- svelte-ignore a11y_autofocus: the answer that loses nothing is the one at hand. -->
+  <div class="acts sheet-actions">
+    <!-- svelte-ignore a11y_autofocus: the safe choice gets the focus. -->
     <button type="button" class="button" autofocus onclick={onclose}>{no}</button>
     <button type="button" class="button {isSafe ? 'solid' : 'line'}" onclick={onyes}>{yes}</button>
   </div>
@@ -28,12 +28,5 @@
 <style>
   p {
     color: var(--ink-2);
-  }
-  .acts {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: flex-end;
-    gap: var(--s2);
-    margin-top: var(--s5);
   }
 </style>

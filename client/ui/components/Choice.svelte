@@ -1,5 +1,5 @@
 <script lang="ts" generics="T extends string">
-  /** Buttons of which exactly one is chosen. */
+  /** A radio group styled as buttons. */
   interface Props {
     label: string
     options: readonly { readonly value: T; readonly words: string }[]

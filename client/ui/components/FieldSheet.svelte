@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A sheet with one field, for a name or a link. */
+  /** A dialog with a single text field, for a name or a share link. */
   import Sheet from './Sheet.svelte'
   import { cleanLine } from '../../text/clean.ts'
   import { limited } from '../browser/limited-input.ts'
@@ -10,7 +10,7 @@
     value?: string
     act: string
     max?: number
-    /** Why the last input was refused. */
+    /** Validation error for the last submitted value. */
     problem?: string | null
     onkeep: (value: string) => void
     onclose: () => void
@@ -27,7 +27,7 @@
 
 <Sheet {title} {onclose}>
   <form {onsubmit}>
-    <!-- svelte-ignore a11y_autofocus: it is what the sheet was opened for. -->
+    <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->
     <input
       name="field"
       dir="auto"

@@ -1,5 +1,5 @@
 <script module lang="ts">
-  /** Icons drawn for this page: 24 px grid, 1.6 px strokes, round ends. Dots are strokes without length. */
+  /** SVG paths of the icons: 24 px grid, 1.6 px strokes, round caps. Dots are zero-length strokes. */
   const PATHS = {
     more: 'M5.5 12h.01M12 12h.01M18.5 12h.01',
     grip: 'M9 6.5h.01M15 6.5h.01M9 12h.01M15 12h.01M9 17.5h.01M15 17.5h.01',

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The languages of the page, each by its own name. A choice counts at once. */
+  /** The language picker. Each language is listed by its native name, and a choice applies immediately. */
   import Sheet from './Sheet.svelte'
   import { WORDS } from '../messages/general.ts'
   import { language, LANGUAGES, type Choice } from '../../i18n/language.svelte.ts'

@@ -1,20 +1,19 @@
 <script lang="ts" generics="Props extends Record<string, unknown>">
   /**
-   * A part of the page that is loaded when it is needed. If the server has a newer page by then, the old part may be gone, and a reload
-   * helps.
+   * Loads a component on demand. If a newer build was deployed in the meantime, the old chunk may be gone, so a failure offers a reload.
    */
   import type { Component, Snippet } from 'svelte'
   import { WORDS } from '../messages/general.ts'
 
-  interface Given {
+  interface LazyProps {
     load: () => Promise<Component<Props>>
     props: Props
-    /** Shown until the part is loaded, or if it cannot be loaded. */
+    /** Fallback content, shown while loading and after a failure. */
     children?: Snippet
   }
-  let { load, props, children }: Given = $props()
+  let { load, props, children }: LazyProps = $props()
 
-  // svelte-ignore state_referenced_locally: a part is loaded once.
+  // svelte-ignore state_referenced_locally: the component is loaded only once.
   const part = load()
 </script>
 

@@ -16,7 +16,7 @@
     | { readonly is: 'words'; readonly label: string }
     | { readonly is: 'line' }
 
-  /** One of several in a row, of which exactly one is chosen. */
+  /** One option in a row of mutually exclusive icon buttons. */
   export interface MenuChoice {
     readonly label: string
     readonly icon: IconName
@@ -26,7 +26,10 @@
 </script>
 
 <script lang="ts">
-  /** A menu beside its opener, or at the bottom on a phone. Arrow keys move in it, Esc or a click outside closes it, and the focus returns to the opener. */
+  /**
+   * A popup menu next to its opener, or at the bottom on a phone. Arrow keys navigate, Esc or an outside click closes it, and focus returns
+   * to the opener.
+   */
   import Icon from './Icon.svelte'
   import { arrowOf } from '../list/keys.ts'
   import { capOf } from '../messages/keys.ts'
@@ -36,11 +39,11 @@
 
   interface Props {
     label: string
-    /** The label is an item or a list, which the menu covers on a phone. So it is shown there. */
+    /** `label` names an item or list. It is displayed on phones, where the menu covers that item or list. */
     isNamed?: boolean
     entries: readonly MenuEntry[]
     opener: HTMLElement
-    /** Called when the menu is closed but its opener no longer exists, so that the focus can go elsewhere. */
+    /** Called on close if the opener has been removed, so that the caller can move focus elsewhere. */
     onlost?: () => void
     onclose: () => void
   }
@@ -48,15 +51,15 @@
 
   const id = $props.id()
   const GAP = 4
-  /** The browser reports the closing later, when another menu may be open. */
-  let isGone = false
+  /** The `toggle` event for closing fires asynchronously, possibly after another menu has opened. */
+  let isDestroyed = false
 
   function open(menu: HTMLElement): () => void {
     menu.showPopover()
     place(menu)
     items(menu)[0]?.focus({ preventScroll: true })
     return () => {
-      isGone = true
+      isDestroyed = true
       if (menu.matches(':popover-open')) menu.hidePopover()
     }
   }
@@ -67,7 +70,7 @@
     const below = from.bottom + GAP + box.height <= window.innerHeight || from.top - GAP - box.height < 0
     const top = below ? from.bottom + GAP : from.top - GAP - box.height
     menu.style.setProperty('--top', `${Math.max(8, Math.min(top, window.innerHeight - box.height - 8))}px`)
-    // At the right edge it opens to the left, otherwise to the right.
+    // Opens leftwards if the opener is in the right half of the window.
     const left = from.left > window.innerWidth / 2 ? from.right - box.width : from.left
     menu.style.setProperty('--left', `${Math.max(8, Math.min(left, window.innerWidth - box.width - 8))}px`)
   }
@@ -120,7 +123,7 @@
   tabindex="-1"
   aria-labelledby={id}
   {onkeydown}
-  ontoggle={(event) => event.newState === 'closed' && !isGone && onclose()}
+  ontoggle={(event) => event.newState === 'closed' && !isDestroyed && onclose()}
   {@attach open}
 >
   <span {id} class="name" class:narrow={isNamed} hidden={!isNamed}><Said words={label} /></span>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Shows "not yet agreed", or for whom the edit waits, in the margin when an edit takes longer than usual. */
+  /** A margin note for an edit that takes unusually long to commit: "not yet agreed", or which members it is waiting for. */
   import { past } from './delayed.svelte.ts'
   import Said from './UserText.svelte'
   import type { Millis, Person } from '../../view.ts'

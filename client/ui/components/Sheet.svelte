@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A sheet over the page: a modal dialog, centred, or at the bottom on a phone. Esc, Back and a click outside close it. */
+  /** A modal dialog, centred, or at the bottom on a phone. Esc, Back and an outside click close it. */
   import type { Snippet } from 'svelte'
   import Icon from './Icon.svelte'
   import Said from './UserText.svelte'
@@ -23,17 +23,20 @@
   function open(): () => void {
     const opener = document.activeElement
     dialog.showModal()
-    // With large letters, the browser scrolls to what has the focus. The title comes first.
+    // With a large font size, the browser scrolls to the focused element. Show the title instead, if both fit.
     dialog.scrollTop = 0
     document.activeElement?.scrollIntoView({ block: 'nearest' })
     return () => {
       isClosed = true
-      // The page closed the sheet. It is no longer in the document, so the browser has not returned the focus.
+      // If the parent unmounted the dialog without closing it, the browser has not restored focus.
       if (document.activeElement === document.body && opener instanceof HTMLElement) opener.focus({ preventScroll: true })
     }
   }
 
-  /** The browser returns the focus while the sheet is still in the document, and reports the closing only later. */
+  /**
+   * Closes the dialog while it is still in the document, so that the browser restores focus. Calls `onclose` directly, because the `close`
+   * event is asynchronous.
+   */
   function close(): void {
     if (isClosed) return
     isClosed = true
@@ -41,7 +44,7 @@
     onclose()
   }
 
-  /** A file chooser in the sheet is cancelled, too. */
+  /** Ignores `cancel` events that bubble up from a file input inside the dialog. */
   function cancel(event: Event): void {
     if (event.target !== dialog) return
     event.preventDefault()
@@ -49,7 +52,7 @@
   }
 </script>
 
-<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions: a press beside the sheet closes it; the keyboard has Esc and the button. -->
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions: a backdrop click closes the sheet; keyboard users have Esc and the close button. -->
 <dialog
   class="sheet"
   class:spread={wide}
@@ -121,7 +124,7 @@
   .body {
     padding: 0 var(--s5) var(--s5);
   }
-  /* However far the browser scrolls to what has the focus. */
+  /* Keeps the header visible when the browser scrolls to the focused element. */
   @media (min-height: 480px) {
     header {
       position: sticky;
@@ -157,7 +160,7 @@
       border: 1px solid CanvasText;
     }
   }
-  /* Only a QR code is worth printing, and then replaces the page. */
+  /* Sheets are not printed, except for a QR code, which then replaces the page. */
   @media print {
     .sheet:not(:has(:global([role='img']))),
     .sheet::backdrop,

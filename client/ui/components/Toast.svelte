@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A toast at the bottom of the page. It stays for 6 s, or 10 s if it has a button, and while it is hovered or has the focus. */
+  /** A toast at the bottom of the page. It stays for 6 s, or 10 s if it has an action, and as long as it is hovered or focused. */
   import { showCaret } from '../rows/caret.ts'
   import Icon from './Icon.svelte'
   import Said from './UserText.svelte'
@@ -13,31 +13,31 @@
   }
   let { words, label, onact, onend }: Props = $props()
 
-  /** Scrolls so that the toast does not cover the row in which somebody types. */
-  function clearField(): void {
+  /** Scrolls so that the toast does not cover the row being edited. */
+  function uncoverCaret(): void {
     const field = document.activeElement
     if (field instanceof HTMLTextAreaElement && field.closest('.editor') !== null) showCaret(field)
   }
 
-  let touched = $state(false)
-  let lasts = $derived(label === null ? 6_000 : 10_000)
+  let isHeld = $state(false)
+  let durationMs = $derived(label === null ? 6_000 : 10_000)
   $effect(() => {
-    if (touched) return
-    const timer = setTimeout(onend, lasts)
+    if (isHeld) return
+    const timer = setTimeout(onend, durationMs)
     return () => clearTimeout(timer)
   })
 </script>
 
-<!-- svelte-ignore a11y_no_static_element_interactions: hovering only keeps it on the page. -->
+<!-- svelte-ignore a11y_no_static_element_interactions: hovering only pauses the toast's timer. -->
 <div
   class="toast"
   data-foot
-  onpointerenter={() => (touched = true)}
-  onpointerleave={() => (touched = false)}
-  onfocusin={() => (touched = true)}
-  onfocusout={() => (touched = false)}
-  onanimationend={clearField}
-  {@attach clearField}
+  onpointerenter={() => (isHeld = true)}
+  onpointerleave={() => (isHeld = false)}
+  onfocusin={() => (isHeld = true)}
+  onfocusout={() => (isHeld = false)}
+  onanimationend={uncoverCaret}
+  {@attach uncoverCaret}
 >
   <span><Said {words} /></span>
   {#if label === null}
@@ -77,7 +77,7 @@
   }
   span {
     flex: 1 1 min(8rem, 100%);
-    /* The toast is as wide as its words, and short ones need less. Then the button would have no room beside them. */
+    /* The toast is only as wide as its content, so a short text must still leave space for the button. */
     min-width: min(8rem, 100vw - 8rem);
     overflow-wrap: anywhere;
     padding-block: 0.375rem;
@@ -97,7 +97,7 @@
     text-decoration-thickness: 1px;
     text-underline-offset: 0.2em;
   }
-  /* Above the box for new items. */
+  /* Sits above the add box. */
   @media (min-width: 40.01rem) and (min-height: 480px) {
     .toast {
       bottom: 4.25rem;

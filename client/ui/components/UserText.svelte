@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A sentence that contains texts typed by people (`theirs`). These keep their own direction and are not translated. */
+  /** Renders a sentence that contains user content. Those parts keep their own text direction and are excluded from browser translation. */
   import { piecesOf } from '../messages/user-text.ts'
 
   let { words }: { words: string } = $props()

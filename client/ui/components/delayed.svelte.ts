@@ -1,16 +1,13 @@
-/** Delays for states that often last only a moment, so that a normal edit does not flicker. */
+/** Delayed flags for states that are often momentary, so that the UI does not flicker during a normal edit. */
 import type { Millis } from '../../view.ts'
 
-interface Later {
+interface DelayedFlag {
   readonly on: boolean
 }
 
-/**
- * Becomes true once `is` has been true for `ms` without a break, and false at once when `is` becomes false. Call it while a component is
- * created.
- */
-export function held(is: () => boolean, ms: number): Later {
-  const holds = $derived(is())
+/** Turns on once `condition` has been true continuously for `ms`, and off as soon as it is false. Call during component initialization. */
+export function held(condition: () => boolean, ms: number): DelayedFlag {
+  const holds = $derived(condition())
   let lasted = $state(false)
   $effect(() => {
     if (!holds) return
@@ -27,8 +24,8 @@ export function held(is: () => boolean, ms: number): Later {
   }
 }
 
-/** Becomes true once the clock has passed `moment` (null: never). Call it while a component is created. */
-export function past(moment: () => Millis | null): Later {
+/** Turns on once the clock passes `moment` (null: never). Call during component initialization. */
+export function past(moment: () => Millis | null): DelayedFlag {
   const due = $derived(moment())
   let reached = $state<Millis | null>(null)
   $effect(() => {

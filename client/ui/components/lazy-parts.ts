@@ -1,4 +1,4 @@
-/** Parts of the page that are loaded only when somebody opens them, so that the list appears sooner. `main.ts` provides them. */
+/** Types of the components that load on demand, so that the list appears sooner. `main.ts` provides the loaders. */
 import type { Component, Snippet } from 'svelte'
 import type { Controls } from '../list/controls.svelte.ts'
 import type {
@@ -17,17 +17,17 @@ import type {
   Action,
 } from '../../view.ts'
 
-/** What the table of the cluster panel has beside the state of each tab. */
+/** Extra content that the visualizer adds to each row of the cluster table. */
 export interface Details {
-  /** The name that the picture uses to tell several tabs of one person apart. Null if there is none. */
+  /** The name by which the visualizer distinguishes several tabs of one user, or null. */
   readonly nameOf: (tab: Tab) => string | null
-  /** The end of the tab's log. */
+  /** Renders the tail of the tab's log. */
   readonly log: Snippet<[Tab]>
 }
 
 export interface ClusterProps extends Record<string, unknown> {
   readonly fleet: ClusterView
-  /** Called once. From then on, the panel's texts and its table show the fleet of the same moment as the picture. */
+  /** Called once, with a getter for the state that the visualizer shows, so that the panel's text and table stay in sync with it. */
   readonly ondrawn: (then: () => ClusterView) => void
   readonly table: Snippet<[Details]>
   /** The panel fills the whole window. */
@@ -47,18 +47,18 @@ export interface SheetsProps extends Record<string, unknown> {
 export interface ShareProps extends Record<string, unknown> {
   readonly name: string
   readonly link: string
-  /** Copies the items for people who need no link. Not where they are unknown. */
+  /** Copies the items as text, for recipients who need no link. Absent if the items are not loaded. */
   readonly oncopy?: () => void
-  /** Missing or null if the server keeps no lists, or if it is unknown. */
+  /** The keeper's status. Absent or null if the server has no keeper, or if that is unknown. */
   readonly onServer?: ServerCopy | null
   readonly onkeep?: (on: boolean) => void
   readonly onclose: () => void
 }
 
 export interface BringInProps extends Record<string, unknown> {
-  /** What was dropped or pasted. Null: the user chooses in the sheet. */
+  /** The dropped files or pasted text. Null if the user picks the source in the sheet. */
   readonly what: readonly File[] | string | null
-  /** Those on the list. */
+  /** The items already on the list. */
   readonly items: readonly Item[]
   readonly onadd: (items: readonly NewItem[]) => void
   readonly onclose: () => void
@@ -66,16 +66,16 @@ export interface BringInProps extends Record<string, unknown> {
 
 export interface HistoryProps extends Record<string, unknown> {
   readonly history: ItemHistory
-  /** The text of the item now, agreed or not. Null if it is deleted. */
+  /** The item's current text, agreed or not. Null if the item is deleted. */
   readonly says: string | null
   readonly me: Person
-  /** The item should say this again. */
+  /** Restores an earlier text of the item. */
   readonly onuse: (text: string) => void
   readonly onclose: () => void
 }
 
 export interface SaveProps extends Record<string, unknown> {
-  /** Called when the user has chosen a format. Null if there is no copy that can be read. */
+  /** Reads the list once the user has chosen a format. Returns null if there is no readable copy. */
   readonly read: () => ListCopy | Promise<ListCopy | null>
   readonly onclose: () => void
 }
@@ -87,7 +87,7 @@ export interface SaveAllProps extends Record<string, unknown> {
 }
 
 export interface NewListsProps extends Record<string, unknown> {
-  /** What was dropped or pasted. Null: the user chooses in the sheet. */
+  /** The dropped files or pasted text. Null if the user picks the source in the sheet. */
   readonly what: readonly File[] | string | null
   readonly onadd: (lists: readonly ListCopy[]) => void
   readonly onclose: () => void
@@ -95,19 +95,19 @@ export interface NewListsProps extends Record<string, unknown> {
 
 export interface ListProps extends Record<string, unknown> {
   readonly screen: ListScreen
-  /** `link`: of the list on whose page the user acted. */
+  /** `link`: the share link of the list on whose page the action happened. */
   readonly onaction: (action: Action, link: string) => void
   readonly parts: LaterParts
 }
 
 export interface PracticeProps extends Record<string, unknown> {
-  /** The name in the address. */
+  /** The scenario's name in the URL. */
   readonly scenario: string
   readonly onaction: (action: Action) => void
 }
 
 export interface LaterParts {
-  /** The cluster as an animated picture, together with the table. */
+  /** The animated cluster visualizer, which also renders the table. */
   readonly cluster: () => Promise<Component<ClusterProps>>
   readonly sheets: () => Promise<Component<SheetsProps>>
   readonly share: () => Promise<Component<ShareProps>>

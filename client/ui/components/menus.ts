@@ -1,4 +1,4 @@
-/** The entries of the menus of a list and its items. */
+/** Builds the entries of the list menu and the item menu. */
 import type { Controls } from '../list/controls.svelte.ts'
 import type { ShownConflict, Item, ItemId, Person, View } from '../../view.ts'
 import type { MenuEntry } from './Menu.svelte'
@@ -50,7 +50,7 @@ export function itemMenu(item: Item, controls: Controls, view: Pick<View, 'store
   ]
 }
 
-/** Whoever opens the menu has read who has the item. */
+/** Offers to take over a claimed item directly, because the menu already shows who holds it. */
 function takeEntries({ id, done, holder }: Item, controls: Controls): readonly MenuEntry[] {
   if (!controls.canTake || (done && holder?.me !== true)) return []
   const label = holder === undefined ? TAKING.take : holder.me ? TAKING.giveBack : TAKING.takeOver
@@ -63,7 +63,7 @@ function openEntry({ text, href }: WebLink, isOneOfMany: boolean): MenuEntry {
   return { is: 'act', label, act: () => void window.open(href, '_blank', 'noopener,noreferrer') }
 }
 
-/** The entries for the second line of an item. */
+/** Entries for resolving a conflicting edit of the item's text. */
 function otherEntries(id: ItemId, text: string, controls: Controls): readonly MenuEntry[] {
   return [
     { is: 'act', label: ITEM.useMineOf(theirs(short(text))), act: () => controls.action({ do: 'use-other', id }) },
@@ -72,7 +72,7 @@ function otherEntries(id: ItemId, text: string, controls: Controls): readonly Me
   ]
 }
 
-/** The entries for what this browser had instead. */
+/** Entries for resolving a conflict left by reconciliation. */
 function conflictEntries(conflict: ShownConflict, controls: Controls): readonly MenuEntry[] {
   const [words, use] = conflictWords(conflict, controls.apart.device)
   const entry = (label: string, act: 'use-that' | 'fine'): MenuEntry => ({
@@ -84,19 +84,19 @@ function conflictEntries(conflict: ShownConflict, controls: Controls): readonly 
   return [entry(`${use}: ${words}`, 'use-that'), entry(WORDS.fine, 'fine'), { is: 'line' }]
 }
 
-interface ListActs {
+interface ListMenuActions {
   readonly search: () => void
   readonly more: () => void
   readonly settings: () => void
 }
 
-/** What one needs daily. The rest is one step further. */
-export function listMenu(view: View, controls: Controls, acts: ListActs): readonly MenuEntry[] {
+/** The frequently used actions. The rest are in the "More" and "Settings" submenus. */
+export function listMenu(view: View, controls: Controls, actions: ListMenuActions): readonly MenuEntry[] {
   const done = controls.finished
   const can = view.can.edit
   return [
-    // Elsewhere it has a button of its own.
-    ...(narrow.matches ? [{ is: 'act', label: WORDS.search, keys: '/', act: acts.search } as const] : []),
+    // Wider layouts have a separate search button.
+    ...(narrow.matches ? [{ is: 'act', label: WORDS.search, keys: '/', act: actions.search } as const] : []),
     { is: 'act', label: WORDS.undo, keys: 'Ctrl Z', off: view.can.undo === null, act: () => controls.action({ do: 'undo', of: null }) },
     ...(view.can.redo === null ? [] : [{ is: 'act', label: WORDS.redo, act: () => controls.action({ do: 'redo' }) } as const]),
     { is: 'line' },
@@ -108,8 +108,8 @@ export function listMenu(view: View, controls: Controls, acts: ListActs): readon
     { is: 'act', label: IN_AND_OUT.copyAsText, act: () => void copyAll(view, controls) },
     { is: 'act', label: `${IN_AND_OUT.bringIn}…`, off: !can, act: () => controls.bringIn(null) },
     { is: 'line' },
-    { is: 'act', label: `${WORDS.more}…`, act: acts.more },
-    { is: 'act', label: `${WORDS.settings}…`, act: acts.settings },
+    { is: 'act', label: `${WORDS.more}…`, act: actions.more },
+    { is: 'act', label: `${WORDS.settings}…`, act: actions.settings },
   ]
 }
 
@@ -123,13 +123,13 @@ export function moreMenu({ can }: View, controls: Controls, rename: () => void):
   ]
 }
 
-/** What this browser remembers. The list's menu leads to it. */
+/** The submenu of per-browser settings. */
 export function settingsMenu(me: Person, controls: Controls): readonly MenuEntry[] {
   return [
     { is: 'switch', label: WORDS.doneAtEnd, chosen: controls.done.atEnd, act: () => controls.putDoneAtEnd(!controls.done.atEnd) },
     themeEntry(),
     languageEntry(() => (controls.sheet = 'language')),
-    callMeEntry(me, controls),
+    userNameEntry(me, controls),
     { is: 'act', label: WORDS.keyboard, keys: '?', act: () => (controls.sheet = 'keys') },
   ]
 }
@@ -141,7 +141,7 @@ function allDoneEntries(done: number, controls: Controls): readonly MenuEntry[] 
   ]
 }
 
-function callMeEntry(me: Person, controls: Controls): MenuEntry {
+function userNameEntry(me: Person, controls: Controls): MenuEntry {
   return { is: 'act', label: youAre(me), act: () => (controls.sheet = 'name') }
 }
 
@@ -149,7 +149,7 @@ async function copy(text: string, controls: Controls, copied: string = WORDS.tex
   controls.tell((await copyText(text)) ? copied : WORDS.notCopied)
 }
 
-/** The list as a message. */
+/** Copies the whole list to the clipboard, formatted for a chat message. */
 export async function copyAll({ list }: View, controls: Controls): Promise<void> {
   if ('items' in list) await copy(asMessage(list.name, list.items), controls, copiedWords(list.items.length))
 }

@@ -1,4 +1,4 @@
-/** The entries for settings, which the menus of the front page and of a list have. */
+/** Settings entries shared by the front page's menu and the list menu. */
 import type { MenuChoice, MenuEntry } from './Menu.svelte'
 import { settings, type Theme } from '../settings.svelte.ts'
 import { WORDS } from '../messages/general.ts'

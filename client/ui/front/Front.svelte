@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The front page: the lists of this browser, and a field for a new one. */
+  /** The front page: the lists stored in this browser, and a field for creating one. */
   import AskSheet from '../components/AskSheet.svelte'
   import DropZone from '../list/DropZone.svelte'
   import FieldSheet from '../components/FieldSheet.svelte'
@@ -27,7 +27,7 @@
   let name = $state('')
   let field = $state<HTMLInputElement | null>(null)
   let isFirst = $derived(screen.lists?.length === 0)
-  // Not `autofocus`: the lists are known only after the page was drawn.
+  // `autofocus` would not work, because the lists load after the first render.
   $effect(() => {
     if (isFirst && document.activeElement === document.body) field?.focus({ preventScroll: true })
   })
@@ -45,8 +45,8 @@
     if (cleanLine(name) !== '') onaction({ do: 'create', name: cleanLine(name) })
   }
 
-  /** What was dropped on the page, or pasted outside its fields: files with lists, the lines of a list, or a link. */
-  function take(what: readonly File[] | string): void {
+  /** Handles a drop, or a paste outside any field: files, the lines of a list, or a share link. */
+  function handleDropOrPaste(what: readonly File[] | string): void {
     const isList = typeof what === 'string' && what.trim().includes('\n') && !/https?:|#\S{16}/.test(what)
     if (typeof what === 'string' && !isList) onaction({ do: 'open', link: what })
     else sheet = { is: 'bring-in', what }
@@ -63,7 +63,7 @@
       ]
     }
     return [
-      // A name is agreed as any edit is, which takes the list's own page.
+      // A rename is a replicated edit, so it needs the list to be open.
       { is: 'act', label: `${WORDS.rename}…`, act: () => onaction({ do: 'open', link: of.link, toRename: true }) },
       { is: 'act', label: WORDS.share, act: () => (sheet = { is: 'share', list: of }) },
       { is: 'act', label: `${WORDS.saveACopy}…`, act: () => (sheet = { is: 'save', list: of }) },
@@ -133,7 +133,7 @@
   {/if}
 </main>
 
-{#if screen.lists !== null}<DropZone ontake={take} />{/if}
+{#if screen.lists !== null}<DropZone ontake={handleDropOrPaste} />{/if}
 {#if menu !== null}
   {@const { of, opener } = menu}
   <Menu
@@ -196,9 +196,9 @@
     value={screen.me.name}
     act={WORDS.callMe}
     max={40}
-    onkeep={(called) => {
+    onkeep={(entered) => {
       onclose()
-      onaction({ do: 'call-me', name: ownName(called, screen.me.flag) })
+      onaction({ do: 'call-me', name: ownName(entered, screen.me.flag) })
     }}
     {onclose}
   />
@@ -226,7 +226,7 @@
   .grow {
     flex: 1;
   }
-  /* It lies in the room below the header, so that the field does not move when the lists are known. */
+  /* Positioned in the gap below the header, so that the field does not move when the lists have loaded. */
   .claim {
     min-height: 2.25rem;
     margin: -3rem 0 0.75rem;
@@ -266,7 +266,7 @@
     letter-spacing: -0.02em;
     caret-color: var(--accent);
   }
-  /* With large letters on a phone, all of it is still in sight. */
+  /* Keeps the whole placeholder visible on a phone with a large font size. */
   input::placeholder {
     font-size: min(1em, 8.5vw);
   }
@@ -297,7 +297,7 @@
     justify-items: start;
     margin-inline: calc(-1 * var(--s2));
   }
-  /* On a first visit there is only this sentence, directly below the field. */
+  /* On a first visit the footer has only one sentence, directly below the field. */
   footer.first {
     margin-top: 0;
     padding-top: 0;

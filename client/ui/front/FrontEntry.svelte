@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A list on the front page, with the boats of its tabs. They are outlines if nobody is connected. */
+  /** One list on the front page, with a boat icon for each tab. Disconnected tabs are drawn as outlines. */
   import Boat from '../cluster/Boat.svelte'
   import Icon from '../components/Icon.svelte'
   import Said from '../components/UserText.svelte'
@@ -10,7 +10,7 @@
   let { list, onmenu }: { list: ListSummary; onmenu: (opener: HTMLElement) => void } = $props()
 
   const BOATS_MAX = 5
-  let words = $derived(summaryWords(list, Date.now()))
+  let summary = $derived(summaryWords(list, Date.now()))
   let afloat = $derived(list.boats.some((boat) => boat.inTouch))
   let more = $derived(list.boats.length - BOATS_MAX)
 </script>
@@ -18,8 +18,8 @@
 <li class:afloat>
   <a class="entry" href={list.link}>
     <span class="name" dir="auto" translate="no">{list.name}</span>
-    <span class="meta">{words.holds}</span>
-    <span class="has"><Said words={words.has} /></span>
+    <span class="meta">{summary.holds}</span>
+    <span class="has"><Said words={summary.has} /></span>
     <span class="boats">
       {#each list.boats.slice(0, BOATS_MAX) as boat (boat.tab)}
         <Boat is={!boat.inTouch ? 'lost' : boat.leads ? 'leader' : 'follower'} hue={boat.person.flag.hue} />
@@ -134,7 +134,7 @@
       display: none;
     }
   }
-  /* With large letters on a phone. */
+  /* For a phone with a large font size. */
   @media (max-width: 15rem) {
     .meta {
       grid-column: 1 / -1;

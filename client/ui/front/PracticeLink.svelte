@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The link to practice, for people who have no list yet. */
+  /** The link to the practice tutorial, shown to users who have no list yet. */
   import Boat from '../cluster/Boat.svelte'
   import { WORDS } from '../messages/general.ts'
 

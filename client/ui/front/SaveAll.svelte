@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Saves all lists of this browser in one text file. */
+  /** A dialog that exports all of this browser's lists to one text file. */
   import { onDestroy } from 'svelte'
   import { saveAsFile } from '../browser/clipboard-and-files.ts'
   import type { SaveAllProps } from '../components/lazy-parts.ts'
@@ -26,7 +26,7 @@
     stage = 'asking'
     const copies = read.filter((copy) => copy !== null)
     missing = all.filter((_, k) => read[k] === null)
-    // Swedish dates are those of ISO 8601, which sort by name.
+    // The Swedish locale gives ISO 8601 dates, so the files sort by name.
     if (copies.length > 0) saveAsFile(`${WORDS.app} ${new Date().toLocaleDateString('sv-SE')}`, asTexts(copies))
     if (missing.length === 0) onclose()
   }
@@ -36,9 +36,9 @@
   <p>{EVERYTHING.whatItHas}</p>
   <p>{EVERYTHING.comesBackAs}</p>
   <p class="trouble" role="alert"><Said words={notInCopy(missing)} /></p>
-  <div class="acts">
+  <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{missing.length > 0 ? WORDS.close : IN_AND_OUT.cancel}</button>
-    <!-- svelte-ignore a11y_autofocus: it is what the sheet was opened for. -->
+    <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->
     <button type="button" class="button solid" autofocus onclick={save}>{EVERYTHING.saveNow}</button>
   </div>
 </Sheet>
@@ -50,12 +50,5 @@
   }
   .trouble {
     color: var(--trouble);
-  }
-  .acts {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: flex-end;
-    gap: var(--s2);
-    margin-top: var(--s5);
   }
 </style>

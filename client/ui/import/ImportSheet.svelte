@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** Shows which items a text or a file would add, before it does. Lines can be left out, or taken although they look superfluous. */
+  /**
+   * A dialog that previews the items to import from a text or file. The user can exclude lines, or include those that were excluded by
+   * default.
+   */
   import Choice from '../components/Choice.svelte'
   import Icon from '../components/Icon.svelte'
   import type { BringInProps } from '../components/lazy-parts.ts'
@@ -29,32 +32,32 @@
         ? content.lines
         : linesOfAll(sources.good),
   )
-  /** The lines that the user took or left out, against the proposal. */
-  let reversed = $derived(noneOf(found))
-  let there = $derived(new Set(items.map((item) => searchKey(item.text).trim())))
+  /** Indexes of the lines whose default inclusion the user has toggled. */
+  let toggled = $derived(emptySetFor(found))
+  let existing = $derived(new Set(items.map((item) => searchKey(item.text).trim())))
   let lines = $derived(
     found.map((line, at) => {
-      const why = whyNot(line)
-      return { ...line, why, isTaken: line.text.length <= TEXT_MAX && (why === null) !== reversed.has(at) }
+      const why = exclusionReason(line)
+      return { ...line, why, isTaken: line.text.length <= TEXT_MAX && (why === null) !== toggled.has(at) }
     }),
   )
   let taken = $derived(lines.filter(({ isTaken }) => isTaken))
-  let over = $derived(items.length + taken.length - ITEMS_MAX)
+  let excess = $derived(items.length + taken.length - ITEMS_MAX)
 
-  function noneOf(_: readonly Found[]): ReadonlySet<number> {
+  function emptySetFor(_: readonly Found[]): ReadonlySet<number> {
     return new Set()
   }
 
-  function whyNot(line: Found): string | null {
+  function exclusionReason(line: Found): string | null {
     if (line.text.length > TEXT_MAX) return tooLong(line.text)
     if (line.heading) return IN_AND_OUT.heading
-    return there.has(searchKey(line.text).trim()) ? WORDS.onTheListAlready : null
+    return existing.has(searchKey(line.text).trim()) ? WORDS.onTheListAlready : null
   }
 
-  function reverse(at: number): void {
-    const next = new Set(reversed)
+  function toggle(at: number): void {
+    const next = new Set(toggled)
     if (!next.delete(at)) next.add(at)
-    reversed = next
+    toggled = next
   }
 
   // svelte-ignore state_referenced_locally: the sheet opens with what was dropped or pasted.
@@ -88,20 +91,20 @@
     </div>
   {/if}
   {#if lines.length > 0}
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex: the keyboard scrolls it. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex: keyboard users must be able to scroll the preview. -->
     <ul class="preview" aria-label={IN_AND_OUT.preview} tabindex="0">
       {#each lines as line, at (at)}
         <li class:done={line.done} class:out={!line.isTaken}>
           <i><Icon name="check" size={14} /></i>
           <span dir="auto" translate="no">{line.text}</span>
           {#if line.isTaken}
-            <button type="button" class="button small square" aria-label={IN_AND_OUT.leaveOut(line.text)} onclick={() => reverse(at)}
+            <button type="button" class="button small square" aria-label={IN_AND_OUT.leaveOut(line.text)} onclick={() => toggle(at)}
               ><Icon name="close" /></button
             >
           {:else}
             <small>{line.why ?? ''}</small>
             {#if line.text.length <= TEXT_MAX}
-              <button type="button" class="button small text" aria-label={IN_AND_OUT.take(line.text)} onclick={() => reverse(at)}
+              <button type="button" class="button small text" aria-label={IN_AND_OUT.take(line.text)} onclick={() => toggle(at)}
                 >{IN_AND_OUT.takeItToo}</button
               >
             {/if}
@@ -110,10 +113,10 @@
       {/each}
     </ul>
   {/if}
-  <p class="trouble" role="alert"><Said words={over > 0 && taken.length > 0 ? noRoomWords(over) : ''} /></p>
-  <div class="acts">
+  <p class="trouble" role="alert"><Said words={excess > 0 && taken.length > 0 ? noRoomWords(excess) : ''} /></p>
+  <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{IN_AND_OUT.cancel}</button>
-    <button type="button" class="button solid" disabled={taken.length === 0 || over > 0} onclick={add}>{addWords(taken.length)}</button>
+    <button type="button" class="button solid" disabled={taken.length === 0 || excess > 0} onclick={add}>{addWords(taken.length)}</button>
   </div>
 </Sheet>
 
@@ -128,7 +131,7 @@
   .preview {
     max-height: min(21rem, 45dvh);
     margin: 0 calc(-1 * var(--s5));
-    /* The room beside a button's sign reaches into the margin. */
+    /* The buttons' padding extends into the margin. */
     padding-block: var(--s1);
     padding-inline: var(--s5) calc(var(--s5) - var(--s2));
     overflow: auto;
@@ -150,7 +153,7 @@
     content-visibility: auto;
     contain-intrinsic-height: auto 2.25rem;
   }
-  /* Only the reason for leaving a line out may need a row of its own. */
+  /* Only excluded lines wrap, because their reason may need a second row. */
   li:not(.out) {
     flex-wrap: nowrap;
   }
@@ -200,16 +203,5 @@
   }
   .trouble {
     color: var(--trouble);
-  }
-  .acts {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: flex-end;
-    gap: var(--s2);
-    margin-top: var(--s5);
-  }
-  .solid:disabled {
-    opacity: 0.5;
-    cursor: default;
   }
 </style>

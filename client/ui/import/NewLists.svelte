@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Brings in the lists of a file as new ones. Shows first which these would be. */
+  /** A dialog that previews the lists in a file and imports them as new lists. */
   import Icon from '../components/Icon.svelte'
   import type { NewListsProps } from '../components/lazy-parts.ts'
   import Said from '../components/UserText.svelte'
@@ -16,22 +16,22 @@
 
   const sources = new Sources()
   let found = $derived(sources.good.flatMap(({ file, text }) => listsIn(file, text)))
-  /** The lists that the user left out. */
-  let left = $derived(noneOf(found))
-  let lists = $derived(found.map((list) => ({ list, why: whyNot(list), isLeft: left.has(list) })))
+  /** The lists that the user has excluded. */
+  let excluded = $derived(emptySetFor(found))
+  let lists = $derived(found.map((list) => ({ list, why: exclusionReason(list), isLeft: excluded.has(list) })))
   let taken = $derived(lists.flatMap(({ list, why, isLeft }) => (why === null && !isLeft ? [list] : [])))
 
-  function noneOf(_: readonly ListCopy[]): ReadonlySet<ListCopy> {
+  function emptySetFor(_: readonly ListCopy[]): ReadonlySet<ListCopy> {
     return new Set()
   }
 
-  function reverse(list: ListCopy): void {
-    const next = new Set(left)
+  function toggle(list: ListCopy): void {
+    const next = new Set(excluded)
     if (!next.delete(list)) next.add(list)
-    left = next
+    excluded = next
   }
 
-  function whyNot({ items }: ListCopy): string | null {
+  function exclusionReason({ items }: ListCopy): string | null {
     if (items.length > ITEMS_MAX) return noRoomWords(items.length - ITEMS_MAX)
     const long = items.find(({ text }) => text.length > TEXT_MAX)
     return long === undefined ? null : tooLong(long.text)
@@ -45,18 +45,18 @@
   <p>{EVERYTHING.comesBackAs}</p>
   <SourcePicker {sources} />
   {#if lists.length > 0}
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex: the keyboard scrolls it. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex: keyboard users must be able to scroll the preview. -->
     <ul aria-label={IN_AND_OUT.preview} tabindex="0">
       {#each lists as { list, why, isLeft }, at (at)}
         <li class:out={isLeft}>
           <b dir="auto" translate="no">{list.name}</b>
           <span class:trouble={why !== null}><Said words={why ?? count(list.items.length, 'item')} /></span>
           {#if isLeft}
-            <button type="button" class="button small text" aria-label={IN_AND_OUT.take(list.name)} onclick={() => reverse(list)}
+            <button type="button" class="button small text" aria-label={IN_AND_OUT.take(list.name)} onclick={() => toggle(list)}
               >{IN_AND_OUT.takeItToo}</button
             >
           {:else if why === null}
-            <button type="button" class="button small square" aria-label={IN_AND_OUT.leaveOut(list.name)} onclick={() => reverse(list)}
+            <button type="button" class="button small square" aria-label={IN_AND_OUT.leaveOut(list.name)} onclick={() => toggle(list)}
               ><Icon name="close" /></button
             >
           {/if}
@@ -64,7 +64,7 @@
       {/each}
     </ul>
   {/if}
-  <div class="acts">
+  <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{IN_AND_OUT.cancel}</button>
     <button type="button" class="button solid" disabled={taken.length === 0} onclick={() => onadd(taken)}
       ><Said words={EVERYTHING.create(taken.length)} /></button
@@ -86,7 +86,7 @@
   ul {
     max-height: min(21rem, 45dvh);
     margin: 0 calc(-1 * var(--s5)) var(--s3);
-    /* The room beside a button's sign reaches into the margin. */
+    /* The buttons' padding extends into the margin. */
     padding-block: var(--s1);
     padding-inline: var(--s5) calc(var(--s5) - var(--s2));
     overflow: auto;
@@ -124,16 +124,5 @@
   }
   li .trouble {
     color: var(--trouble);
-  }
-  .acts {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: flex-end;
-    gap: var(--s2);
-    margin-top: var(--s5);
-  }
-  .solid:disabled {
-    opacity: 0.5;
-    cursor: default;
   }
 </style>

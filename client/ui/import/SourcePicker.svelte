@@ -1,11 +1,11 @@
 <script lang="ts">
-  /** The field for a pasted list, and the button for files. Says which files were chosen, and why some cannot be read. */
+  /** The import dialogs' paste field and file picker. Shows the chosen files, and why any of them cannot be read. */
   import Icon from '../components/Icon.svelte'
   import { IN_AND_OUT, unreadWords } from '../messages/import-export.ts'
   import type { Sources } from './sources.svelte.ts'
   import { pasteWithTicks } from './paste-with-ticks.ts'
 
-  /** `about`: follows the name of a file that was read. */
+  /** `about`: a summary shown after the names of successfully read files. */
   let { sources, about = '' }: { sources: Sources; about?: string } = $props()
 
   let picker = $state<HTMLInputElement | null>(null)
@@ -26,7 +26,7 @@
   }}
 />
 {#if isTyped}
-  <!-- svelte-ignore a11y_autofocus: it is what the sheet was opened for. -->
+  <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->
   <textarea
     rows={sources.text === '' ? 4 : 2}
     dir="auto"
@@ -88,7 +88,7 @@
   .from b {
     color: var(--ink);
   }
-  /* Somebody may choose hundreds of files. */
+  /* Truncated, because the user may choose hundreds of files. */
   .from span {
     flex: 1 1 min(9rem, 100% - 2rem);
     max-height: 4lh;

@@ -1,4 +1,4 @@
-/** Copied documents and web pages give plain lines. Ticks that only their markup has become boxes. */
+/** Adds checkboxes to pasted plain text for the lines that are ticked only in the clipboard's HTML. */
 import { insert } from '../browser/paste.ts'
 import { itemsOf } from '../../text/pasted.ts'
 import { asLines } from '../../text/saved-copy.ts'
@@ -11,7 +11,7 @@ export function withTicks(text: string, markup: string): string {
   return items.map((item) => asLines(ticked.has(item.text) ? { ...item, done: true } : item)).join('\n')
 }
 
-/** For `onpaste` of a field for whole lists. */
+/** `onpaste` handler for the import field. */
 export function pasteWithTicks(event: ClipboardEvent & { readonly currentTarget: HTMLTextAreaElement }): void {
   const copied = event.clipboardData?.getData('text/plain') ?? ''
   const text = withTicks(copied, event.clipboardData?.getData('text/html') ?? '')

@@ -1,4 +1,4 @@
-/** What the user brings in: a pasted text, or files. */
+/** The input of an import dialog: pasted text or files, read and parsed. */
 import { contentOf, type FileContent } from '../../import/parse.ts'
 import { withoutTwins } from '../../import/file-names.ts'
 import { FILE_BYTES, textOf, type Unread } from '../../import/file-text.ts'
@@ -11,7 +11,7 @@ export interface ImportSource {
   readonly content: Exclude<FileContent, { is: 'unknown' }>
 }
 
-/** `nothing`: it has no text that can become an item. */
+/** A source that cannot be imported. `nothing`: it contains no text that could become an item. */
 export interface Refused {
   readonly file: string
   readonly why: Unread | 'nothing'
@@ -34,7 +34,7 @@ export class Sources {
     this.#read = this.text.trim() === '' ? [] : [read('', this.text)]
     if (files.length === 0) return
     const all = await Promise.all(files.map(readFile))
-    // Others may have been chosen meanwhile.
+    // Ignore the result if the user has chosen another source in the meantime.
     if (this.files === names) this.#read = all.flat()
   }
 }
@@ -45,9 +45,9 @@ async function readFile(from: File): Promise<readonly (ImportSource | Refused)[]
   const buffer = await from.arrayBuffer().catch(() => null)
   if (buffer === null) return [{ file, why: 'unreadable' }]
   const bytes = new Uint8Array(buffer)
-  const got = textOf(bytes, ...navigator.languages)
-  if (got.ok) return [read(file, got.text)]
-  const texts = got.why === 'workbook' ? await textsIn(file, bytes, navigator.languages) : got.why
+  const decoded = textOf(bytes, ...navigator.languages)
+  if (decoded.ok) return [read(file, decoded.text)]
+  const texts = decoded.why === 'workbook' ? await textsIn(file, bytes, navigator.languages) : decoded.why
   if (typeof texts === 'string') return [{ file, why: texts }]
   const good = texts.map((one) => read(one.file, one.text)).filter((one) => 'content' in one)
   return good.length > 0 ? good : [{ file, why: 'nothing' }]

@@ -1,6 +1,6 @@
 <script lang="ts">
   /**
-   * The field for new items: the last row, or the dock at the bottom on a phone. Enter adds an item and keeps the focus. Several lines
+   * The field for new items: the list's last row, or docked at the bottom on a phone. Enter adds an item and keeps focus. Several lines
    * become several items.
    */
   import { untrack } from 'svelte'
@@ -21,8 +21,8 @@
 
   let { controls, empty }: { controls: Controls; empty: boolean } = $props()
 
-  /** An empty list focuses the field, but not on a phone, where the keyboard would cover the page. */
-  function begin(box: HTMLTextAreaElement): void {
+  /** Focuses the field when the list is empty, except on a phone, where the keyboard would cover the page. */
+  function focusIfEmpty(box: HTMLTextAreaElement): void {
     if (untrack(() => empty) && !narrow.matches && document.activeElement === document.body) box.focus({ preventScroll: true })
   }
 
@@ -30,8 +30,8 @@
   let text = $derived(drafts.box)
   let placeholder = $derived(empty ? WORDS.whatDoWeNeed : WORDS.addAnItem)
   let long = $derived(text.length > TEXT_MAX && linesIn(text).some((line) => line.length > TEXT_MAX))
-  /** The item that says the same, best an open one. */
-  let there = $derived.by(() => {
+  /** An existing item with the same text, preferably one that is not done. */
+  let duplicate = $derived.by(() => {
     const key = searchKey(text).trim()
     if (key === '') return null
     const { latest } = controls.calm
@@ -41,14 +41,14 @@
 
   const end = new ListEnd(() => controls.lastOpen)
 
-  /** `stood`: the text that was in the field before a list was pasted. Undo puts it back. */
-  function add(all: string | readonly NewItem[], stood: string | null = null): void {
+  /** `previous`: the field's text before a list was pasted, which undo restores. */
+  function add(all: string | readonly NewItem[], previous: string | null = null): void {
     end.isHere = true
-    controls.addAtEnd(all, stood)
+    controls.addAtEnd(all, previous)
     drafts.box = ''
   }
 
-  const hear = (box: HTMLTextAreaElement) =>
+  const attachInput = (box: HTMLTextAreaElement) =>
     listen(box, {
       text: () => text,
       typed: (typed) => (drafts.box = typed),
@@ -57,14 +57,14 @@
     })
 
   /** Keep the focus in the field when the button is pressed. Otherwise a phone's keyboard would close. */
-  const stay = (event: Event) => event.preventDefault()
+  const keepFocus = (event: Event) => event.preventDefault()
 
   function press(): void {
     if (text.trim() !== '') add(text)
     field?.focus()
   }
 
-  /** Instead of a second item that says the same. It may be hidden, or far away. */
+  /** Unticks the existing item instead of adding a duplicate. Shows a toast, because the item may be hidden or off screen. */
   function reopen(item: Item): void {
     controls.check(item.id, false)
     drafts.box = ''
@@ -75,18 +75,18 @@
     })
   }
 
-  /** If the box does not stick, the browser scrolls to it, and rows that are laid out only then may push it out of view again. */
+  /** If the box is not sticky, the browser scrolls to it on focus, and rows laid out only then may push it out of view again. */
   function onfocus(): void {
     end.isHere ||= !isSticking(field!.form!)
     controls.keep()
   }
 
-  /** To the row above the box, from which the arrow keys go on. */
+  /** Moves focus to the row above the box, where arrow-key navigation continues. */
   function leave(): void {
     const { left, width, top } = field!.form!.getBoundingClientRect()
     const above = document.elementFromPoint(left + width / 2, top - 12)?.closest<HTMLElement>('[data-item]')
     field?.blur()
-    // The box may cover half of it. Then the page scrolls.
+    // Allow scrolling here, because the box may partly cover that row.
     above?.querySelector<HTMLElement>('input[type=checkbox]')?.focus()
   }
 
@@ -100,20 +100,20 @@
       event.preventDefault()
       controls.focus(controls.visible.at(-1)?.id ?? null)
     } else if (text === '') {
-      const act = undoing(event)
-      if (act === null) return
+      const command = undoing(event)
+      if (command === null) return
       event.preventDefault()
-      controls.action(act === 'redo' ? { do: 'redo' } : { do: 'undo', of: null })
+      controls.action(command === 'redo' ? { do: 'redo' } : { do: 'undo', of: null })
     }
   }
 </script>
 
 <div class="end" aria-hidden="true" {@attach (place) => end.watch(place)}></div>
 <form class="add" class:typed={text.trim() !== ''} data-foot={end.isDocked ? 'docked' : ''} onsubmit={(event) => event.preventDefault()}>
-  <button type="button" class="plus" aria-label={WORDS.add} onpointerdown={stay} onmousedown={stay} onclick={press}
+  <button type="button" class="plus" aria-label={WORDS.add} onpointerdown={keepFocus} onmousedown={keepFocus} onclick={press}
     ><Icon name="plus" /></button
   >
-  <span class="field">
+  <span class="field autosize">
     <span class="size" dir="auto" translate="no" aria-hidden="true">{text === '' ? placeholder : text}{'\u200b'}</span>
     <textarea
       rows="1"
@@ -129,19 +129,19 @@
       {onkeydown}
       onpaste={(event) => takePaste(event, (items) => add(items, text))}
       data-add
-      {@attach hear}
-      {@attach begin}></textarea>
+      {@attach attachInput}
+      {@attach focusIfEmpty}></textarea>
   </span>
   <span class="there">
-    <span role="status">{there === null ? '' : there.done ? WORDS.doneAlready : WORDS.onTheListAlready}</span>
-    {#if there?.done === true}
-      {@const item = there}
+    <span role="status">{duplicate === null ? '' : duplicate.done ? WORDS.doneAlready : WORDS.onTheListAlready}</span>
+    {#if duplicate?.done === true}
+      {@const item = duplicate}
       <button
         type="button"
         class="button small text"
         aria-label={ITEM.untick(item.text)}
-        onpointerdown={stay}
-        onmousedown={stay}
+        onpointerdown={keepFocus}
+        onmousedown={keepFocus}
         onclick={() => reopen(item)}>{WORDS.untick}</button
       >
     {/if}
@@ -185,7 +185,7 @@
   .there {
     grid-row: 1;
   }
-  /* Lies over the end of the field, because texts that are already on the list are mostly short. */
+  /* Overlays the end of the field. Duplicate texts are usually short, so it rarely covers them. */
   .there {
     grid-column: 3;
     justify-self: end;
@@ -218,28 +218,8 @@
     line-height: 1.5;
     scroll-margin-bottom: var(--s8);
   }
-  .size,
   textarea {
-    grid-area: 1 / 1;
-    min-width: 0;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  .size {
-    visibility: hidden;
-  }
-  textarea {
-    display: block;
-    margin: 0;
-    padding: 0;
-    border: 0;
-    outline: none;
-    background: none;
-    resize: none;
-    overflow: hidden;
     color: var(--ink);
-    line-height: inherit;
-    caret-color: var(--accent);
     scroll-margin-bottom: var(--s8);
   }
   .add:focus-within {
@@ -252,15 +232,17 @@
       bottom: var(--s2);
       z-index: 2;
     }
-    /* The box is always in view, but the browser would scroll the page to respect the padding. With the whole path, it does not look
-       through all rows for each key press. */
+    /*
+     * The box is always visible, but the browser would still scroll to honour the scroll padding. The full path keeps `:has` from searching
+     * all rows on each key press.
+     */
     :global(html:has(> body > #page > div > div > main > form > span > [data-add]:focus)) {
       scroll-padding-bottom: 0;
     }
     .end {
       scroll-margin-bottom: 5rem;
     }
-    /* Covers the rows below it, with a line at the top. */
+    /* Hides the rows that scroll under the docked box, and draws its top border. */
     .add[data-foot='docked']::before {
       content: '';
       position: absolute;
@@ -269,7 +251,7 @@
       border-top: 1px solid var(--hairline);
       background: var(--paper);
     }
-    /* Covers the remarks beside those rows, too. */
+    /* Also hides those rows' margin notes. */
     .add[data-foot='docked']::after {
       content: '';
       position: absolute;
@@ -282,7 +264,7 @@
     :global(.with-panel) .add::after {
       width: 10rem !important;
     }
-    /* The background above covers the usual focus ring. */
+    /* The docked background covers the usual focus ring. */
     .add[data-foot='docked']:focus-within {
       outline: 2px solid var(--accent);
       outline-offset: -2px;

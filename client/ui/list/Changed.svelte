@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Marks an item that somebody else changed in the meantime: a coloured edge, and in the margin who did what. */
+  /** Marks an item that another user changed while this one was away: a coloured edge, and a margin note saying who did what. */
   import type { Controls } from './controls.svelte.ts'
   import { SEEN_MS } from './missed-changes.svelte.ts'
   import type { ActivityEntry, ItemId } from '../../view.ts'
@@ -8,21 +8,21 @@
 
   let { item, news, controls, quiet }: { item: ItemId; news: ActivityEntry; controls: Controls; quiet: boolean } = $props()
 
-  function look(edge: HTMLElement): () => void {
+  function markSeenWhenVisible(edge: HTMLElement): () => void {
     let timer: ReturnType<typeof setTimeout> | undefined
-    const watch = new IntersectionObserver(([seen]) => {
+    const observer = new IntersectionObserver(([seen]) => {
       clearTimeout(timer)
       if (seen?.isIntersecting === true) timer = setTimeout(() => controls.apart.meanwhile.seen(item), SEEN_MS)
     })
-    watch.observe(edge)
+    observer.observe(edge)
     return () => {
-      watch.disconnect()
+      observer.disconnect()
       clearTimeout(timer)
     }
   }
 </script>
 
-<i class="edge" {@attach look}></i>
+<i class="edge" {@attach markSeenWhenVisible}></i>
 <span class={quiet ? 'hide' : 'say'} id="changed-{item}"><span><Said words={didThis(news)} /></span></span>
 
 <style>

@@ -1,11 +1,11 @@
 <script lang="ts">
-  /** The second line of an item: what happened to the user's version, perhaps a button to use it, and "Fine". */
+  /** A conflict line below an item: what happened to the user's version, an optional button to apply it, and "Fine" to dismiss it. */
   import Said from '../components/UserText.svelte'
   import { WORDS } from '../messages/general.ts'
 
   interface Props {
     words: string
-    /** Null if there is nothing to use. */
+    /** Label of the apply button. Null if there is no version to apply. */
     use?: string | null
     onuse?: () => void
     onkeep: () => void
@@ -38,7 +38,7 @@
   span {
     min-width: 0;
   }
-  /* The other text comes last. */
+  /* The conflicting text is the last user content in the sentence. */
   .decide :global(bdi:last-of-type) {
     color: var(--ink);
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The version that lost a conflict, with a button to use it. Shown in the item's row or by itself. */
+  /** The losing versions of conflicts, each with a button to apply it. Shown in the item's row or standalone. */
   import Decide from './ConflictActions.svelte'
   import type { Controls } from './controls.svelte.ts'
   import type { ShownConflict } from '../../view.ts'

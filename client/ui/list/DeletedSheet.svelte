@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The items that were deleted, by whomever, to bring them back to where they were. */
+  /** A dialog that lists the items deleted by any user, and restores them to their old position. */
   import Flag from '../cluster/Flag.svelte'
   import Icon from '../components/Icon.svelte'
   import Said from '../components/UserText.svelte'
@@ -16,18 +16,18 @@
   }
   let { items, onback, onhistory, onclose }: Props = $props()
 
-  /** As many as a search can still be quicker than scrolling through. */
-  const FEW = 12
-  let sought = $state('')
-  let keys = $derived(searchKey(sought).split(' '))
+  /** The search field appears only with more items than this. */
+  const SEARCH_THRESHOLD = 12
+  let query = $state('')
+  let keys = $derived(searchKey(query).split(' '))
   let found = $derived(items.filter((item) => isFound(item, keys)))
 </script>
 
 <Sheet title={DELETED.title} {onclose}>
   {#if items.length === 0}
     <p>{DELETED.none}</p>
-  {:else if items.length > FEW}
-    <input type="search" dir="auto" aria-label={DELETED.search} placeholder={DELETED.search} bind:value={sought} />
+  {:else if items.length > SEARCH_THRESHOLD}
+    <input type="search" dir="auto" aria-label={DELETED.search} placeholder={DELETED.search} bind:value={query} />
   {/if}
   <ul aria-label={DELETED.title}>
     {#each found as { id, text, by, at } (id)}

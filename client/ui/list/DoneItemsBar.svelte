@@ -1,12 +1,12 @@
 <script lang="ts">
-  /** Buttons for all done items, below the list. */
+  /** Bulk actions for done items, below the list. */
   import type { Controls } from './controls.svelte.ts'
   import { ALL_DONE } from '../messages/items.ts'
 
   let { controls }: { controls: Controls } = $props()
 
   let done = $derived(controls.finished)
-  let acts = $derived([
+  let actions = $derived([
     controls.folded > 0
       ? { label: ALL_DONE.show, name: ALL_DONE.showSo(controls.folded), act: () => controls.unfold() }
       : { label: ALL_DONE.hide, name: ALL_DONE.hideSo(done), act: () => controls.fold() },
@@ -17,7 +17,7 @@
 
 <div class="below" data-below>
   <span>{ALL_DONE.count(done)}</span>
-  {#each acts as { label, name, act } (label)}
+  {#each actions as { label, name, act } (label)}
     <button type="button" class="button small text" aria-label={name} onclick={act}>{label}</button>
   {/each}
 </div>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Takes files and text that are dropped on the page or pasted outside any field, and says so while they are dragged over it. */
+  /** Accepts files and text that are dropped on the page or pasted outside any field. Shows a hint while dragging. */
   import { IN_AND_OUT } from '../messages/import-export.ts'
   import { fromOutside } from './drop-and-paste.ts'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Shown on an empty list: how to begin. */
+  /** Getting-started hints for an empty list. */
   import Icon from '../components/Icon.svelte'
   import { capOf } from '../messages/keys.ts'
   import { WORDS } from '../messages/general.ts'

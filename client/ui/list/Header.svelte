@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The top of the page. Its lower edge is the waterline, solid while this tab can agree, with the boats on it. */
+  /** The list page's header. The cluster's boat icons sit on its bottom border, which is solid while this tab can commit. */
   import type { Snippet } from 'svelte'
   import Boat from '../cluster/Boat.svelte'
   import Logo from '../components/Logo.svelte'
@@ -9,13 +9,13 @@
   interface Props {
     line: 'solid' | 'dashed' | 'still'
     sailing?: Sailing | null
-    /** Beside the link to the front page. On a phone it takes the whole masthead. */
+    /** The search field, next to the home link. On a phone it fills the header. */
     search?: Snippet
     children: Snippet
   }
   let { line, sailing = null, search, children }: Props = $props()
 
-  let sailed = $derived(`max(${sailing?.along ?? 0} * (100% - var(--harbour)), var(--berth))`)
+  let progressWidth = $derived(`max(${sailing?.along ?? 0} * (100% - var(--harbour)), var(--berth))`)
 </script>
 
 <header class="masthead {line}">
@@ -27,7 +27,7 @@
     {#if sailing.wake !== null}
       <span
         class="wake"
-        style:width={sailed}
+        style:width={progressWidth}
         role="progressbar"
         aria-label={WORDS.copying}
         aria-valuenow={Math.round(sailing.wake * 100)}
@@ -35,7 +35,7 @@
         aria-valuemax="100"
       ></span>
     {/if}
-    <span class="sailing" style:translate="calc(({sailed} - 100%) * var(--ahead)) 0"
+    <span class="sailing" style:translate="calc(({progressWidth} - 100%) * var(--ahead)) 0"
       ><Boat is="follower" hue={sailing.hue} size={32} /></span
     >
   {/if}
@@ -50,9 +50,9 @@
     align-items: center;
     gap: var(--s2);
     height: var(--masthead);
-    /* Where a boat begins: after the link to the front page. */
+    /* Start of the join progress boat's track, after the home link. */
     --berth: 10.5rem;
-    /* The room of the others, before which it ends. */
+    /* Space reserved for the other boats at the end of that track. */
     --harbour: 38rem;
     padding: 0 var(--s5);
     background: var(--paper);
@@ -97,7 +97,7 @@
     background: var(--accent);
     transition: width var(--move) var(--ease);
   }
-  /* As wide as the masthead, with the boat at its end. Moved as a whole, it needs no new layout. */
+  /* A header-wide box with the boat at its end. It moves by `translate`, which needs no layout. */
   .sailing {
     position: absolute;
     inset: auto 0 1px;
@@ -115,7 +115,7 @@
     .masthead {
       --harbour: 23rem;
     }
-    /* The search, or the boat, needs the room. */
+    /* Hides the status text when the search field or the progress boat needs the space. */
     .masthead:has(.sailing, :global([role='search'])) :global(.words) {
       display: none;
     }
@@ -138,7 +138,7 @@
       display: none;
     }
   }
-  /* In a low window the rows get the room, but the search field stays visible. */
+  /* In a short window the rows get the space, unless the search field is open. */
   @media (max-height: 479.98px) {
     .masthead:not(:has(:global([role='search']))) {
       position: relative;

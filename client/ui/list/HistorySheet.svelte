@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What happened to one item, the newest first. Each earlier text can be brought back. */
+  /** A dialog with an item's history, newest first. Any earlier text can be restored. */
   import Flag from '../cluster/Flag.svelte'
   import Said from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
@@ -9,7 +9,7 @@
 
   let { history, says, me, onuse, onclose }: HistoryProps = $props()
 
-  let text = $derived(says ?? history.deeds.find((deed) => deed.text !== null)?.text ?? '')
+  let text = $derived(says ?? history.deeds.find((event) => event.text !== null)?.text ?? '')
 </script>
 
 <Sheet title={HISTORY.title} label={historyLabel(text)} {onclose}>

@@ -1,12 +1,12 @@
 <script lang="ts">
-  /** The offer that the server keeps the list, too, with what that gives and costs. One press takes it back. */
+  /** Turns the keeper on or off for this list, and explains the benefit and the privacy cost. */
   import Icon from '../components/Icon.svelte'
   import type { ServerCopy } from '../../view.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
 
   interface Props {
     copy: ServerCopy
-    /** Nobody who has the list is here yet. */
+    /** No peer that has the list is connected yet. */
     isWaiting?: boolean
     onkeep: (on: boolean) => void
   }

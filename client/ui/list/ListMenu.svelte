@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The menu that is open on the page of a list: that of the list, one of those behind it, or that of an item. */
+  /** The open menu on a list page: the list menu, one of its submenus, or an item's menu. */
   import type { Controls } from './controls.svelte.ts'
   import Menu, { type MenuEntry } from '../components/Menu.svelte'
   import { itemMenu, listMenu, moreMenu, settingsMenu } from '../components/menus.ts'
@@ -14,7 +14,7 @@
     controls: Controls
     onsearch: () => void
     onrename: () => void
-    /** Another menu opens in its place. */
+    /** Replaces this menu with a submenu. */
     onnext: (menu: { readonly of: 'more' | 'settings'; readonly opener: HTMLElement }) => void
     onclose: () => void
   }

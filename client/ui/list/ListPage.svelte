@@ -5,7 +5,7 @@
 </script>
 
 <script lang="ts">
-  /** The page of one list: masthead, notice, title, rows, field for new items, and whatever panel or sheet is open. */
+  /** The page of one list: header, notice, title, rows, add box, and any open panel or sheet. */
   import { onDestroy, untrack } from 'svelte'
   import AddBox from './AddBox.svelte'
   import Below from './DoneItemsBar.svelte'
@@ -51,7 +51,8 @@
 
   let { screen: newest, onaction: send, parts }: ListProps = $props()
 
-  // Timers, blur handlers and teardown can run after the address has changed. They still see this list, and their actions name it.
+  // Timers, blur handlers and teardown can run after navigation to another URL. Pin the screen and link, so that their actions still go to
+  // this list.
   let ownScreen = untrack(() => newest)
   const { link } = ownScreen
   const onaction = (action: Action): void => send(action, link)
@@ -61,25 +62,25 @@
     return ownScreen
   })
 
-  // Anything typed must be sent before the list says farewell.
+  // Typed text must be submitted before the node sends its farewell.
   $effect(() => beforeLeaving(() => controls.leave()))
   $effect(() => beforeListCloses(() => controls.submitBeforeClose()))
   const controls = new Controls(link, (action) => edit(action, notice, onaction))
   onDestroy(() => controls.end())
-  const seek = new Seek(controls)
-  const endSearch = () => void seek.close()
+  const searchToggle = new Seek(controls)
+  const endSearch = () => void searchToggle.close()
 
   let view = $derived(screen.view)
   let list = $derived(view.list)
   let name = $derived('name' in list ? list.name : '')
   let locked = $derived(!view.can.edit)
-  const isQuiet = held(() => controls.editing === null && controls.drafts.box === '', 3_000)
-  // Nobody is asked for a name while typing.
-  let notice = $derived(foremost(noticesIn(view).filter((one) => one.is !== 'opened' || one.by === null || isQuiet.on)))
+  const isNotTyping = held(() => controls.editing === null && controls.drafts.box === '', 3_000)
+  // Do not prompt for a user name while the user is typing.
+  let notice = $derived(foremost(noticesIn(view).filter((one) => one.is !== 'opened' || one.by === null || isNotTyping.on)))
   let toast = $derived(view.toasts.at(-1) ?? null)
-  /** Most edits are agreed sooner. The browser would draw the tab's title and icon twice for each. */
-  const waits = held(() => 'items' in list && list.items.some((item) => item.standing.is === 'pending'), 150)
-  let handled = $derived(controls.editing?.what === 'item' ? (controls.item(controls.editing.id) ?? null) : null)
+  /** Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice. */
+  const hasPendingEdits = held(() => 'items' in list && list.items.some((item) => item.standing.is === 'pending'), 150)
+  let editedItem = $derived(controls.editing?.what === 'item' ? (controls.item(controls.editing.id) ?? null) : null)
   const choosing = held(() => view.fleet.mood === 'choosing', 600)
   let menu = $state.raw<{ readonly of: 'list' | 'more' | 'settings' | Item; readonly opener: HTMLElement } | null>(null)
   let renaming = $state(false)
@@ -99,7 +100,7 @@
     untrack(() => controls.speech.hear(next, panel))
   })
   $effect(() => {
-    // A newer toast replaces one of the page's own.
+    // A new toast from the view replaces a local toast.
     if (toast === null) return
     const words = toastWords(toast)
     untrack(() => {
@@ -108,7 +109,7 @@
     })
   })
   $effect(() => {
-    // The page's own toast replaces an older one, except for one about lost edits.
+    // A local toast dismisses the view's older toast, unless that one warns of possibly lost edits.
     if (controls.toast === null) return
     const older = untrack(() => toast)
     if (older !== null && older.is !== 'unsure') untrack(() => onaction({ do: 'dismiss-toast', toast: older.id }))
@@ -119,13 +120,13 @@
   })
   $effect(() => tellStyles(notice !== null))
   $effect(() => () => tellStyles(false))
-  $effect(() => showFavicon(waits.on))
+  $effect(() => showFavicon(hasPendingEdits.on))
   $effect(() => () => showFavicon(false))
   $effect(fitKeyboard)
 
-  // Shorter absences are reloads of the other tab.
+  // A shorter absence is just the other tab reloading.
   const isAlone = held(() => controls.apart.away !== null, 1_500)
-  // It takes seconds to connect to somebody.
+  // Delayed, because connecting to a peer takes seconds.
   const isByItself = held(() => controls.apart.missed.length > 0, 4_000)
   let conflicts = $derived(view.goingOn?.conflicts ?? [])
   let gone = $derived(conflicts.filter(({ is }) => is === 'gone'))
@@ -142,7 +143,7 @@
     return view.fleet.mood === 'too-few' || choosing.on ? 'dashed' : 'solid'
   })
   let fleet = $derived(
-    // This tab's boat is already drawn while it sails along the line.
+    // Omit this tab while joining: the header already draws its boat as the progress indicator.
     list.at === 'waiting' || list.at === 'copying' ? { ...view.fleet, tabs: view.fleet.tabs.filter((tab) => !tab.me) } : view.fleet,
   )
 
@@ -150,16 +151,16 @@
     controls.tell((await copyText(await reminderOf(screen.link))) ? WORDS.reminderCopied : WORDS.notCopied)
   }
 
-  /** What Escape closes, unless a field, menu or sheet has the key. */
-  function closing(): (() => void) | null {
+  /** The action for Escape when no field, menu or sheet handles the key. */
+  function escapeAction(): (() => void) | null {
     if (controls.search !== null) return endSearch
     return screen.panel && rowOf(document.activeElement) === null ? () => onaction({ do: 'panel', open: false }) : null
   }
 
   let isPanelByKey = $state(false)
-  const ACTS: { readonly [act in PageAct]: () => void } = {
+  const ACTIONS: { readonly [act in PageAct]: () => void } = {
     add: () => document.querySelector<HTMLElement>('[data-add]')?.focus(),
-    search: () => seek.open(),
+    search: () => searchToggle.open(),
     undo: () => controls.action({ do: 'undo', of: null }),
     redo: () => controls.action({ do: 'redo' }),
     share: () => (controls.sheet = 'share'),
@@ -173,10 +174,10 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.defaultPrevented || menu !== null) return
     const field = (event.target as Element).closest('input:not([type=checkbox]), textarea, select, [contenteditable]')
-    const named = anywhere(event, { inField: field !== null, single: settings.singleKeys })
-    const lives = list.at === 'here' || named === 'share' || named === 'cluster' || named === 'keys'
-    const act = event.key === 'Escape' && field === null ? closing() : named !== null && lives ? ACTS[named] : null
-    // The last test looks through the whole page, so most keys do not come to it.
+    const shortcut = anywhere(event, { inField: field !== null, single: settings.singleKeys })
+    const isAvailable = list.at === 'here' || shortcut === 'share' || shortcut === 'cluster' || shortcut === 'keys'
+    const act = event.key === 'Escape' && field === null ? escapeAction() : shortcut !== null && isAvailable ? ACTIONS[shortcut] : null
+    // The dialog check searches the whole page, so it comes last and most keys skip it.
     if (act === null || document.querySelector('dialog[open]') !== null) return
     event.preventDefault()
     act()
@@ -184,7 +185,7 @@
 </script>
 
 <svelte:head
-  ><title>{waits.on ? '• ' : ''}{name === '' ? '' : `${name} · `}{screen.panel ? `${WORDS.cluster} · ` : ''}{WORDS.app}</title></svelte:head
+  ><title>{hasPendingEdits.on ? '• ' : ''}{name === '' ? '' : `${name} · `}{screen.panel ? `${WORDS.cluster} · ` : ''}{WORDS.app}</title></svelte:head
 >
 <svelte:window {onkeydown} />
 <svelte:document
@@ -207,9 +208,9 @@
         }}
       />
     {/if}
-    <!-- Their places are reserved while there is no list yet. -->
+    <!-- Space for these buttons is reserved while the list is not loaded yet. -->
     <div class="tools" class:away={list.at === 'looking' || list.at === 'waiting' || list.at === 'copying'}>
-      <button type="button" class="button square wide" aria-label={WORDS.search} onclick={ACTS.search}><Icon name="search" /></button>
+      <button type="button" class="button square wide" aria-label={WORDS.search} onclick={ACTIONS.search}><Icon name="search" /></button>
       <button
         type="button"
         class="button square"
@@ -217,7 +218,7 @@
         aria-haspopup="menu"
         onclick={(event) => (menu = { of: 'list', opener: event.currentTarget })}><Icon name="more" /></button
       >
-      <button type="button" class="button solid" aria-label={WORDS.share} onclick={ACTS.share}>
+      <button type="button" class="button solid" aria-label={WORDS.share} onclick={ACTIONS.share}>
         <Icon name="share" /><span class="wide">{WORDS.share}</span>
       </button>
     </div>
@@ -272,7 +273,7 @@
     {/if}
   </div>
 
-  {#if handled !== null}<HandBar {controls} item={handled} />{/if}
+  {#if editedItem !== null}<HandBar {controls} item={editedItem} />{/if}
   {#if controls.toast !== null}
     {@const own = controls.toast}
     {#key own}<Toast words={own.words} label={own.label} onact={own.act} onend={() => (controls.toast = null)} />{/key}
@@ -294,7 +295,7 @@
         {...menu}
         {view}
         {controls}
-        onsearch={ACTS.search}
+        onsearch={ACTIONS.search}
         onrename={() => (renaming = true)}
         onnext={(next) => (menu = next)}
         onclose={() => (menu = null)}
@@ -368,7 +369,7 @@
       padding: 0;
       max-width: none;
     }
-    /* The cluster is not printed. */
+    /* The cluster panel is not printed. */
     .with-panel,
     .with-panel > .page {
       display: block;

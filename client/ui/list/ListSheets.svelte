@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The sheets of a list's page. At most one is open. */
+  /** Renders the list page's open sheet, if any. */
   import AskSheet from '../components/AskSheet.svelte'
   import DeletedSheet from './DeletedSheet.svelte'
   import FieldSheet from '../components/FieldSheet.svelte'
@@ -29,9 +29,9 @@
   }
 
   $effect(() => {
-    // There is a leader again, so nothing is left to decide.
+    // There is a leader again, so forcing a new cluster is no longer offered.
     if (controls.sheet === 'go-on' && !view.goingOn?.offer) controls.sheet = null
-    // The list no longer remembers the item.
+    // The item's history is no longer available.
     if (controls.sheet === 'history' && view.history(controls.past?.of ?? '') === null) controls.sheet = null
   })
 </script>
@@ -111,9 +111,9 @@
     value={view.me.name}
     act={WORDS.callMe}
     max={40}
-    onkeep={(called) => {
+    onkeep={(entered) => {
       controls.sheet = null
-      onaction({ do: 'call-me', name: ownName(called, view.me.flag) })
+      onaction({ do: 'call-me', name: ownName(entered, view.me.flag) })
     }}
     {onclose}
   />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** In the cluster panel: which devices are missing, since when, and the button to go on without them. */
+  /** A card in the cluster panel: which devices are missing, since when, and a button to force a new cluster without them. */
   import Icon from '../components/Icon.svelte'
   import { deviceIcon } from './notices.ts'
   import Said from '../components/UserText.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Shown when a search finds nothing. The searched text can be added to the list. */
+  /** Shown when a search has no results. Offers to add the query as an item. */
   import type { Controls } from './controls.svelte.ts'
   import Said from '../components/UserText.svelte'
   import { ITEM } from '../messages/items.ts'
@@ -7,18 +7,18 @@
 
   let { controls, onclose }: { controls: Controls; onclose: () => void } = $props()
 
-  let sought = $derived(controls.search?.trim() ?? '')
+  let query = $derived(controls.search?.trim() ?? '')
 
   function add(): void {
-    controls.addAtEnd(sought)
+    controls.addAtEnd(query)
     onclose()
   }
 </script>
 
-{#if sought !== '' && controls.visible.length === 0}
+{#if query !== '' && controls.visible.length === 0}
   <p>
-    <span><Said words={ITEM.nothingWith(theirs(sought))} /></span>
-    <button type="button" class="button small text" onclick={add}><span><Said words={ITEM.addThis(theirs(sought))} /></span></button>
+    <span><Said words={ITEM.nothingWith(theirs(query))} /></span>
+    <button type="button" class="button small text" onclick={add}><span><Said words={ITEM.addThis(theirs(query))} /></span></button>
   </p>
 {/if}
 

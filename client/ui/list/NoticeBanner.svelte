@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The current notice. It hangs below the masthead, in room that the page always reserves, and on a phone above the dock. It stays
-   * visible while scrolling. If it would cover a field in which somebody types, it moves to the other edge of the window.
+   * The current notice, in reserved space below the header, or above the add box on a phone. It stays visible while scrolling, and moves to
+   * the opposite edge of the window if it would cover the focused field.
    */
   import Boat from '../cluster/Boat.svelte'
   import Flag from '../cluster/Flag.svelte'
@@ -12,49 +12,49 @@
 
   interface Props {
     notice: ShownNotice
-    /** On a phone, the field for new items lies below it. */
+    /** On a phone, the add box is docked below the notice. */
     aboveDock: boolean
     onact: (act: NoticeAct) => void
   }
   let { notice, aboveDock, onact }: Props = $props()
 
-  let look = $derived(lookOf(notice))
+  let appearance = $derived(lookOf(notice))
   let words = $derived(noticeWords(notice, Date.now()))
 
-  let berth: HTMLElement
-  let slip: HTMLElement
-  /** Its height, while it is at the other edge of the window. */
+  let slot: HTMLElement
+  let banner: HTMLElement
+  /** The notice's height while it is moved to the opposite edge of the window. Otherwise null. */
   let aside = $state<number | null>(null)
 
-  function giveWay(): void {
+  function avoidFocusedField(): void {
     const field = document.activeElement?.closest('textarea, input:not([type=checkbox])')?.getBoundingClientRect()
-    const { top } = berth.getBoundingClientRect()
-    const height = aside ?? slip.offsetHeight
+    const { top } = slot.getBoundingClientRect()
+    const height = aside ?? banner.offsetHeight
     const isTypedBeneath = field !== undefined && field.bottom > top && field.top < top + height
     aside = isTypedBeneath ? height : null
   }
 
   $effect(() => {
-    const client = new AbortController()
-    const { signal } = client
-    // The focus may also move while the page is being drawn. Nothing may change the page then, so wait for the next frame.
-    const soon = () => requestAnimationFrame(() => signal.aborted || giveWay())
-    for (const type of ['focusin', 'focusout', 'input', 'scroll']) document.addEventListener(type, soon, { signal, passive: true })
-    window.addEventListener('resize', soon, { signal })
-    soon()
-    return () => client.abort()
+    const controller = new AbortController()
+    const { signal } = controller
+    // Focus events can fire during rendering, when state must not change, so wait for the next frame.
+    const scheduleCheck = () => requestAnimationFrame(() => signal.aborted || avoidFocusedField())
+    for (const type of ['focusin', 'focusout', 'input', 'scroll']) document.addEventListener(type, scheduleCheck, { signal, passive: true })
+    window.addEventListener('resize', scheduleCheck, { signal })
+    scheduleCheck()
+    return () => controller.abort()
   })
 </script>
 
-<div class="berth" class:lowest={!aboveDock} bind:this={berth} style:min-height={aside === null ? null : `${aside}px`}>
-  <div class="notice {look.tone}" class:aside={aside !== null} bind:this={slip} role={look.tone === 'trouble' ? 'alert' : 'status'}>
+<div class="berth" class:lowest={!aboveDock} bind:this={slot} style:min-height={aside === null ? null : `${aside}px`}>
+  <div class="notice {appearance.tone}" class:aside={aside !== null} bind:this={banner} role={appearance.tone === 'trouble' ? 'alert' : 'status'}>
     <span class="sign">
-      {#if look.icon === 'boat'}
+      {#if appearance.icon === 'boat'}
         <Boat is="follower" hue="pending" size={22} />
       {:else if notice.is === 'opened'}
         <Flag flag={notice.me.flag} size={20} />
-      {:else if look.icon !== 'flag'}
-        <Icon name={look.icon} size={22} />
+      {:else if appearance.icon !== 'flag'}
+        <Icon name={appearance.icon} size={22} />
       {/if}
     </span>
     <div>
@@ -62,8 +62,8 @@
       <p><Said words={words[1]} /></p>
     </div>
     <div class="acts">
-      {#each look.acts as act, i (act)}
-        <button type="button" class="button small" class:line={i === look.acts.length - 1} onclick={() => onact(act)}
+      {#each appearance.acts as act, i (act)}
+        <button type="button" class="button small" class:line={i === appearance.acts.length - 1} onclick={() => onact(act)}
           >{labelOf(act, notice)}</button
         >
       {/each}
@@ -72,7 +72,7 @@
 </div>
 
 <style>
-  /* The room above the title, reserved by the page's padding. */
+  /* The slot above the title, reserved by the page's padding. */
   .berth {
     position: sticky;
     top: var(--masthead);
@@ -142,13 +142,13 @@
     box-shadow: var(--lift-2);
   }
   @media (min-width: 40.01rem) and (min-height: 30rem) {
-    /* Where the notice lies over the rows, rows that are scrolled into view must stay clear of it. */
+    /* Where the notice overlaps the rows, scrolling a row into view must not leave it underneath. */
     :global(html[data-notice]) {
       scroll-padding-top: calc(var(--masthead) + 5rem);
     }
   }
   @media (max-width: 40rem) {
-    /* The notice lies over the end of the list. Rows that are scrolled into view must stay clear of it. */
+    /* The notice overlaps the end of the list. Scrolling a row into view must not leave it underneath. */
     :global(html[data-notice]) {
       scroll-padding-bottom: 10.5rem;
     }
@@ -165,7 +165,7 @@
       border-radius: 0 0 var(--r3) var(--r3);
     }
     .notice {
-      /* The buttons lie beside the words, or below them if there is no room. */
+      /* The buttons sit next to the text, and wrap below it if there is no space. */
       display: flex;
       flex-wrap: wrap;
       justify-content: flex-end;
@@ -177,7 +177,7 @@
       border-radius: var(--r3) var(--r3) 0 0;
       box-shadow: 0 -6px 20px rgb(18 37 46 / 0.08);
     }
-    /* There is no dock below it. */
+    /* Used when no add box is docked below the notice. */
     .lowest {
       bottom: 0;
     }
@@ -196,7 +196,7 @@
       display: none;
     }
   }
-  /* In a low window it does not lie over the list. */
+  /* In a short window the notice does not overlap the list. */
   @media (max-height: 29.99rem) {
     .berth,
     .aside {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Saves the list as a file, in the format that the user needs. */
+  /** A dialog that exports the list as text, Markdown or JSON. */
   import { onDestroy } from 'svelte'
   import { saveAsFile } from '../browser/clipboard-and-files.ts'
   import Sheet from '../components/Sheet.svelte'
@@ -11,8 +11,8 @@
 
   let { read, onclose }: SaveProps = $props()
 
-  const AS = { txt: asText, md: asMarkdown, json: asJson } as const
-  type Kind = keyof typeof AS
+  const EXPORTERS = { txt: asText, md: asMarkdown, json: asJson } as const
+  type Kind = keyof typeof EXPORTERS
 
   let stage = $state.raw<'choosing' | 'reading' | 'unreadable' | 'closed'>('choosing')
   onDestroy(() => (stage = 'closed'))
@@ -25,14 +25,14 @@
     if (stage !== 'reading') return
     stage = 'unreadable'
     if (copy === null) return
-    saveAsFile(copy.name, AS[kind](copy.name, copy.items), `.${kind}`)
+    saveAsFile(copy.name, EXPORTERS[kind](copy.name, copy.items), `.${kind}`)
     onclose()
   }
 </script>
 
 <Sheet title={WORDS.saveACopy} {onclose}>
   <ul>
-    {#each Object.keys(AS) as Kind[] as kind (kind)}
+    {#each Object.keys(EXPORTERS) as Kind[] as kind (kind)}
       {@const [words, use] = COPIES[kind]}
       <li>
         <button type="button" onclick={() => save(kind)}>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The search field in the masthead. It stays visible while scrolling and filters the rows. Esc shows all rows again. */
+  /** The search field in the header. It filters the rows and stays visible while scrolling. Esc shows all rows again. */
   import Icon from '../components/Icon.svelte'
   import type { Controls } from './controls.svelte.ts'
   import { WORDS } from '../messages/general.ts'
@@ -29,7 +29,7 @@
     placeholder={WORDS.search}
     autocomplete="off"
     enterkeyhint="search"
-    bind:value={() => controls.search ?? '', (sought) => (controls.search = sought)}
+    bind:value={() => controls.search ?? '', (query) => (controls.search = query)}
     {onkeydown}
     {@attach (field) => field.focus({ preventScroll: true })}
   />
@@ -77,7 +77,7 @@
       height: 40px;
       padding-inline: 8px 0;
     }
-    /* The words that are sought need the room. */
+    /* The result count gives way to the query text. */
     .found {
       font-size: min(var(--text-s), 18px);
     }

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * Shows the link: to copy, to open in another tab, and as a QR code for phones. On phones the system's share sheet comes first. If the
-   * page was opened as localhost, it shows a link that works on other devices.
+   * The share dialog: copy the share link, open it in another tab, or scan it as a QR code. On phones, the system's share sheet is offered
+   * first. On localhost, it shows a link that works from other devices.
    */
   import { onMount } from 'svelte'
   import Icon from '../components/Icon.svelte'
@@ -18,7 +18,7 @@
 
   let { name, link, oncopy, onServer = null, onkeep, onclose }: ShareProps = $props()
 
-  /** The links for other devices, the best first. Null until they are known. */
+  /** Links that work from other devices, best first. Null while loading. */
   let links = $state.raw<readonly string[] | null>(null)
   let code = $state.raw<QrCode | null>(null)
   let isLarge = $state(false)
@@ -27,17 +27,17 @@
   let isReachable = $derived(links === null || links.length > 0)
 
   onMount(() => {
-    // Somebody who shares a list wants to keep it.
+    // Sharing shows that the list matters to the user, so ask for persistent storage now.
     void keepStored()
-    void show()
+    void loadLinks()
   })
 
-  async function show(): Promise<void> {
+  async function loadLinks(): Promise<void> {
     links = await phoneLinks(link)
     if (links.length === 0) return
-    // Without the server, the code for drawing may be missing. The link is still shown.
-    const drawn = await import('./qr-code.ts').catch(() => null)
-    code = drawn?.qrCode(best) ?? null
+    // The QR module may fail to load while the server is unreachable. The link is still shown.
+    const qrModule = await import('./qr-code.ts').catch(() => null)
+    code = qrModule?.qrCode(best) ?? null
   }
 
   const SERVER = textsOf('server')
@@ -47,7 +47,7 @@
   let canSend = 'share' in navigator && matchMedia('(pointer: coarse)').matches
   let shownLink = $derived(shortened(best))
 
-  /** Leaves out the middle of the secret. The field only has to be recognisable, because the button copies the link. */
+  /** Elides the middle of the secret. The displayed link only has to be recognizable, because the button copies the full one. */
   function shortened(whole: string): string {
     const bare = whole.replace(/^https?:\/\//, '')
     const [site, secret = ''] = bare.split('#')
@@ -61,7 +61,7 @@
   }
 
   function send(): void {
-    // The user cancelled, which is not an error.
+    // Rejects when the user cancels, which is not an error.
     navigator.share({ title: name, url: best, ...(willWarn(best) && { text: WORDS.pressToOpen }) }).catch(() => {})
   }
 </script>
@@ -92,7 +92,7 @@
   {/if}
   <div class="box">
     <code dir="ltr" title={best}>{shownLink}</code>
-    <!-- svelte-ignore a11y_autofocus: it is what the sheet was opened for. -->
+    <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->
     <button type="button" class="button solid copy" autofocus onclick={() => copy(linkMessage(best))}>
       <Icon name={copied === true ? 'check' : 'copy'} />
       <span class="label">
@@ -141,7 +141,7 @@
     gap: 1.25rem;
     margin: var(--s1) 0 1.25rem;
   }
-  /* Dark on white in both themes, because some phones read nothing else. Its room is reserved before it is drawn. */
+  /* Dark on white in both themes, because some phones cannot scan anything else. Its space is reserved before it is drawn. */
   .code {
     width: 12.5rem;
     aspect-ratio: 1;
@@ -201,7 +201,7 @@
     border-radius: 0.375rem;
     font-size: var(--text-s);
   }
-  /* Both labels lie in the same place, so that the button keeps its size. */
+  /* Both labels are stacked, so that the button keeps its size. */
   .label {
     display: grid;
   }
@@ -233,7 +233,7 @@
       gap: var(--s3);
       text-align: center;
     }
-    /* With large letters it would be wider than the phone, and the link below it out of sight. */
+    /* With a large font size, the QR code would be wider than the phone and push the link off screen. */
     .code {
       width: min(12.5rem, 100%, 30dvh);
     }

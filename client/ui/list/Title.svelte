@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The name of the list, which a click edits (Enter saves, Esc cancels), and below it the number of items. */
+  /** The list's name, editable on click (Enter saves, Esc cancels), with the item counts below it. */
   import { tick, untrack } from 'svelte'
   import { beforeListCloses } from '../browser/closing-list.ts'
   import Conflicts from './Conflicts.svelte'
@@ -21,15 +21,15 @@
   interface Props {
     name: string
     items: readonly Item[]
-    /** Shown instead of the counts while the list is being copied. */
+    /** Shown instead of the counts while the list is being copied from a peer. */
     instead?: string | null
-    /** An additional line: whose copy this is. */
+    /** An extra line that says whose copy of the list this is. */
     copy?: string | null
-    /** Somebody is missed, and the server could keep the list. */
+    /** Suggests the keeper, because members are offline and the server could keep the list. */
     offersServer?: boolean
     locked: boolean
     controls: Controls
-    /** Other names that this browser had for the list. */
+    /** Names that this browser had for the list and that lost a conflict. */
     conflicts?: readonly ShownConflict[]
     editing: boolean
     onrename: (name: string) => void
@@ -51,11 +51,11 @@
   const NAME_MAX = 200
   const LATE_MS = 2_000
   let text = $state('')
-  /** The name when editing began. Somebody else may change it in the meantime. */
-  let from = ''
+  /** The name when editing began. Another user may rename the list in the meantime. */
+  let initialName = ''
   let opener = $state<HTMLElement | null>(null)
 
-  let meanwhile = $derived(controls.apart.meanwhile)
+  let missedChanges = $derived(controls.apart.meanwhile)
   let done = $derived(items.reduce((sum, item) => sum + (item.done ? 1 : 0), 0))
   let waiting = $derived(items.filter((item) => item.standing.is === 'pending'))
   const late = past(() =>
@@ -67,7 +67,7 @@
   $effect.pre(() => {
     if (!editing) return
     untrack(() => {
-      from = name
+      initialName = name
       text = controls.drafts.name ?? name
     })
   })
@@ -85,7 +85,7 @@
     editing = false
     controls.drafts.name = null
     const next = cleanLine(text)
-    if (keep && next !== '' && next !== from && next !== name) onrename(next)
+    if (keep && next !== '' && next !== initialName && next !== name) onrename(next)
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -97,7 +97,7 @@
 
   async function leave(keep: boolean): Promise<void> {
     end(keep)
-    // Before the next key is pressed, which may move the focus elsewhere.
+    // Restore focus before the next key press, which may move it elsewhere.
     await tick()
     opener?.focus()
   }
@@ -107,10 +107,10 @@
     controls.drafts.name = name
   }
 
-  const hear = (field: HTMLTextAreaElement) =>
+  const attachInput = (field: HTMLTextAreaElement) =>
     listen(field, { text: () => text, typed, enter: () => void leave(true), lines: (lines) => typed(cleanLine(lines)) })
 
-  function begin(field: HTMLTextAreaElement): void {
+  function focusAndSelect(field: HTMLTextAreaElement): void {
     field.focus()
     field.select()
   }
@@ -131,8 +131,8 @@
         onpaste={pasteAsLine}
         onblur={(event) => document.activeElement !== event.currentTarget && end(true)}
         {@attach limited(NAME_MAX)}
-        {@attach hear}
-        {@attach begin}></textarea>
+        {@attach attachInput}
+        {@attach focusAndSelect}></textarea>
     {:else if locked}
       <span dir="auto">{name}</span>
     {:else}
@@ -162,16 +162,16 @@
   {/if}
 </p>
 {#if conflicts.length > 0 && !locked}<div class="conflict"><Conflicts {conflicts} {controls} /></div>{/if}
-{#if copy !== null || meanwhile.news.length > 0 || conflicts.length === 0}
+{#if copy !== null || missedChanges.news.length > 0 || conflicts.length === 0}
   <p class="since">
     {#if copy !== null}
       {#key copy}<Said words={copy} />{/key}
       {#if offersServer}{WORDS.stop}{WORDS.space}<button type="button" class="offer" onclick={() => (controls.sheet = 'share')}
           >{SERVER.keep}</button
         >{/if}
-    {:else if meanwhile.news.length > 0}
-      <button type="button" onclick={() => lookAtChanged(meanwhile)}>
-        <Said words={sumUp(meanwhile.news, meanwhile.since, Date.now())} />
+    {:else if missedChanges.news.length > 0}
+      <button type="button" onclick={() => lookAtChanged(missedChanges)}>
+        <Said words={sumUp(missedChanges.news, missedChanges.since, Date.now())} />
       </button>
     {/if}
   </p>
@@ -261,7 +261,7 @@
     padding-block-start: var(--s1);
     padding-inline-start: calc(var(--lead) - var(--s2));
   }
-  /* Room for two lines is always reserved. */
+  /* Always reserves space for two lines. */
   .since {
     min-height: 2.5rem;
     padding-inline: var(--lead) var(--s4);

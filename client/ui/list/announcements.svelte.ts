@@ -1,6 +1,6 @@
 /**
- * What screen readers announce: changes by others, collected for 3 s, and edits that became agreed. Problems are announced at once. The
- * user's own edits are not repeated.
+ * Screen reader announcements: other users' changes, batched for 3 s, and delayed edits that became agreed. Problems are announced
+ * immediately. The user's own edits in this tab are not echoed.
  */
 import { isAlone } from './offline-status.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
@@ -10,16 +10,16 @@ import { count, nameOf, short, WORDS } from '../messages/general.ts'
 import { wasFirst } from '../messages/taking.ts'
 import { unmarked } from '../messages/user-text.ts'
 
-const GATHER_MS = 3_000
+const BATCH_MS = 3_000
 const LONG_MS = 2_000
 
 const CLUSTER = textsOf('cluster')
-const DEEDS = textsOf('deeds')
+const EVENT_TEXTS = textsOf('deeds')
 
-/** "Ben added Rope. Chi finished 2 items." Changes that `me` made in another tab are included. */
-export function sayNews(news: readonly ActivityEntry[], me: PersonId): string {
+/** Summarizes changes, as in "Ben added Rope. Chi finished 2 items." Includes changes that `me` made in another tab. */
+export function sayNews(activity: readonly ActivityEntry[], me: PersonId): string {
   const groups = new Map<string, ActivityEntry[]>()
-  for (const one of news) {
+  for (const one of activity) {
     const key = JSON.stringify([one.by?.id ?? null, one.did])
     groups.set(key, [...(groups.get(key) ?? []), one])
   }
@@ -27,7 +27,7 @@ export function sayNews(news: readonly ActivityEntry[], me: PersonId): string {
     .map(([first, ...more]) => {
       const who = first!.by === null ? WORDS.somebody : first!.by.id === me ? null : unmarked(nameOf(first!.by))
       const what = more.length === 0 || first!.did === 'renamed' ? short([first!, ...more].at(-1)!.what) : count(more.length + 1, 'item')
-      return DEEDS.says(who, first!.did, what)
+      return EVENT_TEXTS.says(who, first!.did, what)
     })
     .join(WORDS.space)
 }
@@ -35,26 +35,26 @@ export function sayNews(news: readonly ActivityEntry[], me: PersonId): string {
 export class Speech {
   polite = $state('')
   assertive = $state('')
-  #heard: number | null = null
-  #gathered: ActivityEntry[] = []
+  #lastNumber: number | null = null
+  #batch: ActivityEntry[] = []
   #timer: ReturnType<typeof setTimeout> | null = null
   #tooFew = false
-  #late = new Map<string, Item>()
+  #pending = new Map<string, Item>()
   #leader: string | null = null
-  /** Takes of others that were announced as the first. */
-  readonly #first = new Set<string>()
+  /** Ids of other users' takes that were already announced as having come first. */
+  readonly #announcedTakes = new Set<string>()
 
   say(sentence: string): void {
-    const words = unmarked(sentence)
-    // A screen reader repeats a text only if the region changes.
-    this.polite = this.polite === words ? `${words}\u00a0` : words
+    const text = unmarked(sentence)
+    // A screen reader repeats a text only if the live region changes, so append a no-break space.
+    this.polite = this.polite === text ? `${text}\u00a0` : text
   }
 
-  /** Called with each view. `panel`: the cluster panel is open, so changes of the leader are announced. */
+  /** Call with each new view. `panel`: the cluster panel is open, so leader changes are announced too. */
   hear(view: View, panel: boolean): void {
-    this.#hearOthers(view)
-    this.#hearAgreement(view)
-    this.#hearTrouble(view)
+    this.#announceActivity(view)
+    this.#announceAgreed(view)
+    this.#announceQuorumLoss(view)
     const leader = view.fleet.tabs.find((tab) => tab.id === view.fleet.leader)
     if (leader !== undefined && leader.id !== this.#leader) {
       if (panel && this.#leader !== null) this.say(CLUSTER.newLeader(leader.me ? null : nameOf(leader.person), leader.term))
@@ -66,46 +66,46 @@ export class Speech {
     if (this.#timer !== null) clearTimeout(this.#timer)
   }
 
-  #hearOthers(view: View): void {
-    const newest = view.news.at(-1)?.number ?? this.#heard ?? 0
+  #announceActivity(view: View): void {
+    const newest = view.news.at(-1)?.number ?? this.#lastNumber ?? 0
     // Changes from before the page was opened are not announced.
-    const since = this.#heard ?? newest
-    this.#heard = Math.max(since, newest)
-    this.#gathered.push(...view.news.filter((news) => news.number > since))
-    if (this.#gathered.length === 0 || this.#timer !== null) return
+    const since = this.#lastNumber ?? newest
+    this.#lastNumber = Math.max(since, newest)
+    this.#batch.push(...view.news.filter((activity) => activity.number > since))
+    if (this.#batch.length === 0 || this.#timer !== null) return
     this.#timer = setTimeout(() => {
       this.#timer = null
-      this.say(sayNews(this.#gathered, view.me.id))
-      this.#gathered = []
-    }, GATHER_MS)
+      this.say(sayNews(this.#batch, view.me.id))
+      this.#batch = []
+    }, BATCH_MS)
   }
 
-  #hearAgreement(view: View): void {
+  #announceAgreed(view: View): void {
     if (view.list.at !== 'here') return
     const pending = new Map<string, Item>()
     let agreed = 0
     for (const item of view.list.items) {
       if (item.standing.is === 'pending') pending.set(item.id, item)
       else if (item.standing.is === 'agreed' && this.#wasLate(item.id)) agreed++
-      if (item.holder?.wasFirst === true) this.#hearFirst(item.holder, item.text)
+      if (item.holder?.wasFirst === true) this.#announceLostTake(item.holder, item.text)
     }
-    this.#late = pending
-    if (agreed > 0) this.say(DEEDS.editsAgreed(agreed))
+    this.#pending = pending
+    if (agreed > 0) this.say(EVENT_TEXTS.editsAgreed(agreed))
   }
 
-  #hearFirst(holder: Holder, text: string): void {
-    if (this.#first.has(holder.take)) return
-    this.#first.add(holder.take)
+  #announceLostTake(holder: Holder, text: string): void {
+    if (this.#announcedTakes.has(holder.take)) return
+    this.#announcedTakes.add(holder.take)
     this.say(wasFirst(holder, text))
   }
 
   #wasLate(id: string): boolean {
-    const standing = this.#late.get(id)?.standing
+    const standing = this.#pending.get(id)?.standing
     return standing?.is === 'pending' && Date.now() - standing.since > LONG_MS
   }
 
-  #hearTrouble(view: View): void {
-    // A tab that is alone with its copy says so in the line under the title.
+  #announceQuorumLoss(view: View): void {
+    // A tab that is offline with its own copy shows that below the title, and needs no alert.
     const tooFew = view.fleet.mood === 'too-few' && view.list.at === 'here' && !isAlone(view.fleet)
     if (tooFew && !this.#tooFew) {
       this.assertive = CLUSTER.cutOff(fleetWords(view.fleet, { sending: false, choosing: false }).join(''))

@@ -1,6 +1,6 @@
 /**
- * The state of an open list that belongs to the page alone: what is being typed, which row has the focus, folding, search, and the page's
- * own toasts. It turns user input into wishes, and does not know how they are carried out.
+ * The UI-only state of an open list: typed text, focused row, hidden done items, search and local toasts. It turns user input into actions,
+ * without knowing how they are executed.
  */
 import { Apart } from './disconnected.svelte.ts'
 import { DoneItems } from './done-items.svelte.ts'
@@ -37,28 +37,28 @@ export class Controls extends RowTyping {
   sheet = $state.raw<SheetName | null>(null)
   toast = $state.raw<OwnToast | null>(null)
   canTake = $state.raw(false)
-  /** What was dropped or pasted on the page. */
+  /** The files or text dropped or pasted on the page, for the import sheet. */
   brought = $state.raw<readonly File[] | string | null>(null)
   /** The item whose history is shown, and the sheet to return to. */
   past = $state.raw<{ readonly of: ItemId; readonly from: SheetName | null } | null>(null)
-  /** Where the focus was before the rows that are being rearranged. A field that loses it gets it back in the same frame. */
+  /** Where the focus was before the rows were reordered. A field that loses focus in the reorder gets it back in the same frame. */
   rearranging: Places['focus'] = null
 
   readonly #visible = $derived.by(() => {
-    const sought = soughtIn(this.search)
-    // Hidden items are found, too.
-    const isSeen = (item: Item): boolean => (sought.length === 0 ? !this.done.hides(item) : isFound(item, sought))
-    const visible = this.calm.shown.filter((item) => item.id === this.editedId || isSeen(item))
-    // The same array while it has the same items, so that nothing is drawn anew when editing begins.
-    if (!isSame(visible, this.#before)) this.#before = visible
-    return this.#before
+    const terms = searchTerms(this.search)
+    // A search also finds hidden done items.
+    const isVisible = (item: Item): boolean => (terms.length === 0 ? !this.done.hides(item) : isFound(item, terms))
+    const visible = this.calm.shown.filter((item) => item.id === this.editedId || isVisible(item))
+    // Return the same array while its items are unchanged, so that starting an edit re-renders nothing.
+    if (!isSame(visible, this.#lastVisible)) this.#lastVisible = visible
+    return this.#lastVisible
   })
-  #before: readonly Item[] = []
-  /** The number of the last text that Undo returned. */
+  #lastVisible: readonly Item[] = []
+  /** Sequence number of the last text that undo gave back. */
   #returned = 0
-  /** All done items, on the screen or not. */
+  /** The number of done items, hidden or not. */
   readonly finished = $derived(this.calm.shown.filter(({ done }) => done).length)
-  /** Those that are hidden, except while a search finds them. */
+  /** The number of hidden done items. A search may still show them. */
   readonly folded = $derived(this.calm.shown.filter((item) => this.done.hides(item)).length)
 
   constructor(link: string, action: (action: Action) => void) {
@@ -70,10 +70,10 @@ export class Controls extends RowTyping {
     this.done = new DoneItems(keyOf(link), () => this.#rearrange())
   }
 
-  /** Whether the search would hide what this wish adds. */
+  /** Whether the current search would hide an item that this action adds. */
   #hides(action: Action): boolean {
-    const sought = soughtIn(this.search)
-    return sought.length > 0 && (action.do === 'add' || action.do === 'paste') && !action.items.every((item) => isFound(item, sought))
+    const terms = searchTerms(this.search)
+    return terms.length > 0 && (action.do === 'add' || action.do === 'paste') && !action.items.every((item) => isFound(item, terms))
   }
 
   override get visible(): readonly Item[] {
@@ -101,7 +101,10 @@ export class Controls extends RowTyping {
     this.give(action)
   }
 
-  /** Undo took back lists that were pasted into these texts. They return to the open line, or else to the field for new items. */
+  /**
+   * After a paste is undone, restores the text that the field had before it: into the empty draft row if there is one, otherwise into the
+   * add box.
+   */
   #putBack(returned: View['returned']): void {
     for (const { number, text } of returned) {
       if (number <= this.#returned) continue
@@ -109,7 +112,7 @@ export class Controls extends RowTyping {
       if (this.editing?.what === 'draft' && this.editing.text === '') this.editing = { ...this.editing, text, caret: text.length }
       else {
         this.drafts.putBack(text)
-        // The button "Undo" is about to disappear.
+        // The "Undo" button is about to disappear, so move focus to the add box.
         const { activeElement } = document
         if (activeElement === document.body || activeElement?.closest('.toast')) document.querySelector<HTMLElement>('[data-add]')?.focus()
       }
@@ -123,12 +126,12 @@ export class Controls extends RowTyping {
 
   // Items
 
-  /** `stood`: the text that was in the field before a list was pasted. Null if nothing was pasted. */
+  /** `stood`: the field's text before a list was pasted. Null if nothing was pasted. */
   addAtEnd(what: string | readonly NewItem[], stood: string | null = null): void {
     this.add(this.items.at(-1)?.id ?? null, typeof what === 'string' ? linesOf(what) : what, stood)
   }
 
-  /** Shows what files or a text would add. Null: the user chooses it. */
+  /** Opens the import preview for files or text. With null, the user picks the source there. */
   bringIn(what: readonly File[] | string | null): void {
     this.brought = what
     this.sheet = 'bring-in'
@@ -138,7 +141,7 @@ export class Controls extends RowTyping {
     this.give({ do: 'check', id, done })
   }
 
-  /** Gives back what the user has. If somebody else has the item, that is said first, and a second press takes it over. */
+  /** Toggles the user's take on an item. If another user holds it, shows a toast that offers to take it over. */
   take(id: ItemId): void {
     const item = this.item(id)
     if (item === undefined || !this.canTake) return
@@ -154,7 +157,7 @@ export class Controls extends RowTyping {
     let was: string | undefined
     if (this.editedId === id) {
       if (!this.ghost.is(id)) this.sendTyped()
-      // The field hides what others wrote meanwhile.
+      // Send the text that the user saw, because the open editor hides others' concurrent edits.
       if (this.editing?.what === 'item') was = sawIn(this.editing).was
       this.editing = null
     }
@@ -163,7 +166,7 @@ export class Controls extends RowTyping {
     this.focus(neighbour)
   }
 
-  /** Without a text, the item is restored as it was. */
+  /** Restores a deleted item or an earlier text. Without `text`, the item returns as it was. */
   bringBack(id: ItemId, text?: string): void {
     this.calm.expectOwn()
     this.give({ do: 'bring-back', id, ...(text !== undefined && { text }) })
@@ -176,7 +179,7 @@ export class Controls extends RowTyping {
 
   move(id: ItemId, after: ItemId | null): void {
     const { shown } = this.calm
-    // The first done item at the end still follows the open ones on the screen.
+    // With done items at the end, the first done item is still displayed after the open ones.
     this.calm.move(id, after ?? predecessor(shown, this.peers(id, shown)[0]?.id ?? id))
     this.give({ do: 'move', id, after })
     const { visible } = this
@@ -251,7 +254,7 @@ export class Controls extends RowTyping {
     this.speech.end()
   }
 
-  /** Ticked items leave their places. The focus moves to a neighbour, and the page does not scroll after them. */
+  /** Moves or hides ticked items after their delay. Focus goes to a neighbour, so that the page does not scroll after them. */
   #rearrange(): void {
     const next = this.done.inOrder(this.items)
     const leaving = new Set(this.done.left)
@@ -265,7 +268,7 @@ export class Controls extends RowTyping {
   }
 }
 
-const soughtIn = (search: string | null): readonly string[] =>
+const searchTerms = (search: string | null): readonly string[] =>
   searchKey(search ?? '')
     .split(' ')
     .filter(Boolean)

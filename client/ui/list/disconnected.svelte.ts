@@ -1,20 +1,20 @@
-/** Tabs that are or were disconnected: for whom edits wait, and what has to be decided after they have met. */
+/** UI state about disconnection: which members pending edits wait for, and the conflicts to resolve after reconnecting. */
 import { absentees, isAlone } from './offline-status.ts'
 import type { ShownConflict, ItemId, Person, View } from '../../view.ts'
 import { Meanwhile } from './missed-changes.svelte.ts'
 
 export class Apart {
-  /** The people for whom edits wait while this tab is alone with its copy. Otherwise null. */
+  /** The users that edits wait for while this tab is offline with its own copy. Otherwise null. */
   away = $state.raw<readonly Person[] | null>(null)
-  /** The people who were last here days ago, while nobody else is here. The list may go on without them. */
+  /** Users last seen days ago, while no other user is connected. They may have continued in another cluster. */
   missed = $state.raw<readonly Person[]>([])
-  /** What this browser had instead of the current versions, by item. */
+  /** This browser's versions that lost a conflict, by item. */
   conflicts = $state.raw<ReadonlyMap<ItemId, readonly ShownConflict[]>>(new Map())
-  /** The kind of device of this browser, such as "phone". Null if unknown. */
+  /** This browser's device type, such as "phone". Null if unknown. */
   device = $state.raw<string | null>(null)
   readonly meanwhile: Meanwhile
 
-  /** `list`: the key for stored values. */
+  /** `list`: the list's key in browser storage. */
   constructor(list: string) {
     this.meanwhile = new Meanwhile(list)
   }

@@ -1,11 +1,11 @@
 /**
- * Whether done items are hidden or moved to the end of the list, stored in this browser for this list. An item that is ticked or unticked
- * leaves its place with a short delay, so that a mistake can be corrected.
+ * The settings that hide done items or move them to the end, stored per browser and list. A ticked or unticked item moves only after a
+ * short delay, so that a mistake can be corrected.
  */
 import { read, write } from '../../storage/web-storage.ts'
 import type { Item, ItemId } from '../../view.ts'
 
-const LEAVES_MS = 1_000
+const MOVE_DELAY_MS = 1_000
 
 export class DoneItems {
   readonly #keys: { readonly hidden: string; readonly atEnd: string }
@@ -13,7 +13,7 @@ export class DoneItems {
   #atEnd = $state(false)
   /** The previous state of items that were ticked or unticked within the delay. */
   #before = $state.raw<ReadonlyMap<ItemId, boolean>>(new Map())
-  /** The items that left their places when the last delay ended. */
+  /** The items that moved or were hidden when the last delay ended. */
   left: readonly ItemId[] = []
   #timer: ReturnType<typeof setTimeout> | undefined
   #ordered: { readonly of: readonly Item[]; readonly before: ReadonlyMap<ItemId, boolean>; readonly items: readonly Item[] } | null = null
@@ -49,7 +49,7 @@ export class DoneItems {
     return this.#hidden && item.done && this.#wasDone(item)
   }
 
-  /** The items in the order of the screen. Returns the same array if nothing changed. */
+  /** The items in display order. Returns the same array if nothing changed. */
   inOrder(items: readonly Item[]): readonly Item[] {
     if (!this.#atEnd) return items
     if (this.#ordered?.of === items && this.#ordered.before === this.#before) return this.#ordered.items
@@ -58,23 +58,23 @@ export class DoneItems {
     return ordered
   }
 
-  /** Those of `among` that can be reordered with this item. */
+  /** The items in `among` that this item can be reordered with. */
   besides(item: Item, among: readonly Item[]): readonly Item[] {
     return this.#atEnd ? among.filter((one) => this.#wasDone(one) === this.#wasDone(item)) : among
   }
 
-  /** `items` replace `shown`. */
+  /** Starts the delay for each item whose done state differs between `shown` (old) and `items` (new). */
   receive(shown: readonly Item[], items: readonly Item[]): void {
     if (!(this.#hidden || this.#atEnd) || shown === items || this.#ordered?.of === items) return
     const was = new Map(shown.map((item) => [item.id, item.done]))
     const changed = items.filter((item) => was.has(item.id) && was.get(item.id) !== item.done)
     if (changed.length === 0) return
     const before = new Map(this.#before)
-    // An item that changes twice is in its previous state again.
+    // An item toggled twice is back in its previous state.
     for (const { id, done } of changed) if (!before.delete(id)) before.set(id, !done)
     this.#before = before
     clearTimeout(this.#timer)
-    this.#timer = setTimeout(() => this.#leave(), LEAVES_MS)
+    this.#timer = setTimeout(() => this.#endDelay(), MOVE_DELAY_MS)
   }
 
   end(): void {
@@ -85,8 +85,8 @@ export class DoneItems {
     return this.#before.get(item.id) ?? item.done
   }
 
-  #leave(): void {
-    // Without done items at the end, an unticked one stays where it is.
+  #endDelay(): void {
+    // Unless done items go to the end, an unticked item stays where it is.
     this.left = [...this.#before].flatMap(([id, wasDone]) => (wasDone && !this.#atEnd ? [] : [id]))
     this.#before = new Map()
     this.#onleave()

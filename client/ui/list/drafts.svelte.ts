@@ -1,59 +1,59 @@
 /**
- * Text that was typed but not submitted. It survives a reload, a crash, and a tab that the browser discarded. It belongs to this tab and
- * this list. Whoever opens the list next gets the text of a tab that is gone. A page may end without any event, for example when a phone
- * needs its memory, so every change is stored at once for the next tab, too.
+ * Persists typed but unsubmitted text, per tab and list, across reloads, crashes and tab discards. The next tab to open the list adopts the
+ * draft of a closed tab. A page can be killed without any event, for example when a phone needs memory, so every change is also written to
+ * localStorage immediately.
  */
 import type { Editing } from '../rows/editing.ts'
 import { forgetKey, keysOf, read, write } from '../../storage/web-storage.ts'
 
-interface Typed {
-  /** Identifies the page that wrote this, and those that continued it after a reload. */
+interface StoredDraft {
+  /** Id of the tab that owns the draft. It survives reloads. */
   readonly by: string
-  /** The text in the field for new items. */
+  /** The text in the add box. */
   readonly box: string
   /** The name of the list, while it is being edited. */
   readonly name: string | null
   readonly row: Editing | null
-  /** The page has closed for certain. */
+  /** Set on `pagehide`: the page has definitely closed. */
   readonly isLeft?: true
 }
 
-/** Messages between tabs about such an identifier: `ask` whether another tab has it, `mine` if so. */
+/** Ownership check between tabs: `ask` queries whether an open tab has this draft id, and that tab replies with `mine`. */
 type DraftMessage = { readonly ask: string } | { readonly mine: string }
 
 const CHANNEL = 'flotilla-drafts'
-/** The key in sessionStorage, followed by the list. */
-const TYPED = 'flotilla-typed:'
-/** The key in localStorage, followed by the list and the identifier. Another tab may take this. */
-const LEFT = 'flotilla-left:'
+/** Prefix of the sessionStorage key, followed by the list. */
+const SESSION_PREFIX = 'flotilla-typed:'
+/** Prefix of the localStorage key, followed by the list and the draft id. Another tab may adopt this copy. */
+const SHARED_PREFIX = 'flotilla-left:'
 
 export class Drafts {
   readonly #list: string
-  #typed: Typed
+  #typed: StoredDraft
   #box = $state('')
   #channel: BroadcastChannel | null = null
-  readonly #client = new AbortController()
+  readonly #listeners = new AbortController()
 
-  /** `oncopy` is called if the text belongs to another tab that is still open. It then stays there. */
+  /** `oncopy` is called if the restored draft turns out to belong to another open tab, which keeps it. */
   constructor(list: string, oncopy: () => void) {
     this.#list = list
-    const found = takeBack(list, typedFrom(read('sessionStorage', TYPED + list))) ?? adopt(list)
-    this.#typed = found ?? nothing()
+    const found = reclaim(list, parseDraft(read('sessionStorage', SESSION_PREFIX + list))) ?? adopt(list)
+    this.#typed = found ?? emptyDraft()
     this.#box = this.#typed.box
     this.#store()
     const drop = (): void => {
-      this.#typed = nothing()
+      this.#typed = emptyDraft()
       this.#box = ''
-      write('sessionStorage', TYPED + list, null)
+      write('sessionStorage', SESSION_PREFIX + list, null)
       oncopy()
     }
-    this.#guard(found, drop)
-    const comeBack = ({ persisted }: PageTransitionEvent): void => {
+    this.#checkOwnership(found, drop)
+    const onPageShow = ({ persisted }: PageTransitionEvent): void => {
       if (!persisted || this.#isEmpty) return
-      if (takeBack(list, typedFrom(read('sessionStorage', TYPED + list))) === null) drop()
+      if (reclaim(list, parseDraft(read('sessionStorage', SESSION_PREFIX + list))) === null) drop()
       else this.#store()
     }
-    window.addEventListener('pageshow', comeBack, { signal: this.#client.signal })
+    window.addEventListener('pageshow', onPageShow, { signal: this.#listeners.signal })
   }
 
   get box(): string {
@@ -62,10 +62,10 @@ export class Drafts {
   set box(box: string) {
     if (box === this.#box) return
     this.#box = box
-    this.#keep({ box })
+    this.#update({ box })
   }
 
-  /** Puts a text back that was in the field for new items, above what is typed there now. The caret is at its end. */
+  /** Restores earlier text to the add box, above anything typed there since. */
   putBack(text: string): void {
     this.box = text.trim() === '' || this.box.trim() === '' ? text + this.box : `${text}\n${this.box}`
   }
@@ -74,26 +74,26 @@ export class Drafts {
     return this.#typed.name
   }
   set name(name: string | null) {
-    this.#keep({ name })
+    this.#update({ name })
   }
 
   get row(): Editing | null {
     return this.#typed.row
   }
   set row(row: Editing | null) {
-    this.#keep({ row })
+    this.#update({ row })
   }
 
-  /** The list is deleted from this browser, and the typed text with it. */
+  /** Deletes the drafts when the list is deleted from this browser. */
   forget(): void {
-    this.#typed = nothing()
+    this.#typed = emptyDraft()
     this.#box = ''
     forgetKey(this.#list)
   }
 
   end(): void {
     this.#channel?.close()
-    this.#client.abort()
+    this.#listeners.abort()
   }
 
   get #isEmpty(): boolean {
@@ -101,83 +101,85 @@ export class Drafts {
     return box === '' && name === null && row === null
   }
 
-  #keep(change: Partial<Typed>): void {
+  #update(change: Partial<StoredDraft>): void {
     this.#typed = { ...this.#typed, ...change }
     this.#store()
   }
 
   #store(): void {
     const typed = this.#isEmpty ? null : JSON.stringify(this.#typed)
-    write('sessionStorage', TYPED + this.#list, typed)
-    write('localStorage', nameOfLeft(this.#list, this.#typed), typed)
+    write('sessionStorage', SESSION_PREFIX + this.#list, typed)
+    write('localStorage', sharedKey(this.#list, this.#typed), typed)
   }
 
-  /** The text that was found may be that of a page that is still open, for example of the one that was duplicated. It answers. */
-  #guard(found: Typed | null, drop: () => void): void {
+  /** Asks other tabs whether the restored draft is theirs, as happens after duplicating a tab, and answers their queries. */
+  #checkOwnership(found: StoredDraft | null, drop: () => void): void {
     if (!('BroadcastChannel' in window)) return
     const channel = new BroadcastChannel(CHANNEL)
     this.#channel = channel
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel reaches its own origin only
-    const tell = (message: DraftMessage): void => channel.postMessage(message)
+    const post = (message: DraftMessage): void => channel.postMessage(message)
     channel.addEventListener('message', ({ data }: MessageEvent<DraftMessage>) => {
       if ('ask' in data && data.ask === this.#typed.by) {
         this.#store()
-        tell({ mine: data.ask })
+        post({ mine: data.ask })
       }
       if (found === null || !('mine' in data) || data.mine !== this.#typed.by) return
-      // A tab may answer late. What was typed here since stays here.
-      if (wordsIn(found) === wordsIn(this.#typed)) drop()
-      else this.#keep({ by: nothing().by })
+      // The reply may be late. If the user has typed here since, keep the text under a new id.
+      if (contentKey(found) === contentKey(this.#typed)) drop()
+      else this.#update({ by: emptyDraft().by })
       found = null
     })
-    if (found !== null) tell({ ask: found.by })
+    if (found !== null) post({ ask: found.by })
   }
 }
 
-/** The page is closing, perhaps for good. Leaves all text typed in this tab to whoever opens its list next. */
+/** Call on `pagehide`. Marks all of this tab's drafts as free for the next tab that opens their list. */
 export function leaveTyped(): void {
-  for (const key of keysOf('sessionStorage', TYPED)) {
-    const typed = typedFrom(read('sessionStorage', key))
+  for (const key of keysOf('sessionStorage', SESSION_PREFIX)) {
+    const typed = parseDraft(read('sessionStorage', key))
     if (typed === null) continue
-    const left = nameOfLeft(key.slice(TYPED.length), typed)
+    const left = sharedKey(key.slice(SESSION_PREFIX.length), typed)
     const stored = JSON.stringify({ ...typed, isLeft: true })
     write('localStorage', left, stored)
     if (read('localStorage', left) !== null) write('sessionStorage', key, stored)
   }
 }
 
-/** The text that this tab had before a reload. Null if another tab has taken it. */
-function takeBack(list: string, typed: Typed | null): Typed | null {
+/** Reclaims this tab's draft after a reload. Null if another tab has adopted it. */
+function reclaim(list: string, typed: StoredDraft | null): StoredDraft | null {
   if (typed === null) return null
-  // A browser that was killed may have lost the newest text of the tab.
-  const left = typedFrom(read('localStorage', nameOfLeft(list, typed)))
+  // Prefer localStorage: a killed browser may have lost the latest sessionStorage write.
+  const left = parseDraft(read('localStorage', sharedKey(list, typed)))
   if (left === null && typed.isLeft) return null
   const { isLeft: _, ...own } = left ?? typed
   return own
 }
 
-/** The text of a tab that is gone. One that closed in order has submitted its changes to existing items. */
-function adopt(list: string): Typed | null {
-  const all = keysOf('localStorage', `${LEFT}${list}:`).flatMap((key) => typedFrom(read('localStorage', key)) ?? [])
+/**
+ * Adopts the draft of another tab, preferably a closed one. A tab that closed cleanly has already submitted its edits of existing items.
+ */
+function adopt(list: string): StoredDraft | null {
+  const all = keysOf('localStorage', `${SHARED_PREFIX}${list}:`).flatMap((key) => parseDraft(read('localStorage', key)) ?? [])
   const typed = all.find(({ isLeft }) => isLeft) ?? all[0]
   if (typed === undefined) return null
   const { isLeft, ...own } = typed
   if (!isLeft) return own
-  write('localStorage', nameOfLeft(list, typed), null)
-  return { ...own, by: nothing().by, row: own.row?.what === 'item' ? null : own.row }
+  write('localStorage', sharedKey(list, typed), null)
+  return { ...own, by: emptyDraft().by, row: own.row?.what === 'item' ? null : own.row }
 }
 
-const nameOfLeft = (list: string, { by }: Typed): string => `${LEFT}${list}:${by}`
+const sharedKey = (list: string, { by }: StoredDraft): string => `${SHARED_PREFIX}${list}:${by}`
 
-const wordsIn = ({ box, name, row }: Typed): string => JSON.stringify([box, name, row?.text ?? null])
+const contentKey = ({ box, name, row }: StoredDraft): string => JSON.stringify([box, name, row?.text ?? null])
 
-function nothing(): Typed {
+function emptyDraft(): StoredDraft {
   return { by: crypto.getRandomValues(new Uint32Array(3)).join('.'), box: '', name: null, row: null }
 }
 
-function typedFrom(stored: string | null): Typed | null {
+function parseDraft(stored: string | null): StoredDraft | null {
   try {
-    return stored === null ? null : { ...nothing(), ...(JSON.parse(stored) as Partial<Typed>) }
+    return stored === null ? null : { ...emptyDraft(), ...(JSON.parse(stored) as Partial<StoredDraft>) }
   } catch {
     return null
   }

@@ -1,17 +1,17 @@
-/** Files and text that are dropped on the page, or pasted outside any field. */
+/** Handles files and text that are dropped on the page, or pasted outside any field. */
 
 const FIELDS = 'input:not([type=checkbox]), textarea, [contenteditable]'
 
-/** For a window or document. `take` is given the files, or the text. Call the result to stop. */
+/** Listens on the document, and calls `take` with the files or the text. Returns a cleanup function. */
 export function fromOutside(take: (what: readonly File[] | string) => void, dragging: (isOver: boolean) => void): () => void {
-  const client = new AbortController()
-  const { signal } = client
-  const isElsewhere = ({ target }: Event): boolean =>
+  const controller = new AbortController()
+  const { signal } = controller
+  const isOutsideFields = ({ target }: Event): boolean =>
     document.querySelector('dialog[open]') === null && !(target instanceof Element && target.closest(FIELDS) !== null)
-  /** Something of this page is dragged. */
+  /** The drag started on this page. */
   let isOwn = false
   const isWanted = (event: DragEvent): boolean =>
-    !isOwn && event.dataTransfer?.types.some((type) => type === 'Files' || type === 'text/plain') === true && isElsewhere(event)
+    !isOwn && event.dataTransfer?.types.some((type) => type === 'Files' || type === 'text/plain') === true && isOutsideFields(event)
 
   document.addEventListener('dragstart', () => (isOwn = true), { signal })
   document.addEventListener('dragend', () => (isOwn = false), { signal })
@@ -33,7 +33,7 @@ export function fromOutside(take: (what: readonly File[] | string) => void, drag
       dragging(false)
       if (!isWanted(event)) return
       event.preventDefault()
-      takeFrom(event.dataTransfer, take)
+      readTransfer(event.dataTransfer, take)
     },
     { signal },
   )
@@ -41,16 +41,16 @@ export function fromOutside(take: (what: readonly File[] | string) => void, drag
     'paste',
     (event) => {
       const hasOnlyFile = event.clipboardData?.getData('text/plain') === '' && event.clipboardData.files.length > 0
-      if (event.defaultPrevented || document.querySelector('dialog[open]') !== null || !(hasOnlyFile || isElsewhere(event))) return
+      if (event.defaultPrevented || document.querySelector('dialog[open]') !== null || !(hasOnlyFile || isOutsideFields(event))) return
       event.preventDefault()
-      takeFrom(event.clipboardData, take)
+      readTransfer(event.clipboardData, take)
     },
     { signal },
   )
-  return () => client.abort()
+  return () => controller.abort()
 }
 
-function takeFrom(data: DataTransfer | null, take: (what: readonly File[] | string) => void): void {
+function readTransfer(data: DataTransfer | null, take: (what: readonly File[] | string) => void): void {
   const files = [...(data?.files ?? [])]
   const dropped = [...(data?.items ?? [])].flatMap((item) => item.webkitGetAsEntry() ?? [])
   if (dropped.some((entry) => entry.isDirectory)) {
@@ -61,7 +61,7 @@ function takeFrom(data: DataTransfer | null, take: (what: readonly File[] | stri
   const [text, markup] = ['text/plain', 'text/html'].map((type) => data?.getData(type) ?? '') as [string, string]
   if (text === '') return
   if (markup === '') return take(text)
-  // The page does not need this before.
+  // Imported on demand, because the page does not need it earlier.
   import('../import/paste-with-ticks.ts').then(
     ({ withTicks }) => take(withTicks(text, markup)),
     () => take(text),

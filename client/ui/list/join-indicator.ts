@@ -1,14 +1,14 @@
-/** This tab's boat, which sails along the masthead until the list is here. */
+/** The join progress indicator: this tab's boat icon moves along the header until the list has arrived. */
 import type { Hue, View } from '../../view.ts'
 
-/** `along`: how far it has come, from 0 to 1. `wake`: the share of the list that has arrived, or null. */
+/** `along`: the boat's position, from 0 to 1. `wake`: the fraction of the list received, or null before the transfer starts. */
 export interface Sailing {
   readonly hue: Hue
   readonly along: number
   readonly wake: number | null
 }
 
-/** Null if the boat does not sail. */
+/** Null when the tab is not joining. */
 export function sailingIn({ list, me }: View): Sailing | null {
   const { hue } = me.flag
   if (list.at === 'copying') return { hue, along: list.share, wake: list.share }

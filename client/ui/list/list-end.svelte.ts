@@ -1,14 +1,14 @@
-/** The end of the list and the field for new items. While the field's own place is not visible, it lies at the bottom of the window. */
+/** Tracks whether the end of the list is visible. While it is not, the add box docks at the bottom of the window. */
 import type { ItemId } from '../../view.ts'
 
-/** How many px of the window it covers then. */
+/** Height of the docked add box, in px. */
 const DOCK = 56
 
 export class ListEnd {
   readonly #newest: () => ItemId | null
-  /** The field lies over the rows. */
+  /** The add box is docked over the rows. */
   isDocked = $state(false)
-  /** The user is at the end of the list: the field is visible, or will be, because an item was just added there. */
+  /** The end of the list is visible, or is about to be because an item was just added there. */
   isHere = false
 
   /** `newest` returns the item after which new items appear, or null if they appear at the end. */
@@ -17,12 +17,12 @@ export class ListEnd {
   }
 
   /**
-   * Keeps the end of the list visible while the list grows, unless the user has scrolled away from it. `end` is directly before the
-   * field.
+   * Keeps the end of the list visible as the list grows, unless the user has scrolled away. `end` is the element directly before the add
+   * box.
    */
   watch(end: HTMLElement): () => void {
     const box = end.nextElementSibling!
-    const sight = new IntersectionObserver(
+    const visibility = new IntersectionObserver(
       (changes) => {
         const { isIntersecting, boundingClientRect, rootBounds } = changes.at(-1)!
         this.isHere = isIntersecting
@@ -35,19 +35,19 @@ export class ListEnd {
       const id = this.#newest()
       const newest = id === null ? null : document.querySelector<HTMLElement>(`[data-item="${CSS.escape(id)}"]`)
       if (newest !== null) newest.style.scrollMarginBottom = getComputedStyle(end).scrollMarginBottom
-      const seen = newest ?? (isSticking(box) ? end : box)
-      seen.scrollIntoView({ block: 'nearest' })
+      const target = newest ?? (isSticking(box) ? end : box)
+      target.scrollIntoView({ block: 'nearest' })
     })
-    sight.observe(end)
+    visibility.observe(end)
     growth.observe(end.parentElement!)
     return () => {
-      sight.disconnect()
+      visibility.disconnect()
       growth.disconnect()
     }
   }
 }
 
-/** Otherwise, as in a low window, it is only the last row of the list. */
+/** Whether the add box is sticky. In a short window it is just the list's last row. */
 export function isSticking(box: Element): boolean {
   return getComputedStyle(box).position !== 'static'
 }

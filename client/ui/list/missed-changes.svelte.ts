@@ -1,15 +1,15 @@
 /**
- * What others did while nobody looked at this tab, or while it was disconnected, for more than a minute. Each such item is marked until
- * it has been visible for a while. One line sums the changes up.
+ * Collects other users' changes made while this tab was hidden or disconnected for over a minute. Each changed item stays marked until it
+ * has been visible for a while, and one line summarizes the changes.
  */
 import type { ActivityEntry, ItemId, Millis, PersonId, View } from '../../view.ts'
 import { read, write } from '../../storage/web-storage.ts'
 
 const AWAY_MS = 60_000
-/** Changes that arrive within this time after the return were made before it. */
+/** Changes that arrive within this time after the tab returns count as missed. */
 const CATCH_UP_MS = 3_000
-const SEEN = 'flotilla-seen:'
-/** After this long on the screen, a change counts as seen. */
+const SEEN_KEY_PREFIX = 'flotilla-seen:'
+/** How long a change must be on screen to count as seen. */
 export const SEEN_MS = 10_000
 
 export class Meanwhile {
@@ -20,73 +20,73 @@ export class Meanwhile {
   since: Millis = 0
   readonly #key: string
   /** The number of the newest change that was processed. Null before the first. */
-  #heard: number | null = null
-  /** When somebody last looked at this tab while it was connected. Null if nobody was away. */
-  #left: Millis | null
+  #lastNumber: number | null = null
+  /** When this tab was last both visible and connected. Null while it is not away. */
+  #awaySince: Millis | null
   #backAt: Millis | null = null
-  #tookAt: Millis = 0
+  #recordedAt: Millis = 0
   #me: PersonId | null = null
 
   constructor(list: string) {
-    this.#key = SEEN + list
+    this.#key = SEEN_KEY_PREFIX + list
     const seen = Number(read('localStorage', this.#key) ?? 0)
-    this.#left = seen > 0 ? seen : null
+    this.#awaySince = seen > 0 ? seen : null
   }
 
   receive({ list, fleet, news, me }: View, now = Date.now()): void {
     this.#me = me.id
     if (this.changed.size > 0 && 'items' in list) this.#prune(new Set(list.items.map(({ id }) => id)))
-    else if (this.news.length > 0 && now - this.#tookAt > SEEN_MS) this.news = []
-    if (this.#backAt !== null && now - this.#backAt > CATCH_UP_MS) this.#left = null
+    else if (this.news.length > 0 && now - this.#recordedAt > SEEN_MS) this.news = []
+    if (this.#backAt !== null && now - this.#backAt > CATCH_UP_MS) this.#awaySince = null
     const isHere = document.visibilityState === 'visible' && (fleet.mood === 'agree' || fleet.mood === 'alone')
     if (!isHere) {
-      this.#left ??= now
+      this.#awaySince ??= now
       this.#backAt = null
-    } else if (this.#left !== null) this.#backAt ??= now
-    const newest = news.at(-1)?.number ?? this.#heard ?? 0
-    const heard = this.#heard ?? 0
-    this.#heard = Math.max(newest, heard)
-    if (this.#left !== null && now - this.#left >= AWAY_MS)
-      this.#take(
-        news.filter(({ number }) => number > heard),
-        this.#left,
+    } else if (this.#awaySince !== null) this.#backAt ??= now
+    const newest = news.at(-1)?.number ?? this.#lastNumber ?? 0
+    const lastNumber = this.#lastNumber ?? 0
+    this.#lastNumber = Math.max(newest, lastNumber)
+    if (this.#awaySince !== null && now - this.#awaySince >= AWAY_MS)
+      this.#record(
+        news.filter(({ number }) => number > lastNumber),
+        this.#awaySince,
       )
   }
 
-  /** The user has seen the change. The line disappears with the last one. */
+  /** Unmarks a change that the user has seen. The summary line disappears with the last mark. */
   seen(item: ItemId): void {
-    this.#keep(new Map([...this.changed].filter(([id]) => id !== item)))
+    this.#setChanged(new Map([...this.changed].filter(([id]) => id !== item)))
   }
 
   /** Removes all marks. */
   forget(): void {
-    this.#keep(new Map())
+    this.#setChanged(new Map())
   }
 
-  /** Deleted items have no row. */
+  /** Drops the marks of deleted items, which have no row in which to be seen. */
   #prune(items: ReadonlySet<ItemId>): void {
-    const there = [...this.changed].filter(([id]) => items.has(id))
-    if (there.length < this.changed.size) this.#keep(new Map(there))
+    const remaining = [...this.changed].filter(([id]) => items.has(id))
+    if (remaining.length < this.changed.size) this.#setChanged(new Map(remaining))
   }
 
-  #keep(changed: ReadonlyMap<ItemId, ActivityEntry>): void {
+  #setChanged(changed: ReadonlyMap<ItemId, ActivityEntry>): void {
     this.changed = changed
     if (changed.size === 0) this.news = []
   }
 
-  /** The page is hidden. */
+  /** Call when the page is hidden. Stores when the user last saw the list. */
   leave(now = Date.now()): void {
-    // Somebody who was disconnected has not seen what others did since then.
-    write('localStorage', this.#key, String(this.#left ?? now))
-    this.#left ??= now
+    // If the tab was already disconnected, store that earlier time: the user has seen no changes since.
+    write('localStorage', this.#key, String(this.#awaySince ?? now))
+    this.#awaySince ??= now
     this.#backAt = null
   }
 
-  #take(all: readonly ActivityEntry[], left: Millis): void {
+  #record(all: readonly ActivityEntry[], left: Millis): void {
     const news = all.filter(({ by }) => by?.id !== this.#me)
     if (news.length === 0) return
     if (this.news.length === 0) this.since = left
-    this.#tookAt = Date.now()
+    this.#recordedAt = Date.now()
     this.news = [...this.news, ...news]
     this.changed = new Map([
       ...this.changed,
@@ -95,11 +95,11 @@ export class Meanwhile {
   }
 }
 
-/** Scrolls to the next change that is not visible. If there is none, removes the line. */
-export function lookAtChanged(meanwhile: Meanwhile): void {
-  const rows = [...meanwhile.changed.keys()].flatMap((id) => document.querySelector(`[data-item="${CSS.escape(id)}"]`) ?? [])
+/** Scrolls to the next off-screen change. If there is none, clears the marks and the summary. */
+export function lookAtChanged(missed: Meanwhile): void {
+  const rows = [...missed.changed.keys()].flatMap((id) => document.querySelector(`[data-item="${CSS.escape(id)}"]`) ?? [])
   const byPlace = rows.map((row) => ({ row, top: row.getBoundingClientRect().top })).toSorted((a, b) => a.top - b.top)
   const next = byPlace.find(({ top }) => top > window.innerHeight) ?? byPlace.find(({ top }) => top < 0)
-  if (next === undefined) meanwhile.forget()
+  if (next === undefined) missed.forget()
   else next.row.scrollIntoView({ block: 'center' })
 }

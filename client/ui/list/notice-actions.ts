@@ -1,20 +1,20 @@
-/** What the buttons of the notices do. */
+/** Handlers for the buttons of notices. */
 import type { Controls } from './controls.svelte.ts'
 import type { NoticeAct, ShownNotice } from './notices.ts'
 import type { Action } from '../../view.ts'
 
-/** `onwish` is for wishes that are no edits of the list. */
+/** `onaction` receives the actions that are not edits of the list. */
 export function answer(notice: ShownNotice, act: NoticeAct, controls: Controls, onaction: (action: Action) => void): void {
   if (notice.is === 'go-on' || notice.is === 'newcomer') controls.sheet = 'go-on'
   else if (notice.is === 'back') {
     onaction({ do: 'seen-back' })
-    if (act === 'look') lookAtConflict(controls)
+    if (act === 'look') showFirstConflict(controls)
   } else if (act === 'who' || act === 'look') onaction({ do: 'panel', open: true })
   else if (act === 'another-tab') open(location.href.replace(/\/\w+$/, ''), '_blank', 'noopener')
   else if (act === 'save') controls.sheet = 'save'
   else if (act === 'by-https') {
     if (notice.is === 'guest' && notice.byHttps !== null) location.assign(notice.byHttps)
-    // Perhaps only this tab still has the list, so it stays open.
+    // Open a new tab, because this one may hold the only copy of the list.
     if (notice.is === 'too-few') open(notice.byHttps, '_blank', 'noopener')
   } else if (act === 'use-my-name') {
     onaction({ do: 'dismiss-notice', notice: notice.is })
@@ -23,16 +23,16 @@ export function answer(notice: ShownNotice, act: NoticeAct, controls: Controls, 
   else if (act === 'reload' || act === 'fresh-copy' || act === 'end-lab') onaction({ do: act })
 }
 
-/** Sends an edit of the list. Whoever goes on with the list has read the question for a name, or does not want to answer. */
+/** Sends an edit. Also dismisses the name prompt, since a user who starts editing has read it or chosen to ignore it. */
 export function edit(action: Action, notice: ShownNotice | null, onaction: (action: Action) => void): void {
   if (notice?.is === 'opened' && action.do !== 'caret') onaction({ do: 'dismiss-notice', notice: 'opened' })
   onaction(action)
 }
 
-/** Goes to the first item of which this browser had another version. */
-function lookAtConflict(controls: Controls): void {
-  const met = controls.calm.latest.find(({ id }) => controls.apart.conflicts.has(id))
-  if (met?.done === true) controls.unfold()
-  if (met !== undefined) controls.focus(met.id)
+/** Focuses the first item that has a conflict. */
+function showFirstConflict(controls: Controls): void {
+  const item = controls.calm.latest.find(({ id }) => controls.apart.conflicts.has(id))
+  if (item?.done === true) controls.unfold()
+  if (item !== undefined) controls.focus(item.id)
   else document.querySelector('.conflict')?.scrollIntoView({ block: 'center' })
 }

@@ -1,4 +1,4 @@
-/** Decides which notice is shown, how it looks, and what it offers. Only one is shown at a time. */
+/** Chooses the one notice to show, with its appearance and buttons. */
 import { isAlone } from './offline-status.ts'
 import type { GoingOnNotice, Notice, OwnTabsStep, Tab, View } from '../../view.ts'
 import { WORDS } from '../messages/general.ts'
@@ -6,8 +6,8 @@ import { GO_ON, goOnLabel } from '../messages/recovery.ts'
 
 export type ShownNotice = Notice | GoingOnNotice
 
-/** The first one wins: first what endangers edits, then what delays them, then information. */
-const RANK: readonly ShownNotice['is'][] = [
+/** Highest priority first: risks of losing edits, then delays, then information. */
+const PRIORITY: readonly ShownNotice['is'][] = [
   'stopped',
   'no-room',
   'no-storage',
@@ -30,24 +30,24 @@ const RANK: readonly ShownNotice['is'][] = [
 ]
 
 export function foremost(notices: readonly ShownNotice[]): ShownNotice | null {
-  for (const is of RANK) {
+  for (const is of PRIORITY) {
     const found = notices.find((notice) => notice.is === is)
     if (found !== undefined) return found
   }
   return null
 }
 
-/** The notices of the view and those about going on. A tab that is alone with its copy says so in the line under the title instead. */
+/** The view's notices plus the recovery notices. A tab that is offline with its own copy shows that below the title instead. */
 export function noticesIn(view: View): readonly ShownNotice[] {
   const { notices, list, fleet, goingOn } = view
-  const isCalm = list.at === 'here' && isAlone(fleet)
-  const isSettled = isCalm || goingOn?.isUnderWay === true
-  // Where nothing is stored, edits are lost with the tab.
-  const told = notices.filter((notice) => !(notice.is === 'too-few' && notice.kept !== null && isSettled))
-  return goingOn === null ? told : [...ofGoingOn(view), ...told]
+  const isOffline = list.at === 'here' && isAlone(fleet)
+  const isSettled = isOffline || goingOn?.isUnderWay === true
+  // Keep the notice if edits are not stored, because they would be lost with the tab.
+  const remaining = notices.filter((notice) => !(notice.is === 'too-few' && notice.kept !== null && isSettled))
+  return goingOn === null ? remaining : [...recoveryNotices(view), ...remaining]
 }
 
-function ofGoingOn({ goingOn, list, fleet }: View): readonly GoingOnNotice[] {
+function recoveryNotices({ goingOn, list, fleet }: View): readonly GoingOnNotice[] {
   const { offer = null, back = null, conflicts = [] } = goingOn ?? {}
   const notices: GoingOnNotice[] = []
   if (offer !== null && list.at === 'reading') notices.push({ is: 'newcomer', missing: offer.missing })
@@ -83,7 +83,7 @@ export function labelOf(act: NoticeAct, notice: ShownNotice): string {
 
 type DeviceIcon = 'phone' | 'tablet' | 'computer'
 
-/** The icon of the device if there is one. For several, or an unknown one, the icon for tabs. */
+/** The icon for a single known device type, otherwise the generic tabs icon. */
 export function deviceIcon(devices: readonly (string | null)[]): DeviceIcon | 'tabs' {
   const [device, ...more] = new Set(devices)
   return more.length === 0 && (device === 'phone' || device === 'tablet' || device === 'computer') ? device : 'tabs'
@@ -94,11 +94,11 @@ const iconOf = (missing: readonly Tab[]): Look['icon'] => deviceIcon(missing.map
 export interface Look {
   readonly tone: 'pending' | 'trouble' | 'plain'
   readonly icon: 'boat' | 'flag' | 'storage' | 'warning' | 'reload' | 'tabs' | 'info' | DeviceIcon
-  /** The main button comes last, at the outer edge. A phone shows only that one. */
+  /** The primary button comes last, at the outer edge. A phone shows only that one. */
   readonly acts: readonly NoticeAct[]
 }
 
-const LOOKS: { readonly [is in ShownNotice['is']]: Look } = {
+const APPEARANCES: { readonly [is in ShownNotice['is']]: Look } = {
   stopped: { tone: 'trouble', icon: 'warning', acts: ['save'] },
   'no-storage': { tone: 'trouble', icon: 'storage', acts: ['save', 'reload'] },
   'no-room': { tone: 'trouble', icon: 'storage', acts: ['save'] },
@@ -120,7 +120,7 @@ const LOOKS: { readonly [is in ShownNotice['is']]: Look } = {
   opened: { tone: 'plain', icon: 'flag', acts: ['fine', 'use-my-name'] },
 }
 
-const ACTS_OF_OWN_TABS: { readonly [step in OwnTabsStep['step']]: Look['acts'] } = {
+const TUTORIAL_ACTIONS: { readonly [step in OwnTabsStep['step']]: Look['acts'] } = {
   open: ['later', 'another-tab'],
   look: ['later', 'look'],
   close: ['later'],
@@ -128,19 +128,19 @@ const ACTS_OF_OWN_TABS: { readonly [step in OwnTabsStep['step']]: Look['acts'] }
 }
 
 export function lookOf(notice: ShownNotice): Look {
-  const look = LOOKS[notice.is]
+  const appearance = APPEARANCES[notice.is]
   if (notice.is === 'no-room' && notice.lacks !== 'edits')
-    return { ...look, acts: notice.lacks === 'copy' ? ['save', 'reload'] : ['reload'] }
-  if (notice.is === 'go-on' || notice.is === 'newcomer') return { ...look, icon: iconOf(notice.missing) }
-  if (notice.is === 'back') return { ...look, icon: deviceIcon([notice.device]), acts: [notice.conflicts > 0 ? 'look' : 'got-it'] }
-  if (notice.is === 'own-tabs') return { ...look, acts: ACTS_OF_OWN_TABS[notice.step] }
-  if (notice.is === 'guest' && notice.byHttps !== null) return { ...look, acts: ['got-it', 'by-https'] }
-  if (notice.is === 'too-few' && notice.byHttps !== undefined) return { ...look, acts: ['who', 'by-https'] }
-  if (notice.is === 'stopped' && notice.mends === true) return { ...look, acts: ['save', 'reload'] }
-  return notice.is === 'stopped' && notice.lend ? { ...look, acts: ['save', 'fresh-copy'] } : look
+    return { ...appearance, acts: notice.lacks === 'copy' ? ['save', 'reload'] : ['reload'] }
+  if (notice.is === 'go-on' || notice.is === 'newcomer') return { ...appearance, icon: iconOf(notice.missing) }
+  if (notice.is === 'back') return { ...appearance, icon: deviceIcon([notice.device]), acts: [notice.conflicts > 0 ? 'look' : 'got-it'] }
+  if (notice.is === 'own-tabs') return { ...appearance, acts: TUTORIAL_ACTIONS[notice.step] }
+  if (notice.is === 'guest' && notice.byHttps !== null) return { ...appearance, acts: ['got-it', 'by-https'] }
+  if (notice.is === 'too-few' && notice.byHttps !== undefined) return { ...appearance, acts: ['who', 'by-https'] }
+  if (notice.is === 'stopped' && notice.mends === true) return { ...appearance, acts: ['save', 'reload'] }
+  return notice.is === 'stopped' && notice.lend ? { ...appearance, acts: ['save', 'fresh-copy'] } : appearance
 }
 
-/** Whether there is a notice. The stylesheet does not use `html:has()`, because that looks through the whole page again and again. */
+/** Sets `data-notice` on the root element. The CSS avoids `html:has()`, which would repeatedly search the whole page. */
 export function tellStyles(hasNotice: boolean): void {
   document.documentElement.toggleAttribute('data-notice', hasNotice)
 }

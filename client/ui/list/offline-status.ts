@@ -1,18 +1,21 @@
-/** This tab is alone with its copy. That is normal: the list can be edited, and new edits wait for the others. */
+/**
+ * Detects that this tab is offline with its own copy. That is a normal state: the list stays editable, and edits wait for the other
+ * members.
+ */
 import type { ClusterView, Person, Tab } from '../../view.ts'
 
-/** True if other browsers vote too, but only this one is connected. */
+/** True if other browsers have voters, but only this browser is connected. */
 export function isAlone({ mood, tabs }: ClusterView): boolean {
   const here = tabs.filter(({ reach }) => reach === 'up')
   return mood === 'too-few' && here.every(({ mine }) => mine) && here.filter(({ voter }) => voter).length < 2
 }
 
-/** The person of a lost tab is unknown if this browser never met it. It then has the id of the tab. */
+/** Whether this browser has ever met the tab's user. If not, the user's id is just the tab's id. */
 export function isKnown({ id, person }: Tab): boolean {
   return person.id !== id
 }
 
-/** The people for whom edits wait. Empty if nobody here knows them all. */
+/** The users whose disconnected voters the edits wait for. Empty if any of them is unknown. */
 export function absentees({ tabs }: ClusterView): readonly Person[] {
   const lost = tabs.filter(({ mine, reach, voter }) => !mine && reach === 'lost' && voter)
   if (!lost.every(isKnown)) return []

@@ -1,4 +1,4 @@
-/** Asks the browser to keep stored data permanently. Firefox then asks the user, so this is done only after a click. */
+/** Requests persistent storage. Firefox prompts the user for it, so the request is made only after a click. */
 
 interface Bucket {
   persist(): Promise<boolean>
@@ -10,21 +10,21 @@ interface Buckets {
 
 let isAsked = false
 
-/** Once for each page, so that a user who declines is not asked again. */
+/** Asks once per page load, so that a user who declines is not prompted again. */
 export async function keepStored(): Promise<void> {
   if (isAsked) return
   isAsked = true
   try {
     if (!(await navigator.storage.persist())) return
-    // Each bucket has its own setting, and older buckets may not have it yet.
+    // Each storage bucket has its own setting, which older buckets may not have yet.
     const buckets = (navigator as { readonly storageBuckets?: Buckets }).storageBuckets
     for (const name of (await buckets?.keys()) ?? []) await (await buckets!.open(name)).persist()
   } catch {
-    // The browser does not support it, or the page may not ask.
+    // The browser does not support persistent storage, or does not let this page request it.
   }
 }
 
-/** If the page is installed on the home screen, any click is enough. */
+/** If the page is installed as an app, requests persistent storage on the first click. */
 export function keepWhereInstalled(): void {
   if (matchMedia('(display-mode: standalone)').matches) addEventListener('click', () => void keepStored(), { once: true })
 }

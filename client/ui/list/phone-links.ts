@@ -1,4 +1,4 @@
-/** The same list at other addresses: for other devices, where a localhost link does not work, and for this computer. */
+/** Share links to the same list at the server's other addresses, mainly for other devices, where a localhost link does not work. */
 import { reminder } from '../messages/front.ts'
 import { WORDS } from '../messages/general.ts'
 
@@ -6,15 +6,15 @@ const LOCAL = /^(?:localhost|127\.[\d.]+|\[::1\])$/
 
 const isLocal = (link: string): boolean => LOCAL.test(new URL(link).hostname)
 
-/** The best link first. Empty if only this computer can reach the server. Only the server knows its addresses. */
+/** Links that work from other devices, best first. Empty if only this computer can reach the server. */
 export async function phoneLinks(link: string): Promise<readonly string[]> {
   if (!isLocal(link)) return [link]
   return (await knownLinks(link)).filter((other) => !isLocal(other))
 }
 
 /**
- * Links to the same list at other addresses of this computer. Browsers keep the lists of each address apart, so the list may be stored
- * there. Empty if the server runs on another computer. Pages by http store nothing, except at localhost.
+ * Links to the same list at this computer's other origins. Browser storage is per origin, so the list may be stored there. Empty if the
+ * server runs on another computer. Plain http origins other than localhost are left out, because they store nothing.
  */
 export async function linksHere(link: string): Promise<readonly string[]> {
   const others = (await knownLinks(link)).filter((other) => new URL(other).origin !== new URL(link).origin)
@@ -22,32 +22,34 @@ export async function linksHere(link: string): Promise<readonly string[]> {
   return stored.toSorted((a, b) => Number(isLocal(b)) - Number(isLocal(a)))
 }
 
-/** The link with each address that the server names. It names them only to pages on its own computer, and learns no secret. */
+/**
+ * The link at each address that the server reports. The server reports them only to pages on its own computer, and never sees the secret.
+ */
 async function knownLinks(link: string): Promise<readonly string[]> {
   try {
     const { addresses } = (await (await fetch('./addresses')).json()) as { readonly addresses: readonly string[] }
     return addresses.map((address) => new URL(address).href + new URL(link).hash)
   } catch {
-    // The server does not answer, or the page is hosted elsewhere.
+    // The server is unreachable, or the page is hosted elsewhere.
     return []
   }
 }
 
-/** True for names and addresses of a home network. Their certificate was made by the computer itself, so browsers warn. */
+/** True for https links to a home network name or an IP address. Their certificate is self-signed, so browsers warn. */
 export function willWarn(link: string): boolean {
   const { protocol, hostname } = new URL(link)
-  return protocol === 'https:' && isAtHome(hostname)
+  return protocol === 'https:' && isHomeNetwork(hostname)
 }
 
-/** What to send to people who have the list, so that they open it. At localhost, they know it by another address. */
+/** A message that asks other members to open the list. On localhost, it uses an address that they can reach. */
 export async function reminderOf(link: string): Promise<string> {
   const [best = link] = await phoneLinks(link)
   return reminder(linkMessage(best))
 }
 
-/** The link as a message. Whoever gets it reads what to press when the browser warns. */
+/** The link as a message, with instructions for the certificate warning if there will be one. */
 export function linkMessage(link: string): string {
   return willWarn(link) ? `${link}\n${WORDS.pressToOpen}` : link
 }
 
-const isAtHome = (hostname: string): boolean => hostname.endsWith('.local') || /^[\d.]+$|^\[/.test(hostname)
+const isHomeNetwork = (hostname: string): boolean => hostname.endsWith('.local') || /^[\d.]+$|^\[/.test(hostname)

@@ -1,4 +1,4 @@
-/** Editing of rows: the text being typed, and the wishes that it becomes. */
+/** Inline editing of rows: holds the text being typed, and turns it into actions. */
 import { Adding } from './adding.ts'
 import { Drafts } from './drafts.svelte.ts'
 import { keyOf } from '../../storage/web-storage.ts'
@@ -19,23 +19,23 @@ export abstract class RowTyping {
   protected readonly ghost = new Ghost(this.calm)
   protected readonly adding: Adding
   protected readonly give: (action: Action) => void
-  /** The items in the order of the list, which may differ from the order on the screen. */
+  /** The items in list order, which may differ from display order. */
   protected items: readonly Item[] = []
   #editing = $state.raw<Editing | null>(null)
   /** The item that is being edited. It stays visible even if others delete or complete it. */
   protected readonly editedId = $derived(this.#editing?.what === 'item' ? this.#editing.id : null)
-  /** Text typed before a reload has been restored. */
+  /** Whether the draft from before a reload has been restored. */
   #isResumed = false
-  /** The item that got the focus when a new line was closed. The focus moves on to the added item, unless the user has moved it. */
-  #leftAt: ItemId | null = null
+  /** The item that got focus when a draft row closed. Focus moves on to the added item once it appears, unless the user has moved it. */
+  #provisionalFocus: ItemId | null = null
 
-  constructor(link: string, give: (action: Action) => void) {
-    this.give = give
+  constructor(link: string, dispatch: (action: Action) => void) {
+    this.give = dispatch
     this.drafts = new Drafts(keyOf(link), () => this.#edit(null))
-    this.adding = new Adding(this.calm, give)
+    this.adding = new Adding(this.calm, dispatch)
   }
 
-  /** The items on the screen, from the top. */
+  /** The displayed items, top to bottom. */
   abstract get visible(): readonly Item[]
 
   get editing(): Editing | null {
@@ -52,7 +52,7 @@ export abstract class RowTyping {
     this.rows.edit(editing)
   }
 
-  /** Whether the same row is still being edited. Null: editing has ended there. */
+  /** Whether the row described by `where` is still being edited. False for null. */
   isTyping(where: Editing | null): boolean {
     const { editing } = this
     if (where === null) return false
@@ -64,7 +64,7 @@ export abstract class RowTyping {
     return this.calm.shown.find((item) => item.id === id)
   }
 
-  /** Moves the focus to this item's checkbox once the page shows it. */
+  /** Focuses the item's checkbox once its row is rendered. */
   focus(id: ItemId | null): void {
     this.current = id
     void focusOn(id)
@@ -90,13 +90,13 @@ export abstract class RowTyping {
     this.#submit(editing)
   }
 
-  /** Like `keep`, but an emptied item stays, because Undo does not outlive the list's page. */
+  /** Like `finishEditing`, but does not delete an emptied item, because undo is not available after the list closes. */
   submitBeforeClose(): void {
     if (clean(this.editing?.text ?? '') === '') this.editing = null
     else this.keep()
   }
 
-  /** Enter at the end or the start of the text opens a new line. */
+  /** Opens a draft row, for Enter at the end or start of the text. */
   openLine(where: 'below' | 'above'): void {
     const { editing } = this
     if (editing === null) return
@@ -111,7 +111,7 @@ export abstract class RowTyping {
     this.editing = { what: 'draft', after, text: '', from: '', caret: 0 }
   }
 
-  /** Enter within the text splits it. The first part stays, and editing continues in a new line with the rest. */
+  /** Splits an item at the caret. The first part stays, and editing continues in a new row with the rest. */
   split(at: number): void {
     const { editing } = this
     if (editing === null || (editing.what === 'draft' && editing.isAdded)) return
@@ -120,7 +120,7 @@ export abstract class RowTyping {
       this.add(editing.after, linesOf(first))
       this.editing = { ...editing, text: rest, from: '', caret: 0 }
     } else if (this.adding.expect(editing.id)) {
-      const saw = sawIn(this.#sent(editing))
+      const saw = sawIn(this.#flush(editing))
       const items = [
         { text: clean(first), done: false },
         { text: clean(rest), done: this.item(editing.id)?.done === true },
@@ -130,7 +130,7 @@ export abstract class RowTyping {
     }
   }
 
-  /** Backspace at the start of the text appends it to the line above. */
+  /** Appends the row's text to the item above, for Backspace at the start of the text. */
   join(above: ItemId | null): void {
     const { editing } = this
     const item = above === null ? undefined : this.item(above)
@@ -141,9 +141,9 @@ export abstract class RowTyping {
     if (editing.what === 'draft') {
       this.editing = joined
     } else {
-      // Others changed this item, and the change would be deleted unseen.
+      // Refuse if another user changed or deleted this item: the join would discard their change unseen.
       if (this.ghost.is(editing.id) || this.item(editing.id)?.revision !== editing.revision) return
-      const below = sawIn(this.#sent(editing)).was
+      const below = sawIn(this.#flush(editing)).was
       this.calm.expectOwn()
       this.give({ do: 'join', id: editing.id, below, to: item.id, revision: item.revision, was: item.text, text: clean(text) })
       this.editing = { ...joined, sent: clean(text) }
@@ -151,7 +151,7 @@ export abstract class RowTyping {
     this.current = item.id
   }
 
-  /** A list was pasted into a row. The first entry becomes the text of this row's item, and the others become items below it. */
+  /** Handles a list pasted into a row. The first entry replaces this row's text, and the others become items below it. */
   pasteItems(items: readonly NewItem[]): void {
     const { editing } = this
     if (editing === null) return
@@ -160,14 +160,14 @@ export abstract class RowTyping {
       this.editing = { ...editing, text: '', from: '' }
       return
     }
-    const saw = sawIn(this.#sent(editing))
+    const saw = sawIn(this.#flush(editing))
     this.editing = null
     this.calm.expectOwn()
     this.give({ do: 'paste', id: editing.id, ...saw, items })
     this.focus(editing.id)
   }
 
-  /** Esc ends editing and focuses the item. */
+  /** Ends editing and focuses the item, for Esc. */
   stop(): void {
     const { editing } = this
     this.keep()
@@ -175,25 +175,25 @@ export abstract class RowTyping {
     if (editing?.what !== 'draft') return
     const at = editing.after ?? this.visible[0]?.id ?? null
     this.focus(at)
-    // The new line becomes an item only in a later frame.
-    this.#leftAt = this.adding.isUnderWay ? at : null
+    // The draft row becomes an item only in a later frame.
+    this.#provisionalFocus = this.adding.isUnderWay ? at : null
   }
 
-  /** Submits the typed text but continues editing, because the page is hidden and may close. */
+  /** Submits the typed text without ending the edit, for when the page is hidden and may close. */
   protected sendTyped(): void {
     const { editing } = this
-    if (editing?.what === 'item') this.editing = this.#sent(editing)
+    if (editing?.what === 'item') this.editing = this.#flush(editing)
   }
 
-  /** Submits what was typed as a change of its own. An undo of the next change leaves it. */
-  #sent(editing: EditedItem): EditedItem {
+  /** Submits the typed text as a separate change, so that undoing the next change does not revert it. */
+  #flush(editing: EditedItem): EditedItem {
     if (clean(editing.text) === '' || !hasTyped(editing)) return editing
     this.#submit(editing)
     return { ...editing, sent: clean(editing.text) }
   }
 
   protected add(below: ItemId | null, items: readonly NewItem[], stood: string | null = null): void {
-    // Only this page knows the ghost, so use the item above it.
+    // The ghost row of a deleted item exists only in this tab, so add after the item above it.
     const after = below !== null && this.ghost.is(below) ? predecessor(this.calm.latest, below) : below
     this.adding.add(after, items, stood)
   }
@@ -207,30 +207,30 @@ export abstract class RowTyping {
     if (editing?.what === 'item' && !items.some((item) => item.id === editing.id)) this.ghost.of(editing)
   }
 
-  /** `next` replaces the items on the screen. */
+  /** Adapts the current edit to `next`, the items that are about to replace the displayed ones. */
   protected follow(next: readonly Item[]): void {
     if (this.editing !== null) this.editing = followed(this.editing, this.calm.shown, next)
   }
 
-  /** The added item has a place now. The open line moves below it or becomes it, or the focus moves to it. */
+  /** Once a pending add is in the view, moves the draft row below the new item, continues editing in that item, or focuses it. */
   protected goOnBelow(items: readonly Item[]): void {
     const arrived = this.adding.arrived(items)
     if (arrived === null) return
     const { after, last } = arrived
     const { editing } = this
     if (editing?.what === 'draft' && editing.after === after) {
-      // Others may have added an item at the same place.
+      // Match by text, because another user may have added an item at the same position.
       const below = items.slice(items.findIndex(({ id }) => id === after) + 1)
       const own = editing.isAdded === true ? below.find(({ text }) => text === clean(editing.from)) : undefined
       if (own === undefined) this.editing = { ...editing, after: last }
-      else this.#goOnIn(own, editing.text)
+      else this.#continueIn(own, editing.text)
     }
-    if (this.#leftAt !== null && this.editing === null && rowOf(document.activeElement) === this.#leftAt) this.focus(last)
-    this.#leftAt = null
+    if (this.#provisionalFocus !== null && this.editing === null && rowOf(document.activeElement) === this.#provisionalFocus) this.focus(last)
+    this.#provisionalFocus = null
   }
 
-  /** Continues editing in a new field, with the caret at the same position. */
-  #goOnIn({ id, revision, text: from }: Item, text: string): void {
+  /** Continues editing in the new item's field, keeping the caret position. */
+  #continueIn({ id, revision, text: from }: Item, text: string): void {
     const field = document.activeElement
     const caret = field instanceof HTMLTextAreaElement ? field.selectionStart : 0
     this.current = id

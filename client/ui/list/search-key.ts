@@ -1,18 +1,18 @@
 /**
- * The keys that search compares. Texts that look the same have the same key, however their characters are stored. Case, accents,
- * invisible characters, and the kinds and widths of spaces, dashes and quotes are ignored.
+ * Normalizes texts for search. Texts that look the same get the same key, whatever their Unicode encoding. Case, accents, invisible
+ * characters, and the variants of spaces, dashes and quotes are ignored.
  */
 import type { Item } from '../../view.ts'
 
-/** Nearly every English text. Only its case has to be changed. */
+/** Fast path for plain ASCII, which covers nearly all English text and only needs upper-casing. */
 const SIMPLE = /^(?:[!-_a-~]| (?! ))*$/
-/** Separate accent characters. Decomposed, they would become a space with an accent. */
+/** Standalone accent characters, which NFKD would turn into a space plus a combining accent. */
 const LONE_ACCENTS = /[´`]/g
-/** Invisible characters other than spaces, and the strokes that only lengthen an Arabic word. */
-const UNSEEN = /[\p{Default_Ignorable_Code_Point}\u0640]|(?!\s)\p{Cc}/gu
+/** Invisible characters other than spaces, and the Arabic tatweel, which only stretches a word. */
+const INVISIBLE = /[\p{Default_Ignorable_Code_Point}\u0640]|(?!\s)\p{Cc}/gu
 /**
- * Accents and vowel marks that people leave out when they type. In Indic and some other scripts such marks are letters, and so are the
- * voicing marks of kana.
+ * Accents and vowel marks that users omit when typing. Excludes the marks of Indic and some other scripts, and kana voicing marks, which
+ * act as letters.
  */
 const ACCENTS =
   /(?![\u3099\u309a])(?=\p{Mn})[\p{Script=Inherited}\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}]/gu
@@ -20,7 +20,7 @@ const DASHES = /[\p{Pd}\u02d7\u2043\u2212]/gu
 const SINGLE_QUOTES = /[\u02b9\u02bb-\u02bd\u02c8\u2018-\u201b\u2032\u2035\u2039\u203a\u05f3\ua78c]/g
 const DOUBLE_QUOTES = /[\u00ab\u00bb\u02ba\u201c-\u201f\u2033\u2036\u3003\u301d-\u301f\u05f4]/g
 
-/** Letters that Unicode does not decompose: with a stroke, ligatures, and copies in other blocks. */
+/** Letters that Unicode does not decompose: stroked letters, ligatures, and lookalikes in other blocks. */
 const LETTERS: Readonly<Record<string, string>> = {
   '×': 'X',
   '\u05f0': '\u05d5\u05d5',
@@ -53,7 +53,7 @@ export function searchKey(text: string): string {
       // Before decomposition, which would split a double prime into two single ones.
       .replaceAll(DOUBLE_QUOTES, '"')
       .normalize('NFKD')
-      .replaceAll(UNSEEN, '')
+      .replaceAll(INVISIBLE, '')
       .replaceAll(ACCENTS, '')
       .replaceAll(/\s+/g, ' ')
       .replaceAll(DASHES, '-')
@@ -64,19 +64,19 @@ export function searchKey(text: string): string {
   )
 }
 
-/** Cached with the text, because thousands are needed for each typed letter. */
+/** Caches each item's key, because every typed character compares thousands of them. */
 const keys = new WeakMap<SearchedItem, string>()
 type SearchedItem = Pick<Item, 'text'>
 
-/** True if the item has all words, in any order. `soughtKeys` has the key of each. */
-export function isFound(item: SearchedItem, soughtKeys: readonly string[]): boolean {
+/** True if the item contains every search term, in any order. `queryKeys`: the search key of each term. */
+export function isFound(item: SearchedItem, queryKeys: readonly string[]): boolean {
   const key = keyOf(item)
-  return soughtKeys.every((sought) => key.includes(sought))
+  return queryKeys.every((query) => key.includes(query))
 }
 
-/** True if the texts look the same, except for spaces at the ends. `soughtKey` has none. */
-export function isSame(item: Item, soughtKey: string): boolean {
-  return keyOf(item).trim() === soughtKey
+/** True if the item's trimmed search key equals `queryKey`, which must already be trimmed. */
+export function isSame(item: Item, queryKey: string): boolean {
+  return keyOf(item).trim() === queryKey
 }
 
 function keyOf(item: SearchedItem): string {
@@ -85,39 +85,39 @@ function keyOf(item: SearchedItem): string {
   return key
 }
 
-/** Parts of a text that have a key of their own: a run of spaces, or a letter with its marks. */
+/** The units that can be normalized independently: a run of spaces, or a letter with its marks. */
 const UNITS = /(?:\p{Default_Ignorable_Code_Point}*\s)+|[^]\p{M}*/gu
 
 type Range = readonly [from: number, to: number]
 
-/** Where the searched text is found, or else its words: ranges in order that do not overlap. */
-export function placesIn(text: string, soughtKey: string): readonly Range[] {
-  if (soughtKey === '') return []
-  // In most texts, each letter of the key comes from one letter. Others take a hundred times as long.
+/** The ranges of `text` that match the whole query, or failing that its words. Sorted and non-overlapping. */
+export function placesIn(text: string, queryKey: string): readonly Range[] {
+  if (queryKey === '') return []
+  // Fast path when key and text map one to one. Mapping other texts is a hundred times slower.
   const { key, units } = SIMPLE.test(text) ? { key: text.toUpperCase(), units: null } : keyInUnits(text)
-  const whole = rangesOf(soughtKey, key)
-  const found = whole.length > 0 ? whole : joined(soughtKey.split(' ').flatMap((word) => rangesOf(word, key)))
+  const whole = rangesOf(queryKey, key)
+  const found = whole.length > 0 ? whole : mergeRanges(queryKey.split(' ').flatMap((word) => rangesOf(word, key)))
   return units === null ? found : found.map(([from, to]) => [units[from]![0], units[to - 1]![1]])
 }
 
-function rangesOf(sought: string, key: string): readonly Range[] {
+function rangesOf(query: string, key: string): readonly Range[] {
   const ranges: Range[] = []
-  for (let at = key.indexOf(sought); at >= 0; at = key.indexOf(sought, at + sought.length)) ranges.push([at, at + sought.length])
+  for (let at = key.indexOf(query); at >= 0; at = key.indexOf(query, at + query.length)) ranges.push([at, at + query.length])
   return ranges
 }
 
-/** Words may overlap: "to" and "tomato". */
-function joined(ranges: readonly Range[]): readonly Range[] {
-  const apart: Range[] = []
+/** Merges overlapping ranges, such as the matches for "to" and "tomato". */
+function mergeRanges(ranges: readonly Range[]): readonly Range[] {
+  const merged: Range[] = []
   for (const [from, to] of ranges.toSorted((a, b) => a[0] - b[0])) {
-    const last = apart.at(-1)
-    if (last === undefined || from >= last[1]) apart.push([from, to])
-    else apart[apart.length - 1] = [last[0], Math.max(last[1], to)]
+    const last = merged.at(-1)
+    if (last === undefined || from >= last[1]) merged.push([from, to])
+    else merged[merged.length - 1] = [last[0], Math.max(last[1], to)]
   }
-  return apart
+  return merged
 }
 
-/** The key, and for each of its letters the range in the text that it comes from. */
+/** The search key, and for each of its characters the source range in the text. */
 function keyInUnits(text: string): { readonly key: string; readonly units: readonly Range[] } {
   let key = ''
   const units: Range[] = []

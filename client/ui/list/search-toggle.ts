@@ -1,21 +1,21 @@
-/** Opens and closes search. Closing it restores the scroll position and the focus from before. */
+/** Opens and closes the search field. Closing restores the previous scroll position and focus. */
 import { tick } from 'svelte'
 import { rowElement, rowOf, rowsBelow } from '../rows/steady-order.svelte.ts'
 import type { Controls } from './controls.svelte.ts'
 import type { ItemId } from '../../view.ts'
 
-interface SearchPlace {
+interface PositionBeforeSearch {
   readonly scroll: number
   readonly focus: Element | null
-  /** The row whose checkbox or button had the focus. Rows that do not match are removed and created again. */
+  /** The row that contained the focus. Stored by id, because rows that do not match are destroyed and recreated. */
   readonly row: ItemId | null
-  /** The first visible row and its position. Rows above it may not be laid out when all rows are shown again. */
+  /** The first visible row and its position, as a scroll anchor: rows above it may not be laid out yet when the search closes. */
   readonly first: { readonly id: ItemId; readonly top: number } | null
 }
 
 export class Seek {
   readonly #controls: Controls
-  #from: SearchPlace | null = null
+  #from: PositionBeforeSearch | null = null
 
   constructor(controls: Controls) {
     this.#controls = controls
@@ -25,27 +25,27 @@ export class Seek {
     if (this.#controls.search !== null) return document.querySelector<HTMLElement>('[type=search]')?.focus()
     this.#controls.keep()
     const focus = document.activeElement
-    this.#from = { scroll: window.scrollY, focus, row: rowOf(focus), first: firstInSight() }
+    this.#from = { scroll: window.scrollY, focus, row: rowOf(focus), first: firstVisibleRow() }
     this.#controls.search = ''
   }
 
-  /** Whoever went down to a row that was found stays there. */
+  /** If the user has moved focus to a result row, focus and scroll position stay there. */
   async close(): Promise<void> {
     const from = rowOf(document.activeElement) === null ? this.#from : null
     this.#from = null
-    // Draws this row at once, wherever it is.
+    // Making the row current renders it immediately, even if it is off screen.
     if (from?.row != null) this.#controls.current = from.row
     this.#controls.search = null
     if (from === null) return
     await tick()
-    focusOn(from)
+    restoreFocus(from)
     window.scrollTo({ top: from.scroll, behavior: 'instant' })
-    // Draws rows that become visible before the next frame.
-    requestAnimationFrame(() => keepPlace(from))
+    // Rows that scroll into view are rendered before the next frame, so correct the position then.
+    requestAnimationFrame(() => restoreScroll(from))
   }
 }
 
-function firstInSight(): SearchPlace['first'] {
+function firstVisibleRow(): PositionBeforeSearch['first'] {
   const rows = list()
   const ceiling = document.querySelector('header')?.getBoundingClientRect().bottom ?? 0
   if (rows === null || rows.getBoundingClientRect().top >= ceiling) return null
@@ -54,14 +54,14 @@ function firstInSight(): SearchPlace['first'] {
   return first.done === true || id === null ? null : { id, top: first.value.getBoundingClientRect().top }
 }
 
-function focusOn({ focus, row }: SearchPlace): void {
+function restoreFocus({ focus, row }: PositionBeforeSearch): void {
   const rows = list()
-  const made = row === null || rows === null ? null : rowElement(rows, row)?.querySelector('input')
-  const element = focus?.isConnected === true ? focus : made
+  const recreated = row === null || rows === null ? null : rowElement(rows, row)?.querySelector('input')
+  const element = focus?.isConnected === true ? focus : recreated
   if (element instanceof HTMLElement) element.focus({ preventScroll: true })
 }
 
-function keepPlace({ first }: SearchPlace): void {
+function restoreScroll({ first }: PositionBeforeSearch): void {
   const rows = list()
   const row = first === null || rows === null ? null : rowElement(rows, first.id)
   if (row !== null) window.scrollBy({ top: row.getBoundingClientRect().top - first!.top, behavior: 'instant' })

@@ -1,4 +1,4 @@
-/** What the button of a toast says and does. */
+/** The label and the handler of a toast's button. */
 import type { Controls } from './controls.svelte.ts'
 import type { Toast, Action } from '../../view.ts'
 import { WORDS } from '../messages/general.ts'
@@ -11,7 +11,7 @@ export function toastLabel({ is }: Toast): string | null {
   return is === 'deleted' || is === 'deleted-done' || is === 'unticked' || is === 'added' || is === 'brought-back' ? WORDS.undo : null
 }
 
-/** `onwish` is for wishes that are no edits of the list. */
+/** `onaction` receives the actions that are not edits of the list. */
 export function obeyToast(toast: Toast, controls: Controls, onaction: (action: Action) => void): void {
   if (toast.is === 'renamed') controls.action({ do: 'rename', name: toast.mine })
   else controls.action(toast.is === 'unsure' ? { do: 'send-again', toast: toast.id } : { do: 'undo', of: toast.id })

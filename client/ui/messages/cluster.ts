@@ -1,4 +1,4 @@
-/** The page's texts about the cluster and its tabs. */
+/** UI texts about the cluster and its tabs. */
 import type { BoatLook, ClusterView, Millis, Person, Tab, View } from '../../view.ts'
 import { isAlone } from '../list/offline-status.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
@@ -9,44 +9,44 @@ import { theirs } from './user-text.ts'
 export const CLUSTER = textsOf('cluster')
 
 /** The text of the cluster button: the bold part, then the rest. */
-export function fleetWords(fleet: ClusterView, says: { readonly sending: boolean; readonly choosing: boolean }): readonly [string, string] {
-  const all = fleet.tabs.length
-  if (isAlone(fleet)) return CLUSTER.onlyYou
-  if (fleet.mood === 'too-few' && fleet.tabs.some(({ voter }) => voter)) return votingWords(fleet)
-  if (says.choosing) return [CLUSTER.choosing, '']
-  if (says.sending) return [CLUSTER.sending(fleet.sending), '']
+export function fleetWords(cluster: ClusterView, shows: { readonly sending: boolean; readonly choosing: boolean }): readonly [string, string] {
+  const all = cluster.tabs.length
+  if (isAlone(cluster)) return CLUSTER.onlyYou
+  if (cluster.mood === 'too-few' && cluster.tabs.some(({ voter }) => voter)) return voterCountText(cluster)
+  if (shows.choosing) return [CLUSTER.choosing, '']
+  if (shows.sending) return [CLUSTER.sending(cluster.sending), '']
   if (all <= 1) return CLUSTER.oneTab
-  if (fleet.inTouch < all) return CLUSTER.inTouch(fleet.inTouch, all)
-  return fleet.tabs.some(({ device }) => device === 'server') ? CLUSTER.allWithServer(all - 1) : CLUSTER.allInTouch(all)
+  if (cluster.inTouch < all) return CLUSTER.inTouch(cluster.inTouch, all)
+  return cluster.tabs.some(({ device }) => device === 'server') ? CLUSTER.allWithServer(all - 1) : CLUSTER.allInTouch(all)
 }
 
-/** Replaces `fleetWords` while this tab has no copy, or when the list is about to go on. Otherwise null. */
-export function whoIsInSight({ list, fleet, goingOn }: View): readonly [string, string] | null {
+/** Replaces `clusterStatusText` while this tab has no copy of the list, or while a new cluster is being forced. Otherwise null. */
+export function whoIsInSight({ list, fleet: cluster, goingOn }: View): readonly [string, string] | null {
   if (list.at === 'waiting') return list.why === 'networks' || list.why === 'older' ? CLUSTER.somebodyOutOfReach : CLUSTER.nobodyInSight
   if (goingOn?.isUnderWay === true) return [GO_ON.under, '']
   if (list.at !== 'copying' && list.at !== 'reading') return null
-  const others = fleet.tabs.filter((tab) => !tab.me && tab.reach === 'up').map((tab) => tab.person)
+  const others = cluster.tabs.filter((tab) => !tab.me && tab.reach === 'up').map((tab) => tab.person)
   const people = new Set(others.map((person) => person.id)).size
   return people === 0 ? ['', ''] : CLUSTER.areHere(named(others), people)
 }
 
-/** Only voting tabs count, as in the notice beside it. */
-function votingWords({ tabs }: ClusterView): readonly [string, string] {
+/** Counts only voters, to match the notice shown at the same time. */
+function voterCountText({ tabs }: ClusterView): readonly [string, string] {
   const voting = tabs.filter(({ voter }) => voter)
-  const there = voting.filter(({ reach }) => reach === 'up').length
-  return voting.length < tabs.length ? CLUSTER.votersInTouch(there, voting.length) : CLUSTER.inTouch(there, voting.length)
+  const connected = voting.filter(({ reach }) => reach === 'up').length
+  return voting.length < tabs.length ? CLUSTER.votersInTouch(connected, voting.length) : CLUSTER.inTouch(connected, voting.length)
 }
 
-/** Role, term and leader in words, for the description of the cluster button and the first line of the panel. */
-export function fleetAtHelm(fleet: ClusterView): string {
-  return sentences(helmOf(fleet), fleet.rests === true && fleet.leader !== null ? CLUSTER.rests : '')
+/** Describes this tab's role and term and the leader, for the cluster button's description and the panel's first line. */
+export function fleetAtHelm(cluster: ClusterView): string {
+  return sentences(roleAndLeaderText(cluster), cluster.rests === true && cluster.leader !== null ? CLUSTER.rests : '')
 }
 
-function helmOf(fleet: ClusterView): string {
-  const me = fleet.tabs.find((tab) => tab.me)
+function roleAndLeaderText(cluster: ClusterView): string {
+  const me = cluster.tabs.find((tab) => tab.me)
   if (me === undefined || me.term === 0) return CLUSTER.notInYet
-  const isCutOff = fleet.mood === 'too-few'
-  const leader = fleet.tabs.find((tab) => tab.id === fleet.leader)
+  const isCutOff = cluster.mood === 'too-few'
+  const leader = cluster.tabs.find((tab) => tab.id === cluster.leader)
   const isOver = me.role === 'leader' && leader?.me === false
   const mine = sentences(CLUSTER.thisTab(roleOf(me), me.term, isCutOff), isOver ? CLUSTER.termIsOver : '')
   if (isCutOff || leader?.me === true) return mine
@@ -55,7 +55,7 @@ function helmOf(fleet: ClusterView): string {
   return sentences(mine, leader.boat?.number ? CLUSTER.leads(numbered(leader.person, leader.boat)) : CLUSTER.yoursLeads)
 }
 
-/** "Ana 2": the second tab of Ana. */
+/** A user's name with the tab's number, if it has one: "Ana 2" is Ana's second tab. */
 export function numbered({ name }: Person, boat: BoatLook | undefined): string {
   return boat?.number ? `${theirs(name)} ${boat.number}` : theirs(name)
 }
@@ -64,19 +64,19 @@ export function roleOf(tab: Tab): 'leader' | 'candidate' | 'follower' | 'learner
   return tab.voter ? tab.role : 'learner'
 }
 
-/** The state of a tab, for its row. */
+/** A tab's role and connection state, for its row in the cluster table. */
 export function standingOf(tab: Tab, { leader, tabs }: ClusterView, now: Millis): string {
   if (tab.reach === 'lost') return tab.lastHere === null ? CLUSTER.outOfTouch : CLUSTER.lastHere(when(tab.lastHere, now))
-  return withWay(CLUSTER.roles[tab.role === 'leader' && tab.id !== leader ? 'stranded' : roleOf(tab)], tab, tabs)
+  return withRelay(CLUSTER.roles[tab.role === 'leader' && tab.id !== leader ? 'stranded' : roleOf(tab)], tab, tabs)
 }
 
-/** "Follower, over Ana’s laptop" */
-function withWay(role: string, { way }: Tab, tabs: readonly Tab[]): string {
+/** Appends the relay, if there is one: "Follower, over Ana’s laptop". */
+function withRelay(role: string, { way }: Tab, tabs: readonly Tab[]): string {
   if (way === 'straight') return role
   if (way === 'server') return CLUSTER.overServer(role)
-  const carrier = tabs.find(({ id }) => id === way.over)
-  if (carrier === undefined) return CLUSTER.overTab(role)
-  return carrier.mine ? CLUSTER.overYours(role) : CLUSTER.over(role, ownedBy(carrier.person, carrier.device))
+  const relayPeer = tabs.find(({ id }) => id === way.over)
+  if (relayPeer === undefined) return CLUSTER.overTab(role)
+  return relayPeer.mine ? CLUSTER.overYours(role) : CLUSTER.over(role, ownedBy(relayPeer.person, relayPeer.device))
 }
 
 /** "You, this tab", "Ben’s phone", or "Ben" if the device is unknown. */

@@ -1,4 +1,4 @@
-/** Texts that several parts of the page use, and how numbers, names and times are written. */
+/** UI texts shared by several components, and formatting of counts, names and times. */
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { Texts } from '../../i18n/en.ts'
 import { characters } from '../../text/graphemes.ts'
@@ -20,7 +20,7 @@ export function count(n: number, what: keyof Texts['counted']): string {
   return COUNTED[what](n)
 }
 
-/** "Ben", "Ben and Chi", "Ben, Chi and Dov"; each name once. Of many: "Ben, Chi, Dov and 27 others". */
+/** Lists users by name, each once: "Ben", "Ben and Chi", "Ben, Chi and Dov". A long list is cut to "Ben, Chi, Dov and 27 others". */
 export function named(people: readonly Person[], last: 'and' | 'or' = 'and'): string {
   const names = [...new Map(people.map((person) => [person.id, nameOf(person)])).values()]
   return FORMAT.list(
@@ -29,17 +29,17 @@ export function named(people: readonly Person[], last: 'and' | 'or' = 'and'): st
   )
 }
 
-/** "Ben’s phone", "Ben’s phone and Chi’s tablet". */
+/** Joins distinct names: "Ben’s phone", "Ben’s phone and Chi’s tablet". */
 export function listed(names: readonly string[], last: 'and' | 'or' = 'and'): string {
   return FORMAT.list([...new Set(names)], last)
 }
 
-/** "Ben", in Japanese "Benさん". */
+/** A user's name for use in a sentence: "Ben", or "Benさん" in Japanese. */
 export function nameOf({ name }: Pick<Person, 'name'>): string {
   return PEOPLE.called(theirs(name))
 }
 
-/** The name, or "Somebody". */
+/** The user's name, or the text "Somebody" for an unknown user. */
 export function whoWas(by: Person | null): string {
   return by === null ? WORDS.somebody : nameOf(by)
 }
@@ -52,53 +52,53 @@ export function youAre(me: Person): string {
   return PEOPLE.youAre(theirs(me.name))
 }
 
-/** The title of the sheet, and its name for screen readers. */
+/** The share dialog's title and its screen reader label. */
 export function shareWords(list: string): { readonly title: string; readonly label: string } {
   return { title: PEOPLE.shareTitle(theirs(list)), label: PEOPLE.shareLabel(theirs(list)) }
 }
 
-/** Shown instead of the counts while the list is being copied. */
+/** Shown instead of the item counts while the list is being copied from a peer. */
 export function copying({ from }: Extract<ListView, { at: 'copying' }>): string {
   return PEOPLE.copyingFrom(nameOf(from))
 }
 
-/** Whose copy is shown, for a tab that has none. */
+/** Says whose copy is displayed, for a tab that has none of its own. */
 export function othersCopy({ from, asOf }: Extract<ListView, { at: 'reading' }>, now: Millis = Date.now()): string {
   return PEOPLE.copyOf(nameOf(from), when(asOf, now))
 }
 
-/** `max`: the limit of the name in UTF-16 units. */
+/** The message for a name that is too long. `max`: the limit in UTF-16 units. */
 export function nameIsFull(max: number): string {
   return PEOPLE.nameIsFull(max)
 }
 
-/** "today 18:04", "yesterday", "Monday", "2 November", "2 November 2023". */
+/** A relative time: "today 18:04", "yesterday", "Monday", "2 November" or "2 November 2023". */
 export function when(at: Millis, now: Millis): string {
-  return inWords(at, now, WHEN)
+  return relativeTime(at, now, WHEN)
 }
 
-/** The same after "since". */
+/** Like `when`, in the form that follows "since". */
 export function since(at: Millis, now: Millis): string {
-  return inWords(at, now, SINCE)
+  return relativeTime(at, now, SINCE)
 }
 
-function inWords(at: Millis, now: Millis, words: Texts['when']): string {
+function relativeTime(at: Millis, now: Millis, texts: Texts['when']): string {
   const then = new Date(at)
   const today = new Date(now)
-  if (then.toDateString() === today.toDateString()) return words.today(FORMAT.time(then))
-  if (then.toDateString() === new Date(today.getFullYear(), today.getMonth(), today.getDate() - 1).toDateString()) return words.yesterday
+  if (then.toDateString() === today.toDateString()) return texts.today(FORMAT.time(then))
+  if (then.toDateString() === new Date(today.getFullYear(), today.getMonth(), today.getDate() - 1).toDateString()) return texts.yesterday
   const isThisWeek = at < now && at >= new Date(today.getFullYear(), today.getMonth(), today.getDate() - 6).getTime()
-  return isThisWeek ? words.weekday(FORMAT.weekday(then)) : words.date(FORMAT.date(then, then.getFullYear() !== today.getFullYear()))
+  return isThisWeek ? texts.weekday(FORMAT.weekday(then)) : texts.date(FORMAT.date(then, then.getFullYear() !== today.getFullYear()))
 }
 
-/** One line of at most `max` characters, as people count them. */
+/** Collapses a text to one line and truncates it to `max` grapheme clusters. */
 export function short(text: string, max = 40): string {
   const line = text.replaceAll(/\s+/g, ' ')
   if (line.length <= max) return line
-  const kept: string[] = []
+  const prefix: string[] = []
   for (const character of characters(line))
-    if (kept.push(character) > max)
-      return `${kept
+    if (prefix.push(character) > max)
+      return `${prefix
         .slice(0, max - 1)
         .join('')
         .trimEnd()}…`

@@ -1,14 +1,14 @@
-/** The texts about what happened to an item. */
+/** UI texts for an item's history. */
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { ItemDeed, Millis, Person } from '../../view.ts'
 import { when, whoWas } from './general.ts'
 
 export const HISTORY = textsOf('history')
-const DEEDS = textsOf('deeds')
+const EVENT_TEXTS = textsOf('deeds')
 
 /** "Ben changed this, yesterday" */
 export function deedWords({ did, by, at }: ItemDeed, me: Person, now: Millis): string {
   if (did === 'earlier') return HISTORY.earlier
-  const deed = by?.id === me.id ? DEEDS.youDidThis(did) : DEEDS.didThis(whoWas(by), did)
-  return at === null ? deed : DEEDS.withTime(deed, when(at, now))
+  const event = by?.id === me.id ? EVENT_TEXTS.youDidThis(did) : EVENT_TEXTS.didThis(whoWas(by), did)
+  return at === null ? event : EVENT_TEXTS.withTime(event, when(at, now))
 }

@@ -1,19 +1,19 @@
-/** The page's texts about why no direct connection comes up. */
+/** UI texts that explain why a direct WebRTC connection failed. */
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { IceProblem } from '../../view.ts'
 
-const OBSTACLES = textsOf('obstacles')
+const ICE_PROBLEMS = textsOf('obstacles')
 
-export function obstacleWords(obstacle: IceProblem): string {
-  switch (obstacle.is) {
+export function obstacleWords(problem: IceProblem): string {
+  switch (problem.is) {
     case 'off':
     case 'hidden':
-      return OBSTACLES[obstacle.is]
+      return ICE_PROBLEMS[problem.is]
     case 'udp':
-      return OBSTACLES.udp(obstacle.server)
+      return ICE_PROBLEMS.udp(problem.server)
     case 'turn-refused':
-      return OBSTACLES.turnRefused(obstacle.server)
+      return ICE_PROBLEMS.turnRefused(problem.server)
     case 'turn-away':
-      return OBSTACLES.turnAway(obstacle.server)
+      return ICE_PROBLEMS.turnAway(problem.server)
   }
 }

@@ -1,4 +1,4 @@
-/** The texts for bringing items in and taking them out. */
+/** UI texts for import and export. */
 import type { Unread } from '../../import/file-text.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { count, listed, WORDS } from './general.ts'
@@ -6,13 +6,13 @@ import { ITEMS_MAX } from './items.ts'
 import { theirs } from './user-text.ts'
 
 export const IN_AND_OUT = textsOf('inAndOut')
-/** The ways to save a copy: what it is called, and what it is good for. */
+/** Export formats: the name of each and what it is good for. */
 export const COPIES = textsOf('copies')
-const UNREAD = textsOf('unread')
-/** For a copy of all lists. */
+const FAILURES = textsOf('unread')
+/** Texts for exporting all lists at once. */
 export const EVERYTHING = textsOf('everything')
 
-/** `nothing`: it has no text that can become an item. */
+/** Explains why an import failed. `nothing`: the source has no text that could become an item. */
 export function unreadWords(why: Unread | 'nothing'): string {
   switch (why) {
     case 'nothing':
@@ -22,7 +22,7 @@ export function unreadWords(why: Unread | 'nothing'): string {
     case 'unreadable':
     case 'picture':
     case 'code':
-      return UNREAD[why]
+      return FAILURES[why]
     case 'PDF':
     case 'RTF':
     case 'HTML':
@@ -31,7 +31,7 @@ export function unreadWords(why: Unread | 'nothing'): string {
     case 'YAML':
     case 'vCard':
     case 'iCalendar':
-      return UNREAD.format(why)
+      return FAILURES.format(why)
   }
 }
 
@@ -52,7 +52,7 @@ export function noRoomWords(over: number): string {
   return IN_AND_OUT.noRoom(ITEMS_MAX, over)
 }
 
-/** Empty if all lists are in the copy. */
+/** Names the lists that could not be exported. Empty if there are none. */
 export function notInCopy(lists: readonly { readonly name: string }[]): string {
   return lists.length === 0 ? '' : EVERYTHING.notIn(listed(lists.map(({ name }) => theirs(name))))
 }

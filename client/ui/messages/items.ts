@@ -1,4 +1,4 @@
-/** The page's texts about items: their state, and why an edit was refused. */
+/** UI texts about items: their status, why an edit was refused, and toasts. */
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { charactersFrom } from '../../text/graphemes.ts'
 import type { Item, Person, EditRefusal, Stored, Toast, Typist } from '../../view.ts'
@@ -11,38 +11,38 @@ export const TEXT_MAX = 2_000
 export const ITEMS_MAX = 5_000
 
 export const ITEM = textsOf('items')
-/** For all done items together. */
+/** Texts for the bulk actions on done items. */
 export const ALL_DONE = textsOf('allDone')
 const FORMAT = textsOf('format')
 const TOASTS = textsOf('toasts')
 
-/** The label of the ring around a checkbox. */
+/** The label of the commit progress ring around a checkbox. */
 export function pendingWords({ storedIn, of }: Stored): string {
   return ITEM.pendingBrief(storedIn, of)
 }
 
-/** In the item's menu. `storedAt`: where its newest agreed change is stored, if known. */
+/** The status line in an item's menu. `storedAt`: how many tabs store its latest agreed change, if known. */
 export function standingWords({ standing }: Item, storedAt: Stored | null): string {
   if (standing.is === 'pending') return ITEM.pending(standing.storedIn, standing.of)
   if (standing.is === 'refused') return ITEM.refused
   return storedAt === null ? ITEM.agreed : ITEM.agreedIn(storedAt.storedIn, storedAt.of)
 }
 
-/** `too`: so is the user. */
+/** Says who else is editing an item. `too`: this user is editing it as well. */
 export function isTyping({ by, me }: Typist, too: boolean): string {
   if (me) return ITEM.youType
   return too ? ITEM.isTypingToo(nameOf(by)) : ITEM.isTyping(nameOf(by))
 }
 
-/** An emoji counts as several letters, so the message says how many characters must be removed. */
+/** The limit is in UTF-16 units, of which an emoji takes several. For such texts, the message says how many characters to remove. */
 export function tooLong(text: string): string {
-  // Very long texts are not counted.
+  // Skip the grapheme count for very long texts.
   const isCounted = text.length <= 10 * TEXT_MAX && charactersFrom(text, 0) < text.length
   const over = isCounted ? charactersFrom(text, TEXT_MAX) : 0
   return over > 0 ? ITEM.tooLongBy(over) : ITEM.tooLong(TEXT_MAX)
 }
 
-/** `text`: the text of the item. */
+/** Explains why an edit was refused. `text`: the item's text. */
 export function refusalWords(why: EditRefusal, by: Person | null, text = ''): string {
   switch (why) {
     case 'deleted':

@@ -1,7 +1,7 @@
-/** The keyboard sheet: what each key does, by where it works. */
+/** The content of the keyboard shortcuts sheet, grouped by where each shortcut works. */
 import { textsOf } from '../../i18n/language.svelte.ts'
 
-interface Keys {
+interface ShortcutGroup {
   readonly title: string
   readonly keys: readonly (readonly [what: string, ...keys: string[]])[]
 }
@@ -10,13 +10,13 @@ const KEYS = textsOf('keys')
 
 const MAC_CAPS: { readonly [key: string]: string } = { Ctrl: '⌘', Alt: '⌥', Shift: '⇧' }
 
-/** What is printed on the key. */
+/** A key's label: the Mac symbol or the localized name. */
 export function capOf(key: string, mac: boolean): string {
   const caps: { readonly [key: string]: string } = KEYS.caps
   return (mac ? MAC_CAPS[key] : undefined) ?? caps[key] ?? key
 }
 
-export function keyWords(): readonly Keys[] {
+export function keyWords(): readonly ShortcutGroup[] {
   return [
     {
       title: KEYS.item,

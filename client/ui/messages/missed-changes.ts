@@ -1,38 +1,38 @@
-/** The page's texts about what others did since the user last looked. */
+/** UI texts about other users' changes since this user last saw the list. */
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { Did, ActivityEntry, Millis, Person } from '../../view.ts'
 import { named, nameOf, since, whoWas } from './general.ts'
 
-const DEEDS = textsOf('deeds')
-/** How many parts fit into a line. */
+const EVENT_TEXTS = textsOf('deeds')
+/** The most phrases such as "added 3" that fit in the summary line. */
 const PARTS_MAX = 3
 
 /** "Ben added this" */
 export function didThis({ by, did }: ActivityEntry): string {
-  return DEEDS.didThis(whoWas(by), did)
+  return EVENT_TEXTS.didThis(whoWas(by), did)
 }
 
-/** "Added by Ben, changed by you". Null if it is all the user's own, or nobody is known. */
+/** "Added by Ben, changed by you". Null if no other user is known to have contributed. */
 export function madeBy(parts: readonly Did[], me: Person): string | null {
   if (parts.every(({ by }) => by.id === me.id)) return null
-  return DEEDS.madeBy(parts.map(({ by, did }) => ({ did, who: by.id === me.id ? null : nameOf(by) })))
+  return EVENT_TEXTS.madeBy(parts.map(({ by, did }) => ({ did, who: by.id === me.id ? null : nameOf(by) })))
 }
 
 /** "Since yesterday: Ben added 3 and finished 2", or "Since Monday: 17 changes by Ben and Chi" */
-export function sumUp(news: readonly ActivityEntry[], from: Millis, now: Millis): string {
+export function sumUp(changes: readonly ActivityEntry[], from: Millis, now: Millis): string {
   const people = new Map<
     string | null,
     { readonly by: Person | null; readonly did: Map<ActivityEntry['did'], Set<string | null | number>> }
   >()
-  for (const { by, did, item, number } of news) {
+  for (const { by, did, item, number } of changes) {
     const person = people.get(by?.id ?? null) ?? { by, did: new Map<ActivityEntry['did'], Set<string | null | number>>() }
     people.set(by?.id ?? null, person)
     person.did.set(did, (person.did.get(did) ?? new Set()).add(item ?? number))
   }
   const each = [...people.values()]
   if (each.reduce((parts, { did }) => parts + did.size, 0) > PARTS_MAX)
-    return DEEDS.changes(since(from, now), news.length, named(each.flatMap(({ by }) => by ?? [])))
-  return DEEDS.sum(
+    return EVENT_TEXTS.changes(since(from, now), changes.length, named(each.flatMap(({ by }) => by ?? [])))
+  return EVENT_TEXTS.sum(
     since(from, now),
     each.map(({ by, did }) => ({
       who: by === null ? null : nameOf(by),

@@ -1,4 +1,4 @@
-/** The texts for an item whose text was replaced by somebody else. */
+/** The text for an item where another user's concurrent edit replaced this user's. */
 import type { Item } from '../../view.ts'
 import { whoWas } from './general.ts'
 import { ITEM } from './items.ts'

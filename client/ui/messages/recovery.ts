@@ -1,4 +1,4 @@
-/** The page's texts about missing devices, going on without them, and their return. */
+/** UI texts about missing devices, forcing a new cluster without them, and reconciling when they return. */
 import type { DeviceBack, ShownConflict, Offer, OwnCopy, Millis, Person, Tab } from '../../view.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { listed, nameOf, sentences, since, when, WORDS } from './general.ts'
@@ -12,12 +12,12 @@ const OTHER_COPY = textsOf('otherCopy')
 const NOTICES = textsOf('notices')
 const PEOPLE = textsOf('people')
 
-/** Longer names do not fit in the text under the title, which has two lines on a phone. */
+/** The most name characters that fit below the title, where a phone has two lines. */
 const NAMES_MAX = 26
-/** After the words about the own copy. */
+/** The lower limit for names that follow the "Your copy of …" sentence. */
 const SHORT_NAMES_MAX = 10
 
-/** "Ben’s phone", or "Ben" if the device is unknown. A server has a name of its own. */
+/** "Ben’s phone", or "Ben" if the device is unknown. A keeper is shown by its name alone. */
 export function nameOfDevice({ person, device, mine }: Pick<Tab, 'person' | 'device' | 'mine'>): string {
   return mine ? MISSING.yours : ownedBy(person, device)
 }
@@ -26,64 +26,64 @@ export function ownedBy(person: Person, device: string | null): string {
   return device === null || device === 'server' ? nameOf(person) : PEOPLE.device(nameOf(person), device)
 }
 
-/** "Ben’s phone, Chi’s tablet and Dov", or "the others" if nobody here knows them. */
+/** "Ben’s phone, Chi’s tablet and Dov", or "the others" if the missing members are unknown. */
 function whoIsMissing(missing: readonly Tab[]): string {
   return missing.length === 0 ? MISSING.others : listed(missing.map(nameOfDevice))
 }
 
-/** Those whom nobody here knows may be several. */
-function howMany(missing: readonly Tab[]): number {
+/** The count for choosing a plural form. Unknown members are treated as several. */
+function pluralCount(missing: readonly Tab[]): number {
   return missing.length === 0 ? 2 : missing.length
 }
 
-/** One device is "it". People, and several devices, are "them". */
-function isOneThing([first, ...more]: readonly Tab[]): boolean {
+/** Whether to refer to the missing as "it" (one device) rather than "them" (a person, or several devices). */
+function isSingleDevice([first, ...more]: readonly Tab[]): boolean {
   return first !== undefined && more.length === 0 && (first.mine || first.device !== null)
 }
 
 export function goOnLabel(missing: readonly Tab[]): string {
-  return MISSING.goOn(isOneThing(missing))
+  return MISSING.goOn(isSingleDevice(missing))
 }
 
-/** The question, and its consequences. */
+/** The title and text of the dialog that confirms forcing a new cluster. */
 export function goOnQuestion({ missing }: Offer): readonly [string, string] {
   const [first] = missing
-  const device = first !== undefined && isOneThing(missing) ? (first.mine ? 'tab' : first.device) : null
+  const device = first !== undefined && isSingleDevice(missing) ? (first.mine ? 'tab' : first.device) : null
   return [MISSING.question(whoIsMissing(missing)), MISSING.consequence(device)]
 }
 
-/** When one of them was last connected. Null if none ever was connected to this browser. */
+/** When any of the missing tabs was last connected. Null if none ever was connected to this browser. */
 function lastHere(missing: readonly Tab[]): Millis | null {
   const seen = missing.flatMap((tab) => tab.lastHere ?? [])
   return seen.length === 0 ? null : Math.max(...seen)
 }
 
-/** Shown by itself after a day, or if somebody is waiting. */
-export function awayWords(missing: readonly Tab[], kept: number, now: Millis): readonly [string, string] {
+/** The notice that offers to force a new cluster. It appears unprompted after a day, or when a user is waiting. */
+export function awayWords(missing: readonly Tab[], pendingEdits: number, now: Millis): readonly [string, string] {
   const who = whoIsMissing(missing)
   const last = lastHere(missing)
   return [
-    last === null ? NOTICES.waitingFor(who) : MISSING.awaySince(who, howMany(missing), since(last, now)),
-    sentences(kept === 0 ? '' : MISSING.editsKept(kept), MISSING.waitOrGoOn(isOneThing(missing))),
+    last === null ? NOTICES.waitingFor(who) : MISSING.awaySince(who, pluralCount(missing), since(last, now)),
+    sentences(pendingEdits === 0 ? '' : MISSING.editsKept(pendingEdits), MISSING.waitOrGoOn(isSingleDevice(missing))),
   ]
 }
 
-/** For somebody who has no copy yet. */
+/** The notice for a new member that has no copy of the list yet. */
 export function newcomerWords(missing: readonly Tab[]): readonly [string, string] {
-  return [NOTICES.readAlong, MISSING.toWrite(whoIsMissing(missing), isOneThing(missing))]
+  return [NOTICES.readAlong, MISSING.toWrite(whoIsMissing(missing), isSingleDevice(missing))]
 }
 
-/** In the cluster panel. */
-export function missingWords(missing: readonly Tab[], kept: number, now: Millis): readonly [string, string] {
+/** The texts of the cluster panel's card about missing devices. */
+export function missingWords(missing: readonly Tab[], pendingEdits: number, now: Millis): readonly [string, string] {
   const who = whoIsMissing(missing)
   const last = lastHere(missing)
   return [
-    last === null ? MISSING.outOfTouch(who, howMany(missing)) : MISSING.lastHere(who, howMany(missing), when(last, now)),
-    MISSING.goesToThem(kept, isOneThing(missing)),
+    last === null ? MISSING.outOfTouch(who, pluralCount(missing)) : MISSING.lastHere(who, pluralCount(missing), when(last, now)),
+    MISSING.goesToThem(pendingEdits, isSingleDevice(missing)),
   ]
 }
 
-/** Below the title while nothing can be agreed. `away`: the others, if this tab is alone. */
+/** The line below the title while nothing can be committed. `away`: the other users, if this tab is offline. */
 export function ownCopy(copy: OwnCopy | null, away: readonly Person[] | null, now: Millis): string | null {
   const asOf = copy?.asOf ?? null
   const own = asOf === null ? null : MISSING.yourCopy(when(asOf, now))
@@ -91,7 +91,7 @@ export function ownCopy(copy: OwnCopy | null, away: readonly Person[] | null, no
   return own === null ? outOfStep(away) : sentences(`${own}${WORDS.stop}`, outOfStep(away, SHORT_NAMES_MAX))
 }
 
-/** These people have the list, and are not there when this browser is. */
+/** Warns that these users, who are not online when this browser is, may have newer changes. */
 export function outOfStep(away: readonly Person[], max = NAMES_MAX): string {
   return MISSING.outOfStep(whomItWaitsFor(away, max), away.length)
 }
@@ -107,17 +107,20 @@ function whomItWaitsFor(away: readonly Person[], max = NAMES_MAX): string {
   return away.length === 0 || away.length > 2 || letters > max ? MISSING.others : listed(away.map(nameOf))
 }
 
-/** `device`: the kind of device that is back. `conflicts`: how many of its changes conflict with others. */
+/** The notice after reconciliation. `device`: the type of device that returned. `conflicts`: how many of its changes conflict. */
 export function backWords({ who, me, changes }: DeviceBack, device: string | null, conflicts: number): readonly [string, string] {
-  const met = conflicts === 0 ? '' : BACK.met(conflicts)
-  if (me) return [BACK.wentOn(device), sentences(BACK.isOnTheList, met)]
+  const conflictSummary = conflicts === 0 ? '' : BACK.met(conflicts)
+  if (me) return [BACK.wentOn(device), sentences(BACK.isOnTheList, conflictSummary)]
   return [
     BACK.isBack(who === null ? BACK.aDevice : ownedBy(who, device)),
-    changes === 0 ? BACK.nothingNew : sentences(BACK.cameIn(changes), met),
+    changes === 0 ? BACK.nothingNew : sentences(BACK.cameIn(changes), conflictSummary),
   ]
 }
 
-/** The version that was not kept, and the label of the button that restores it. Nobody can take an item for somebody else. */
+/**
+ * Describes the version that lost a conflict, and labels the button that restores it. Another user's take has no button, since a user can
+ * only take items for themselves.
+ */
 export function conflictWords(conflict: ShownConflict, device: string | null): readonly [words: string, use: string | null] {
   const isOwn = conflict.isOfOthers !== true
   switch (conflict.is) {

@@ -1,4 +1,4 @@
-/** The page's texts about who has an item. */
+/** UI texts about takes (claims on items). */
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { Holder, Person } from '../../view.ts'
 import { short, whoWas } from './general.ts'
@@ -6,13 +6,13 @@ import { theirs } from './user-text.ts'
 
 export const TAKING = textsOf('taking')
 
-/** In the margin of the item. */
+/** Says who holds an item, for its margin. */
 export function hasThis({ by, me, asked }: Holder): string {
   if (asked) return TAKING.asking
   return me ? TAKING.youHave : TAKING.has(whoWas(by))
 }
 
-/** `text`: the text of the item. */
+/** Says who holds an item, quoting the item's `text`. */
 export function hasIt({ by }: Holder, text: string): string {
   return TAKING.hasIt(whoWas(by), theirs(short(text)))
 }

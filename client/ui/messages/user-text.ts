@@ -1,9 +1,9 @@
 /**
- * Marks texts typed by people, such as names, within our sentences. The marks give them their own direction, and let `Said` find what
- * must not be translated.
+ * Wraps user content, such as names, in Unicode bidi isolates inside UI sentences. The isolates give it its own text direction, and let
+ * UserText.svelte exclude it from browser translation.
  */
-const [FROM, TO] = ['\u2068', '\u2069']
-const MARKS = new RegExp(`[${FROM}${TO}]`, 'g')
+const [ISOLATE_START, ISOLATE_END] = ['\u2068', '\u2069']
+const MARKS = new RegExp(`[${ISOLATE_START}${ISOLATE_END}]`, 'g')
 
 export interface Piece {
   readonly words: string
@@ -11,10 +11,10 @@ export interface Piece {
 }
 
 export function theirs(words: string): string {
-  return `${FROM}${unmarked(words)}${TO}`
+  return `${ISOLATE_START}${unmarked(words)}${ISOLATE_END}`
 }
 
-/** For screen readers. */
+/** Removes the isolates, for screen reader announcements. */
 export function unmarked(sentence: string): string {
   return sentence.replace(MARKS, '')
 }

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The progress of an item, drawn around its checkbox. Nothing for 150 ms, then one arc for each voter, filled if the edit is stored
-   * there. If the user had to wait, the ring turns green and disappears. An agreed item shows nothing.
+   * A ring around an item's checkbox that shows replication progress. After 150 ms it draws one arc per voter, filled for each that has
+   * stored the edit. After a slow commit, it turns green and disappears. An agreed item has no ring.
    */
   import { past } from '../components/delayed.svelte.ts'
   import type { Millis, ItemStatus } from '../../view.ts'
@@ -13,10 +13,10 @@
   const LATE_MS = 2_000
   const CLOSED_MS = 1_200
   /** The outline of a rounded square, whose length is set to 100 by `pathLength`. */
-  const AROUND = 'M16 2.2h5.3a8.5 8.5 0 0 1 8.5 8.5v10.6a8.5 8.5 0 0 1-8.5 8.5H10.7a8.5 8.5 0 0 1-8.5-8.5V10.7a8.5 8.5 0 0 1 8.5-8.5z'
+  const RING_PATH = 'M16 2.2h5.3a8.5 8.5 0 0 1 8.5 8.5v10.6a8.5 8.5 0 0 1-8.5 8.5H10.7a8.5 8.5 0 0 1-8.5-8.5V10.7a8.5 8.5 0 0 1 8.5-8.5z'
   const GAP = 4
 
-  const rings = past(() => (standing.is === 'pending' ? standing.since + QUIET_MS : null))
+  const showsRing = past(() => (standing.is === 'pending' ? standing.since + QUIET_MS : null))
   let since: Millis | null = null
   let isClosed = $state(false)
   $effect(() => {
@@ -47,17 +47,17 @@
   })
 </script>
 
-{#if standing.is === 'pending' && rings.on}
+{#if standing.is === 'pending' && showsRing.on}
   <span class="standing" {id} role="img" aria-label={pendingWords(standing)}>
     <svg viewBox="0 0 32 32" aria-hidden="true">
       {#each arcs as arc, i (i)}
-        <path class={arc.have ? 'have' : 'need'} d={AROUND} pathLength="100" stroke-dasharray={arc.dashes} />
+        <path class={arc.have ? 'have' : 'need'} d={RING_PATH} pathLength="100" stroke-dasharray={arc.dashes} />
       {/each}
     </svg>
     <span class="plain" aria-hidden="true">{standing.storedIn}/{standing.of}</span>
   </span>
 {:else if isClosed}
-  <span class="standing"><svg class="closed" viewBox="0 0 32 32" aria-hidden="true"><path d={AROUND} /></svg></span>
+  <span class="standing"><svg class="closed" viewBox="0 0 32 32" aria-hidden="true"><path d={RING_PATH} /></svg></span>
 {/if}
 
 <style>
@@ -87,7 +87,7 @@
     font-size: var(--text-xs);
   }
   @media (max-width: 40rem) {
-    /* The checkbox is at one side of a wider area for clicks. */
+    /* The checkbox sits at one side of a wider touch target. */
     .standing {
       inset-inline-start: 10px;
       width: 40px;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A new line that is not an item yet. Enter opens it below the current one, and it becomes an item when it is submitted. */
+  /** A new row that is not an item yet. Enter opens it next to the current row, and it becomes an item when submitted. */
   import type { Controls, Editing } from '../list/controls.svelte.ts'
   import Editor from './Editor.svelte'
   import { WORDS } from '../messages/general.ts'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The field that edits a row's text, in exactly the same place. An invisible copy of the text gives the field its size. */
+  /** The inline editor for a row's text. An invisible copy of the text sizes the textarea. */
   import { untrack } from 'svelte'
   import type { Controls, Editing } from '../list/controls.svelte.ts'
   import { whileTyping } from '../list/keys.ts'
@@ -14,35 +14,35 @@
     controls: Controls
     editing: Editing
     label: string
-    /** The id of what is to be said about the field. */
+    /** The value of `aria-describedby`. */
     description?: string | null
   }
   let { controls, editing, label, description = null }: Props = $props()
 
   /**
-   * Keeps the field clear of the hand bar and of the on-screen keyboard, also while the text grows. A field that was only created again
-   * does not scroll, because the user may have scrolled away from it.
+   * Keeps the field clear of the toolbar and the on-screen keyboard, also as the text grows. A field that was merely recreated does not
+   * scroll, because the user may have scrolled away from it.
    */
-  function keepInSight(field: HTMLTextAreaElement): () => void {
-    const look = (): void => {
+  function keepVisible(field: HTMLTextAreaElement): () => void {
+    const reveal = (): void => {
       if (document.activeElement === field) showCaret(field)
     }
-    // The first report is the initial size of the field.
-    let isToLook = !isMadeAnew
+    // The observer's first callback only reports the initial size.
+    let shouldReveal = !isRecreated
     const growth = new ResizeObserver(() => {
-      if (isToLook) look()
-      isToLook = true
+      if (shouldReveal) reveal()
+      shouldReveal = true
     })
     growth.observe(field)
-    const client = new AbortController()
-    window.visualViewport?.addEventListener('resize', () => requestAnimationFrame(look), { signal: client.signal })
+    const controller = new AbortController()
+    window.visualViewport?.addEventListener('resize', () => requestAnimationFrame(reveal), { signal: controller.signal })
     return () => {
       growth.disconnect()
-      client.abort()
+      controller.abort()
     }
   }
 
-  const hear = (field: HTMLTextAreaElement) =>
+  const attachInput = (field: HTMLTextAreaElement) =>
     listen(field, {
       text: () => controls.editing?.text ?? '',
       typed: (text) => controls.typed(text),
@@ -53,26 +53,26 @@
       lines: (text) => controls.pasteItems(itemsOf(text)),
     })
 
-  /** Lets the others see where the user types. */
-  function tellCaret(field: HTMLTextAreaElement): () => void {
-    const client = new AbortController()
-    const tell = (): void => {
-      // A line break ends editing while its event is still on the way.
+  /** Publishes the caret position to other users. */
+  function publishCaret(field: HTMLTextAreaElement): () => void {
+    const controller = new AbortController()
+    const publish = (): void => {
+      // A line break may have ended editing while its input event is still being dispatched.
       const now = controls.editing
       const item = now?.what === 'item' ? controls.item(now.id) : undefined
       if (item === undefined || document.activeElement !== field) return
       controls.action({ do: 'caret', at: { item: item.id, at: samePlace(field.value, item.text, field.selectionStart) } })
     }
-    for (const type of ['selectionchange', 'input']) document.addEventListener(type, tell, { signal: client.signal })
+    for (const type of ['selectionchange', 'input']) document.addEventListener(type, publish, { signal: controller.signal })
     return () => {
-      client.abort()
+      controller.abort()
       controls.action({ do: 'caret', at: null })
     }
   }
 
   const isWithin = (text: string, at: number): boolean => text.slice(0, at).trim() !== '' && text.slice(at).trim() !== ''
 
-  /** Keeps the caret where it is when the text changes from outside. The browser would move it to the end. */
+  /** Preserves the caret when the text is changed programmatically. The browser would move it to the end. */
   function keepCaret(field: HTMLTextAreaElement): void {
     $effect.pre(() => {
       const { text, caret } = editing
@@ -84,26 +84,26 @@
     })
   }
 
-  /** While a word is being composed, the row must stay in its place. Other rows move around it. */
-  function watchWords(field: HTMLTextAreaElement): () => void {
-    const client = new AbortController()
-    field.addEventListener('compositionstart', () => (controls.calm.composing = true), { signal: client.signal })
-    field.addEventListener('compositionend', () => (controls.calm.composing = false), { signal: client.signal })
+  /** Tracks IME composition, during which this row must not move in the DOM. Other rows move around it. */
+  function watchComposition(field: HTMLTextAreaElement): () => void {
+    const controller = new AbortController()
+    field.addEventListener('compositionstart', () => (controls.calm.composing = true), { signal: controller.signal })
+    field.addEventListener('compositionend', () => (controls.calm.composing = false), { signal: controller.signal })
     return () => {
-      client.abort()
+      controller.abort()
       controls.calm.composing = false
     }
   }
 
-  /** The row was created again in another place. `begin` finds this out, so it must be attached before `keepInSight`. */
-  let isMadeAnew = false
+  /** The row was recreated at another position. `takeFocus` sets this, so it must be attached before `keepVisible`. */
+  let isRecreated = false
 
-  /** Takes over the focus and the caret of the row's earlier field, unless they have been moved to this one already. */
-  function begin(field: HTMLTextAreaElement): void {
+  /** Takes over focus and caret from the row's previous field, unless this field already has them. */
+  function takeFocus(field: HTMLTextAreaElement): void {
     const left = controls.rearranging
     const row = untrack(() => (editing.what === 'item' ? editing.id : null))
     const caret = left !== null && left.row === row ? left.caret : null
-    isMadeAnew = caret !== null || document.activeElement === field
+    isRecreated = caret !== null || document.activeElement === field
     if (document.activeElement === field) return
     field.focus({ preventScroll: true })
     const at = Math.min(
@@ -124,13 +124,13 @@
       empty: value === '',
       typed: value !== editing.from,
     }
-    const act = whileTyping(event, caret, isMac)
-    if (act === null) return
+    const shortcut = whileTyping(event, caret, isMac)
+    if (shortcut === null) return
     event.preventDefault()
     event.stopPropagation()
     const id = editing.what === 'item' ? editing.id : null
     const here = id ?? (editing.what === 'draft' ? editing.after : null)
-    switch (act.do) {
+    switch (shortcut.do) {
       case 'keep':
         return controls.openLine('below')
       case 'keep-above':
@@ -147,16 +147,16 @@
         return leaveEmpty(id)
       case 'undo':
       case 'redo':
-        return controls.action(act.do === 'undo' ? { do: 'undo', of: null } : { do: 'redo' })
+        return controls.action(shortcut.do === 'undo' ? { do: 'undo', of: null } : { do: 'redo' })
       case 'move':
-        return id === null ? undefined : controls.step(id, act.to)
+        return id === null ? undefined : controls.step(id, shortcut.to)
       case 'go':
-        return go(here, act.to, Math.min(start, value.length))
+        return go(here, shortcut.to, Math.min(start, value.length))
     }
   }
 
   function go(here: string | null, to: 'up' | 'down', column: number): void {
-    // For a new line, the item above is the one under which it was opened.
+    // For a draft row, the item above is the one it was opened after.
     const neighbour =
       editing.what === 'draft' && to === 'up' ? here : here === null ? (controls.visible[0]?.id ?? null) : controls.neighbour(here, to)
     if (neighbour !== null) return controls.edit(neighbour, to === 'up' && column === 0 ? Infinity : column)
@@ -175,7 +175,7 @@
     else controls.edit(next)
   }
 
-  /** The item in the line above. A new line is below the item under which it was opened. */
+  /** The item above this row. For a draft row, that is the item it was opened after. */
   function above(id: string | null): string | null {
     return id !== null ? controls.neighbour(id, 'up') : editing.what === 'draft' ? editing.after : null
   }
@@ -188,15 +188,15 @@
   }
 
   function onblur(event: FocusEvent & { currentTarget: HTMLTextAreaElement }): void {
-    // The window lost the focus, not the field; or the row is being moved.
+    // Keep editing if the rows are being reordered, or if only the window lost focus.
     if (controls.rearranging !== null || document.activeElement === event.currentTarget) return
-    // An empty line that closes moves the rows below it. They must not move between press and release, or the click is lost.
+    // Closing an empty draft row shifts the rows below it. Wait until the pointer is released, or the click would be lost.
     const left = editing
     controls.calm.afterPress(() => controls.isTyping(left) && controls.keep())
   }
 </script>
 
-<div class="editor">
+<div class="editor autosize">
   <span class="size" dir="auto" translate="no" aria-hidden="true">{editing.text}{'\u200b'}</span>
   <textarea
     rows="1"
@@ -211,38 +211,16 @@
     {onkeydown}
     onpaste={(event) => takePaste(event, (items) => controls.pasteItems(items))}
     {onblur}
-    {@attach hear}
-    {@attach watchWords}
+    {@attach attachInput}
+    {@attach watchComposition}
     {@attach keepCaret}
-    {@attach begin}
-    {@attach keepInSight}
-    {@attach tellCaret}></textarea>
+    {@attach takeFocus}
+    {@attach keepVisible}
+    {@attach publishCaret}></textarea>
 </div>
 
 <style>
   .editor {
     display: grid;
-  }
-  .size,
-  textarea {
-    grid-area: 1 / 1;
-    min-width: 0;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  .size {
-    visibility: hidden;
-  }
-  textarea {
-    display: block;
-    margin: 0;
-    padding: 0;
-    border: 0;
-    outline: none;
-    background: none;
-    resize: none;
-    overflow: hidden;
-    line-height: inherit;
-    caret-color: var(--accent);
   }
 </style>

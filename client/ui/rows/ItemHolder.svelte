@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Who has the item: a flag in the slot, and a sentence in the margin. Pressing one's own flag gives the item back. */
+  /** Shows who has taken the item: a flag at the end of the row and a margin note. Clicking one's own flag releases the take. */
   import Flag from '../cluster/Flag.svelte'
   import type { Controls } from '../list/controls.svelte.ts'
   import Icon from '../components/Icon.svelte'
@@ -13,7 +13,7 @@
     holder: Holder
     controls: Controls
     locked: boolean
-    /** Somebody types in the item, so slot and margin tell about them. */
+    /** Hides the flag and note, because another user's typing indicator occupies their place. */
     quiet: boolean
   }
   let { item, holder, controls, locked, quiet }: Props = $props()
@@ -85,7 +85,7 @@
       outline: 2px solid Highlight;
     }
   }
-  /* On paper nobody can ask whose flag it is. */
+  /* In print, add the holder's name, because a flag alone does not identify them. */
   @media print {
     .held {
       position: static;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** On a phone, a bar above the keyboard while an item is edited. It has the functions of the row's handle and menu. */
+  /** A toolbar above a phone's keyboard while an item is edited. It replaces the row's drag handle and menu. */
   import type { Controls } from '../list/controls.svelte.ts'
   import Icon from '../components/Icon.svelte'
   import type { Item } from '../../view.ts'
@@ -10,7 +10,7 @@
   let { controls, item }: { controls: Controls; item: Item } = $props()
 
   /** Keep the focus in the field, or the keyboard would close. */
-  const stay = (event: Event) => event.preventDefault()
+  const keepFocus = (event: Event) => event.preventDefault()
 
   let tick = $derived(item.done ? WORDS.untick : WORDS.tick)
   let isMine = $derived(item.holder?.me === true)
@@ -23,8 +23,8 @@
   aria-label={item.text}
   tabindex="-1"
   data-foot
-  onpointerdown={stay}
-  onmousedown={stay}
+  onpointerdown={keepFocus}
+  onmousedown={keepFocus}
 >
   <button
     type="button"
@@ -53,7 +53,7 @@
   </button>
   <button type="button" translate="yes" class="fin" onclick={() => controls.keep()}>{WORDS.ok}</button>
 </div>
-<!-- Additional room, so that the last rows can be scrolled above a keyboard that covers the page. -->
+<!-- A spacer, so that the last rows can be scrolled above a keyboard that covers the page. -->
 <div class="room" aria-hidden="true"></div>
 
 <style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Others type in this item: their carets in the text, the flag of whoever came first in the slot, and a sentence in the margin. */
+  /** Shows other users editing this item: their carets in the text, the first one's flag at the end of the row, and a margin note. */
   import Flag from '../cluster/Flag.svelte'
   import { placeOfCaret, type CaretPlace } from './caret-place.ts'
   import Said from '../components/UserText.svelte'
@@ -10,7 +10,7 @@
   interface Props {
     item: Item
     typists: readonly [Typist, ...Typist[]]
-    /** The text that the user is typing in the same item. Null if they are not. */
+    /** The text that this user is typing in the same item, or null. */
     typed: string | null
     id: string
   }
@@ -18,18 +18,18 @@
 
   let places = $state.raw<readonly CaretPlace[]>([])
 
-  /** Their carets are drawn over the text, so that no word moves. */
-  function follow(layer: HTMLElement): void {
+  /** Positions the remote carets in an overlay, so that they do not shift the text. */
+  function positionCarets(layer: HTMLElement): void {
     const row = layer.parentElement!
     const text = row.querySelector<HTMLElement>('.text')!
-    const look = (): void => {
-      // While the user types, an invisible copy has the text of the field.
-      const words = text.querySelector<HTMLElement>('.size') ?? text.querySelector<HTMLElement>(':scope > span')
-      if (words !== null) places = typists.map(({ at }) => placeOfCaret(words, samePlace(item.text, typed ?? item.text, at), row))
+    const measure = (): void => {
+      // While this user is editing, measure the editor's invisible sizing copy.
+      const textElement = text.querySelector<HTMLElement>('.size') ?? text.querySelector<HTMLElement>(':scope > span')
+      if (textElement !== null) places = typists.map(({ at }) => placeOfCaret(textElement, samePlace(item.text, typed ?? item.text, at), row))
     }
-    $effect(look)
+    $effect(measure)
     $effect(() => {
-      const size = new ResizeObserver(look)
+      const size = new ResizeObserver(measure)
       size.observe(text)
       return () => size.disconnect()
     })
@@ -38,7 +38,7 @@
 
 <span class="slot"><Flag flag={typists[0].by.flag} /></span>
 <span class="say" {id}><span><Said words={isTyping(typists[0], typed !== null)} /></span></span>
-<span class="carets" aria-hidden="true" {@attach follow}>
+<span class="carets" aria-hidden="true" {@attach positionCarets}>
   {#each typists as { tab, by }, nth (tab)}
     {@const place = places[nth]}
     {#if place !== undefined}

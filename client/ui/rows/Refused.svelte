@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The second line of a refused item: the reason, and what can be done. */
+  /** The line below an item whose edit was refused: the reason, and a button to fix it if possible. */
   import type { Controls } from '../list/controls.svelte.ts'
   import Said from '../components/UserText.svelte'
   import type { Item, ItemStatus } from '../../view.ts'
@@ -8,7 +8,7 @@
 
   let { item, standing, controls }: { item: Item; standing: Extract<ItemStatus, { is: 'refused' }>; controls: Controls } = $props()
 
-  let way = $derived.by((): { readonly label: string; readonly act: () => void } | null => {
+  let remedy = $derived.by((): { readonly label: string; readonly act: () => void } | null => {
     if (standing.why === 'too-long') return { label: WORDS.edit, act: () => controls.edit(item.id) }
     if (standing.why === 'full') return null
     return { label: standing.why === 'unknown' ? WORDS.sendAgain : WORDS.addAgain, act: () => controls.again(item.id) }
@@ -17,8 +17,8 @@
 
 <div class="refused" id="mark-{item.id}">
   <span><Said words={refusalWords(standing.why, standing.by, item.text)} /></span>
-  {#if way !== null}
-    <button type="button" class="button line small" tabindex="-1" onclick={way.act}>{way.label}</button>
+  {#if remedy !== null}
+    <button type="button" class="button line small" tabindex="-1" onclick={remedy.act}>{remedy.label}</button>
   {/if}
   {#if standing.why !== 'too-long'}
     <button type="button" class="button small" tabindex="-1" onclick={() => controls.dismiss(item.id)}>{WORDS.fine}</button>

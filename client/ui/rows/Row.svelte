@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * One item. The row's grid reserves room for every state, so that nothing moves when a state changes. The focus goes to the native
-   * checkbox.
+   * One item's row. Its grid reserves space for every state, so that a state change causes no layout shift. The native checkbox is the
+   * focus target.
    */
   import Changed from '../list/Changed.svelte'
   import Conflicts from '../list/Conflicts.svelte'
@@ -28,7 +28,7 @@
     controls: Controls
     state: RowState
     locked: boolean
-    /** The list is long, so only rows near the screen are rendered, and the browser would report a wrong number of rows. */
+    /** Only rows near the viewport are rendered, so the browser would report a wrong row count to screen readers. */
     isLong: boolean
     dragged: boolean
     lift: number
@@ -40,21 +40,21 @@
   let conflicts = $derived(controls.apart.conflicts.get(item.id))
   let changed = $derived(controls.apart.meanwhile.changed.get(item.id))
   let typists = $derived(controls.typists.at(item.id))
-  /** The ids of what is to be said about the item. */
+  /** The element ids for `aria-describedby`. */
   let description = $derived.by(() => {
     const standing = item.standing.is !== 'agreed' ? `mark-${item.id}` : changed === undefined ? null : `changed-${item.id}`
     const held = item.holder === undefined ? null : `held-${item.id}`
     return [typists === undefined ? null : `typing-${item.id}`, held, standing].filter((id) => id !== null).join(' ') || null
   })
 
-  // A list may have thousands of rows, and nearly all of them are at rest. Those are plain markup without timers or components.
-  let lively = $state(false)
+  // A list may have thousands of rows, nearly all idle. Until a row becomes active, it is plain markup without timers or child components.
+  let isActive = $state(false)
   $effect.pre(() => {
     const isMarked = conflicts !== undefined || changed !== undefined || item.other !== undefined || item.holder?.wasFirst === true
-    if (isMarked || item.standing.is !== 'agreed' || typists !== undefined || own.editing !== null) lively = true
+    if (isMarked || item.standing.is !== 'agreed' || typists !== undefined || own.editing !== null) isActive = true
   })
   let links = $derived(HAS_LINK.test(item.text) ? withLinks(item.text) : null)
-  /** Without calls in the markup, which would give each of thousands of rows two more signals. */
+  /** Getters instead of calls in the markup, which would add two signals to each of thousands of rows. */
   const labels = {
     get move() {
       return ITEM.move(item.text)
@@ -92,7 +92,7 @@
       onchange={(event) => controls.check(item.id, event.currentTarget.checked)}
     />
     <i></i>
-    {#if lively}<Standing id="mark-{item.id}" standing={item.standing} />{/if}
+    {#if isActive}<Standing id="mark-{item.id}" standing={item.standing} />{/if}
   </label>
   <div class="text">
     {#if editing !== null}
@@ -121,7 +121,7 @@
   {#if item.holder !== undefined}
     <Held {item} holder={item.holder} {controls} {locked} quiet={typists !== undefined} />
   {/if}
-  {#if lively}
+  {#if isActive}
     {#if changed !== undefined}
       <Changed
         item={item.id}
@@ -158,7 +158,7 @@
     {/if}
   {/if}
   {#if item.holder === undefined && !item.done && !locked && typists === undefined && editing === null && controls.canTake}
-    <!-- After the remarks, which take the place of its words. -->
+    <!-- Must follow the margin notes, because a sibling selector hides its label when there is a note. -->
     <button
       type="button"
       class="take"
@@ -237,12 +237,12 @@
     .more {
       opacity: 1;
     }
-    /* It is in the menu, and above the keyboard. */
+    /* On touch screens, taking is offered in the menu and the toolbar instead. */
     .take {
       display: none;
     }
   }
-  /* Not `:has(:focus-visible)`: with an `html:has()` anywhere, each change of focus would match all rows again. */
+  /* Not `:has(:focus-visible)`: with an `html:has()` anywhere, every focus change would restyle all rows. */
   .row:global([data-focus]) {
     box-shadow: inset 0 0 0 2px var(--accent);
   }
@@ -271,7 +271,7 @@
     width: 1.875rem;
     cursor: pointer;
   }
-  /* The native checkbox lies, invisible, over the drawn one, and receives clicks. */
+  /* The invisible native checkbox covers the drawn one and receives the clicks. */
   .check input {
     position: absolute;
     inset: 0;
@@ -293,7 +293,7 @@
       background-color var(--quick),
       border-color var(--quick);
   }
-  /* The icons are masks, because elements would double the size of each of thousands of rows. */
+  /* Icons are CSS masks, because elements would double the DOM size of each of thousands of rows. */
   .grip::before,
   .more::before,
   .take::before,
@@ -355,7 +355,7 @@
     text-decoration-thickness: 1px;
   }
 
-  /* Somebody else types here. */
+  /* Another user is editing this item. */
   .theirs:not(.done) .text > span {
     text-decoration: underline dashed 1.5px var(--hue);
     text-underline-offset: 0.32em;
@@ -369,7 +369,7 @@
     color: var(--trouble);
     font-size: var(--text-s);
   }
-  /* Remarks about a row are beside the column if the window is wide enough. */
+  /* A row's notes go in the margin if the window is wide enough. */
   .row > :global(.say) {
     display: none;
     position: absolute;
@@ -457,7 +457,7 @@
     .row.dragged::after {
       display: none;
     }
-    /* Not to the side: the browser would make room for it, and move what lies at the bottom of the window. */
+    /* No sideways shift: the browser would widen the page for it and move elements fixed to the bottom. */
     .row.dragged {
       transform: translateY(-4px);
     }
@@ -513,12 +513,12 @@
     .theirs:not(.done) .text > span {
       text-decoration: none;
     }
-    /* On narrow paper, too. */
+    /* Also overrides the phone layout on narrow paper. */
     .check {
       width: 1.875rem;
       padding: 0;
     }
-    /* A drawn checkbox. */
+    /* Printed as an outlined checkbox. */
     .check i {
       border-color: #000;
       background: none;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The rows of the list. They can be reached with one press of Tab, and rows that move slide to their new place. */
+  /** The list's rows. They form a single tab stop, and rows that move slide to their new position. */
   import { flushSync, untrack } from 'svelte'
   import { rowElement, rowOf } from './steady-order.svelte.ts'
   import { DRAFT, type Controls } from '../list/controls.svelte.ts'
@@ -22,7 +22,7 @@
   interface Props {
     controls: Controls
     locked: boolean
-    /** The list is still being copied. The last rows fade out. */
+    /** The list is still being copied from a peer, so the last rows fade out. */
     arriving?: boolean
     onmenu: (item: Item, opener: HTMLElement) => void
   }
@@ -45,34 +45,34 @@
     const at = after === null ? 0 : visible.findIndex((item) => item.id === after) + 1
     return at === 0 && after !== null ? [...visible, draft] : [...visible.slice(0, at), draft, ...visible.slice(at)]
   })
-  const drawn = new GradualRows()
-  let rows = $derived(drawn.rows(entries, controls.current))
+  const gradual = new GradualRows()
+  let rows = $derived(gradual.rows(entries, controls.current))
   let hasGaps = $derived(rows !== entries)
   const sections = new Sections<Item | typeof draft>()
-  let parts = $derived(sections.of(rows, () => untrack(inUse)))
-  const near = new SectionsInView(() => (list === null ? null : placesOf(list, controls.calm.anchor())))
-  // Every row reads these two. If they were `$derived`, every row would be checked after any change.
+  let parts = $derived(sections.of(rows, () => untrack(activeRow)))
+  const sectionsInView = new SectionsInView(() => (list === null ? null : placesOf(list, controls.calm.anchor())))
+  // Every row reads these two values. As `$derived`, they would make Svelte check every row after any change.
   let isLocked = $state(untrack(() => locked))
   let isLong = $state(untrack(() => entries.length > MANY))
   $effect.pre(() => {
     isLocked = locked
     isLong = entries.length > MANY
     const { current, rows: states, visible } = controls
-    const reached = entries.some((entry) => entry.id === current) ? current : (visible[0]?.id ?? null)
+    const tabStop = entries.some((entry) => entry.id === current) ? current : (visible[0]?.id ?? null)
     untrack(() => {
       states.keep(entries)
-      states.makeCurrent(reached)
+      states.makeCurrent(tabStop)
     })
   })
 
   let before: Places | null = null
   let was: typeof rows = []
   let ids: readonly string[] = []
-  let sought: string | null = null
+  let lastQuery: string | null = null
   $effect.pre(() => {
     void parts
     untrack(() => {
-      // Nothing has been drawn yet, so no row has a place.
+      // Before the first render there are no positions to measure.
       if (list === null) return
       before = placesOf(list, controls.calm.anchor())
       controls.rearranging = before.focus
@@ -83,31 +83,31 @@
     const now = entries.map((entry) => entry.id)
     untrack(() => {
       controls.rearranging = null
-      // The positions were measured with the rows moved aside. Now they are in their new order.
+      // Positions were measured with rows shifted around the drop gap. They are now in their new order, so close the gap.
       if (drag.id === null) drag.closeBerth()
       const changed = now.length !== ids.length || now.some((id, at) => id !== ids[at])
-      // A line that the user opens or closes appears or disappears at once, without animation.
+      // A draft row that the user opens or closes is not animated.
       const own = changed && now.includes(DRAFT) !== ids.includes(DRAFT)
-      // So do the first rows, and those that a search had hidden.
-      const appears = now.length - ids.length > 1 && (ids.length === 0 || controls.search !== sought)
-      // Most edits of a long list are below the screen. The browser then lays out the page once, when it draws.
+      // The initial rows, and rows that a search had hidden, appear without animation.
+      const appears = now.length - ids.length > 1 && (ids.length === 0 || controls.search !== lastQuery)
+      // Most edits of a long list are below the viewport. Skipping the measurement then avoids a forced layout.
       if (before !== null && isMovedInSight(before, was, rows)) {
         const { scrollY } = window
         settle(before, changed && !own && !appears, !own && drag.id === null)
-        if (isLong && window.scrollY !== scrollY) near.look(before.rows.children)
+        if (isLong && window.scrollY !== scrollY) sectionsInView.look(before.rows.children)
         if (changed && !own) controls.calm.remember(before.at)
-        if (hasGaps) drawn.inSight(before.rows)
+        if (hasGaps) gradual.inSight(before.rows)
       }
       before = null
       was = rows
       ids = now
-      sought = controls.search
+      lastQuery = controls.search
       controls.calm.leaving = new Set()
     })
   })
 
   $effect(() => {
-    return list !== null && hasGaps ? drawn.inPieces(list) : undefined
+    return list !== null && hasGaps ? gradual.inPieces(list) : undefined
   })
 
   $effect(() => {
@@ -124,8 +124,8 @@
     })
   })
 
-  /** The row in which the user is typing, or to which they are pointing or looking. */
-  function inUse(): string | null {
+  /** The row that the user is editing, selecting text in, or otherwise focused on. */
+  function activeRow(): string | null {
     const { editing } = controls
     if (editing !== null) return editing.what === 'draft' ? DRAFT : editing.id
     const selection = document.getSelection()
@@ -136,14 +136,14 @@
   function onkeydown(event: KeyboardEvent): void {
     const target = event.target as HTMLElement
     const id = target.matches('input[type=checkbox]') ? rowOf(target) : null
-    const act = id === null ? null : onItem(event, isMac, language.direction)
-    if (id === null || act === null || (locked && act.do !== 'go')) return
+    const shortcut = id === null ? null : onItem(event, isMac, language.direction)
+    if (id === null || shortcut === null || (locked && shortcut.do !== 'go')) return
     event.preventDefault()
-    if (act.do === 'go') goTo(id, act.to)
-    else if (act.do === 'move') controls.step(id, act.to)
-    else if (act.do === 'edit') controls.edit(id)
-    else if (act.do === 'delete') remove(id)
-    else if (act.do === 'take') controls.take(id)
+    if (shortcut.do === 'go') goTo(id, shortcut.to)
+    else if (shortcut.do === 'move') controls.step(id, shortcut.to)
+    else if (shortcut.do === 'edit') controls.edit(id)
+    else if (shortcut.do === 'delete') remove(id)
+    else if (shortcut.do === 'take') controls.take(id)
     else openMenu(id, target)
   }
 
@@ -177,7 +177,7 @@
     if (locked) return
     const target = event.target as HTMLElement
     if (target.closest('a') !== null) return
-    // Somebody else's change has just moved the rows. The click was meant for the row that was there before.
+    // If a remote change has just moved the rows, apply the click to the row that was under the pointer before.
     const meant = event.detail > 0 ? controls.calm.meant(event) : null
     const id = meant ?? rowOf(target)
     if (id === null) return
@@ -195,7 +195,7 @@
     controls.edit(id, placed ? caretAt(event) : Infinity)
   }
 
-  /** The position in the text that was clicked, for the caret. */
+  /** The text offset that was clicked, for placing the caret. */
   function caretAt(event: MouseEvent): number {
     if ('caretPositionFromPoint' in document) {
       const position = document.caretPositionFromPoint(event.clientX, event.clientY)
@@ -213,15 +213,15 @@
   onpointermove={(event) => controls.calm.pointer(event, event.buttons !== 0)}
   onpointerdown={(event) => controls.calm.pointer(event, true)}
   onpointerup={(event) => controls.calm.pointer(event, false)}
-  onscroll={() => list !== null && hasGaps && drawn.inSight(list)}
-  onbeforeprint={() => flushSync(() => drawn.all())}
+  onscroll={() => list !== null && hasGaps && gradual.inSight(list)}
+  onbeforeprint={() => flushSync(() => gradual.all())}
 />
 
 <div class="list" class:arriving data-locked={locked ? '' : null}>
   {#if drag.berth !== null}
     <div class="berth" style:top="{drag.berth.top}px" style:height="{drag.berth.height}px" aria-hidden="true"></div>
   {/if}
-  <!-- svelte-ignore a11y_no_noninteractive_element_interactions, a11y_click_events_have_key_events: the checkboxes in it take keys and presses; the list only sorts out which. -->
+  <!-- svelte-ignore a11y_no_noninteractive_element_interactions, a11y_click_events_have_key_events: the list only handles events that bubble up from its rows' controls. -->
   <div
     role="list"
     aria-label={arriving ? WORDS.itemsSoFar : WORDS.items}
@@ -241,7 +241,7 @@
           class="section"
           style:contain-intrinsic-block-size="auto calc({part.rows.length} * var(--row))"
           data-section
-          {@attach near.watch}
+          {@attach sectionsInView.watch}
         >
           {#each part.rows as entry (entry.id)}
             {#if 'text' in entry}

@@ -1,36 +1,36 @@
-/** Keeps the field in which somebody types visible, between the masthead and whatever covers the bottom of the window. */
+/** Scrolls to keep the caret visible, between the header and whatever covers the bottom of the window. */
 
-/** The room above and below the line of the caret, in px. */
-const ROOM = 8
+/** Margin above and below the caret's line, in px. */
+const MARGIN = 8
 
 export function showCaret(field: HTMLTextAreaElement): void {
   const box = field.getBoundingClientRect()
   const line = Number.parseFloat(getComputedStyle(field).lineHeight)
-  const ceiling = (document.querySelector('header')?.getBoundingClientRect().bottom ?? 0) + ROOM
-  const floor = floorOf() - ROOM
-  // The whole text if it fits, otherwise the line with the caret.
+  const ceiling = (document.querySelector('header')?.getBoundingClientRect().bottom ?? 0) + MARGIN
+  const floor = visibleBottom() - MARGIN
+  // Show the whole text if it fits, otherwise the caret's line.
   const caret = box.top + caretTop(field, line)
   const [top, bottom] = box.height <= floor - ceiling ? [box.top, box.bottom] : [caret, caret + line]
   const by = bottom > floor ? bottom - floor : top < ceiling ? top - ceiling : 0
   if (by !== 0) window.scrollBy({ top: by, behavior: 'instant' })
 }
 
-/** The upper edge of the keyboard, of the hand bar above it, or of the dock. */
-function floorOf(): number {
+/** The top edge of the keyboard, the mobile toolbar or the docked add box, whichever is highest. */
+function visibleBottom(): number {
   const keyboard = window.visualViewport
   const foot = keyboard === null ? window.innerHeight : keyboard.offsetTop + keyboard.height
-  const bars = [...document.querySelectorAll<HTMLElement>('[data-foot]')].filter(liesOverRows)
-  // On a wide screen the hand bar is not shown: it has no height and covers nothing.
+  const bars = [...document.querySelectorAll<HTMLElement>('[data-foot]')].filter(coversRows)
+  // On a wide screen the mobile toolbar is hidden: it has no height and covers nothing.
   const shown = bars.map((bar) => bar.getBoundingClientRect()).filter(({ height }) => height > 0)
   return Math.min(foot, ...shown.map(({ top }) => top))
 }
 
-function liesOverRows(bar: HTMLElement): boolean {
+function coversRows(bar: HTMLElement): boolean {
   const { position } = getComputedStyle(bar)
   return position === 'fixed' || (position === 'sticky' && bar.dataset['foot'] === 'docked')
 }
 
-/** How far below the field's top the caret's line begins: its text up to there, set in the copy that gives the field its size. */
+/** The offset of the caret's line from the field's top, measured in the invisible sizing copy. */
 function caretTop(field: HTMLTextAreaElement, line: number): number {
   const copy = field.previousElementSibling?.firstChild
   if (!(copy instanceof Text)) return 0

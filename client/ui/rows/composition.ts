@@ -1,9 +1,9 @@
 /**
- * Input methods compose text from several keys: Japanese, Chinese, Korean, accents, and nearly every word on phones. All keys pressed
- * during that time belong to the input method, including the Enter or Escape that ends it. Safari reports this last key after the
- * composition has ended, and only its key code shows where it belongs.
+ * Detects key events that belong to an input method (IME): Japanese, Chinese, Korean, accents, and nearly every word on phones. That
+ * includes the Enter or Escape that ends a composition. Safari reports that last key after `compositionend`, so only key code 229
+ * identifies it.
  */
-const OF_THE_INPUT_METHOD = 229
+const IME_KEY_CODE = 229
 
 interface Pressed {
   readonly isComposing: boolean
@@ -11,15 +11,15 @@ interface Pressed {
 }
 
 export function isComposed(key: Pressed): boolean {
-  return key.isComposing || key.keyCode === OF_THE_INPUT_METHOD
+  return key.isComposing || key.keyCode === IME_KEY_CODE
 }
 
-/** For the window's capture phase, so that no other listener gets the key. */
+/** A capture-phase window listener that hides IME keys from all other listeners. */
 export function leaveToInputMethod(event: KeyboardEvent): void {
   if (!isComposed(event)) return
   event.stopImmediatePropagation()
-  // The word is complete. Prevent what the browser would do next: close the dialog or submit the form. In larger fields, an Enter from a
-  // phone may still arrive as text.
+  // The composition has ended, so prevent the default of closing the dialog or submitting the form. In a textarea, a phone's Enter may
+  // still arrive as text.
   const ends = event.key === 'Escape' || (event.key === 'Enter' && event.target instanceof HTMLInputElement)
   if (ends && !event.isComposing) event.preventDefault()
 }

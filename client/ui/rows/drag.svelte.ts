@@ -1,6 +1,6 @@
 /**
- * Dragging a row: by its handle with a mouse or pen, or by a long press with a finger. The row follows the pointer, an empty space opens
- * where it will land, and the page scrolls near its edges. Esc cancels. A finger that leaves the row where it was opens its menu.
+ * Drag-and-drop reordering: by the handle with a mouse or pen, or by long press on touch. The row follows the pointer, a gap opens at the
+ * drop position, and the page scrolls near its edges. Esc cancels. A long press without movement opens the row's menu.
  */
 import { rowElement, rowOf } from './steady-order.svelte.ts'
 import { MakingRoom } from './drop-gap.ts'
@@ -9,27 +9,27 @@ import { predecessor } from './order.ts'
 import type { ItemId } from '../../view.ts'
 
 const LONG_PRESS_MS = 300
-/** How many px a finger may move before the drag begins, and how many a mouse must move. */
-const TREMBLE = 8
-const BEGIN = 3
+/** In px: how far a finger may move during a long press, and how far a mouse must move to start a drag. */
+const TOUCH_SLOP = 8
+const DRAG_THRESHOLD = 3
 const EDGE = 72
 
 export class Drag {
   id = $state.raw<ItemId | null>(null)
-  /** How many px the row is away from its place. */
+  /** The dragged row's vertical offset, in px. */
   lift = $state(0)
-  /** The empty space where it will land, px from the top of the list. */
+  /** The drop gap, in px from the top of the list. */
   berth = $state.raw<{ readonly top: number; readonly height: number } | null>(null)
-  /** The item above its new place. Undefined if it stays where it was. */
+  /** The item above the drop position. Undefined if the row would not move. */
   #after: ItemId | null | undefined = undefined
-  #room: MakingRoom | null = null
+  #gap: MakingRoom | null = null
   #scrolled = 0
   #from = { y: 0, scroll: 0 }
   #y = 0
   #pointer: { readonly id: number; readonly item: ItemId; readonly byGrip: boolean } | null = null
   #press: ReturnType<typeof setTimeout> | null = null
   #frame = 0
-  #swallow = false
+  #suppressClick = false
   readonly #controls: Controls
   readonly #onmenu: (id: ItemId) => void
   #rows: HTMLElement | null = null
@@ -42,8 +42,8 @@ export class Drag {
   /** Adds the listeners to the list element. Returns a function that removes them. */
   on(rows: HTMLElement): () => void {
     this.#rows = rows
-    const client = new AbortController()
-    const { signal } = client
+    const controller = new AbortController()
+    const { signal } = controller
     rows.addEventListener('pointerdown', (event) => this.#down(event), { signal })
     window.addEventListener('pointermove', (event) => this.#move(event), { signal })
     window.addEventListener('pointerup', (event) => this.#up(event), { signal })
@@ -53,26 +53,26 @@ export class Drag {
       passive: false,
       signal,
     })
-    // No click follows then, which could hit the menu that opens.
-    rows.addEventListener('touchend', (event) => this.#swallow && event.cancelable && event.preventDefault(), { passive: false, signal })
+    // Suppress the synthetic click, which could hit the menu that is about to open.
+    rows.addEventListener('touchend', (event) => this.#suppressClick && event.cancelable && event.preventDefault(), { passive: false, signal })
     rows.addEventListener('contextmenu', (event) => event.pointerType === 'touch' && event.preventDefault(), { signal })
     rows.addEventListener('click', (event) => this.#click(event), { capture: true, signal })
     window.addEventListener('keydown', (event) => this.#escape(event), { capture: true, signal })
     return () => {
-      client.abort()
+      controller.abort()
       this.cancel()
       this.#rows = null
     }
   }
 
-  /** Moves the other rows back. After a drop this happens when the rows are drawn in their new order. */
+  /** Moves the other rows back. After a drop, call it once the rows are rendered in their new order. */
   closeBerth(): void {
-    this.#room?.close()
-    this.#room = null
+    this.#gap?.close()
+    this.#gap = null
   }
 
   cancel(): void {
-    this.#letGo()
+    this.#releasePointer()
     this.lift = 0
     this.berth = null
     this.closeBerth()
@@ -82,7 +82,7 @@ export class Drag {
   }
 
   #down(event: PointerEvent): void {
-    this.#swallow = false
+    this.#suppressClick = false
     const target = event.target as Element
     const item = rowOf(target)
     if (item === null || event.button !== 0 || this.#pointer !== null || !event.isPrimary) return
@@ -101,19 +101,19 @@ export class Drag {
     this.#y = event.clientY
     const moved = Math.abs(event.clientY - this.#from.y)
     if (this.id !== null) this.#follow()
-    else if (this.#pointer.byGrip && moved > BEGIN) this.#begin()
-    else if (!this.#pointer.byGrip && moved > TREMBLE) this.#letGo()
+    else if (this.#pointer.byGrip && moved > DRAG_THRESHOLD) this.#begin()
+    else if (!this.#pointer.byGrip && moved > TOUCH_SLOP) this.#releasePointer()
   }
 
   #begin(): void {
     const row = this.#pointer === null || this.#rows === null ? null : rowElement(this.#rows, this.#pointer.item)
     if (this.#pointer === null || row === null) return
     this.#controls.keep()
-    this.#room = new MakingRoom(this.#rows!, row)
+    this.#gap = new MakingRoom(this.#rows!, row)
     this.#controls.calm.dragging = true
     this.#controls.current = this.#pointer.item
     this.id = this.#pointer.item
-    this.#swallow = true
+    this.#suppressClick = true
     if (!this.#pointer.byGrip) navigator.vibrate?.(10)
     this.#follow()
     this.#frame = requestAnimationFrame(() => this.#scrollNearEdges())
@@ -121,24 +121,24 @@ export class Drag {
 
   #follow(): void {
     const { id } = this
-    if (id === null || this.#rows === null || this.#room === null) return
+    if (id === null || this.#rows === null || this.#gap === null) return
     this.#scrolled = window.scrollY
     this.lift = this.#y - this.#from.y + window.scrollY - this.#from.scroll
     const list = this.#rows.getBoundingClientRect()
     const y = Math.min(Math.max(this.#y, list.top + 1), list.bottom - 1)
-    const over = this.#room.at(y)
-    // The pointer is over rows that are not drawn yet.
+    const over = this.#gap.at(y)
+    // The pointer is over rows that are not rendered yet.
     if (over === null) return
     const below = y > (over.top + over.bottom) / 2
-    this.#after = this.#landing(id, over.id, below)
-    this.berth = this.#room.open(this.#after === undefined ? null : below ? over.bottom : over.top)
+    this.#after = this.#dropTarget(id, over.id, below)
+    this.berth = this.#gap.open(this.#after === undefined ? null : below ? over.bottom : over.top)
   }
 
-  /** The item above the place above or below `over`. Undefined if the row would not move. */
-  #landing(id: ItemId, over: ItemId, below: boolean): ItemId | null | undefined {
+  /** The item that a drop above or below `over` would follow. Undefined if the row would not move. */
+  #dropTarget(id: ItemId, over: ItemId, below: boolean): ItemId | null | undefined {
     const all = this.#controls.peers(id, this.#controls.calm.shown)
-    const seen = this.#controls.peers(id, this.#controls.visible).map((item) => item.id)
-    const [from, to] = [seen.indexOf(id), seen.indexOf(over)]
+    const visibleIds = this.#controls.peers(id, this.#controls.visible).map((item) => item.id)
+    const [from, to] = [visibleIds.indexOf(id), visibleIds.indexOf(over)]
     if (to < 0 || to === from || to === (below ? from - 1 : from + 1)) return undefined
     return below ? over : predecessor(all, over)
   }
@@ -156,8 +156,8 @@ export class Drag {
   #up(event: PointerEvent): void {
     if (this.#pointer === null || event.pointerId !== this.#pointer.id) return
     const { id } = this
-    const isPressed = !this.#pointer.byGrip && Math.abs(this.lift) <= TREMBLE
-    this.#letGo()
+    const isPressed = !this.#pointer.byGrip && Math.abs(this.lift) <= TOUCH_SLOP
+    this.#releasePointer()
     if (id === null) return
     // Drops the row and moves it to its new place in the same frame.
     this.id = null
@@ -166,16 +166,16 @@ export class Drag {
     this.#controls.calm.dragging = false
     if (this.#after === undefined) {
       this.closeBerth()
-      // In the next frame, because the browser closes menus at the end of a press.
+      // Wait a frame, because the browser dismisses popovers at the end of a press.
       if (isPressed) requestAnimationFrame(() => this.#onmenu(id))
       return
     }
-    // The page must not scroll to keep the row under the pointer.
+    // Do not use the dropped row as the scroll anchor.
     this.#controls.calm.leaving = new Set([id])
     this.#controls.move(id, this.#after)
   }
 
-  #letGo(): void {
+  #releasePointer(): void {
     if (this.#press !== null) clearTimeout(this.#press)
     cancelAnimationFrame(this.#frame)
     this.#press = null
@@ -184,8 +184,8 @@ export class Drag {
 
   /** Ignore the click that follows a drag. */
   #click(event: Event): void {
-    if (!this.#swallow) return
-    this.#swallow = false
+    if (!this.#suppressClick) return
+    this.#suppressClick = false
     event.preventDefault()
     event.stopPropagation()
   }

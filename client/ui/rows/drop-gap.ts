@@ -1,18 +1,15 @@
-/**
- * While a row is dragged, an empty space opens where it will land, and the other rows move to make room. Positions are measured before any
- * row moves, because a row that made room is no longer at its own position.
- */
+/** Opens a gap at a dragged row's drop position by shifting the other rows. Each row's position is measured once, before it is shifted. */
 import { calmMotion } from '../browser/clipboard-and-files.ts'
 import type { ItemId } from '../../view.ts'
 
 interface RowPlace {
   readonly section: Element
-  /** px below the top of its section. The section itself may move when rows above it are laid out. */
+  /** In px from the top of the row's section, because the section may move when rows above it are laid out. */
   readonly top: number
   readonly height: number
 }
 
-/** `top` and `bottom` in px from the top of the window. */
+/** A row's unshifted position, in px from the top of the window. */
 export interface SeenRow {
   readonly id: ItemId
   readonly element: HTMLElement
@@ -22,31 +19,31 @@ export interface SeenRow {
 
 export class MakingRoom {
   readonly #rows: HTMLElement
-  readonly #own: HTMLElement
+  readonly #dragged: HTMLElement
   readonly #places = new Map<HTMLElement, RowPlace>()
 
   /** `own`: the row that will be dragged. */
   constructor(rows: HTMLElement, own: HTMLElement) {
     this.#rows = rows
-    this.#own = own
-    for (const _ of this.#inSight()); // Measures the rows.
+    this.#dragged = own
+    for (const _ of this.#visibleRows()); // Measures the rows.
   }
 
-  /** The row whose own position is at this height. */
+  /** The row whose unshifted position contains `y`. */
   at(y: number): SeenRow | null {
-    for (const seen of this.#inSight()) if (seen.top <= y && y < seen.bottom) return seen
+    for (const row of this.#visibleRows()) if (row.top <= y && y < row.bottom) return row
     return null
   }
 
   /**
-   * `landing`: the height of the border between two rows where the dragged one would be inserted. Null if it would stay where it was.
-   * Returns the position of the empty space, in px from the top of the list.
+   * `landing`: the y coordinate of the row boundary at which the dragged row would be inserted, or null if it would not move. Returns the
+   * gap's position in px from the top of the list.
    */
   open(landing: number | null): { readonly top: number; readonly height: number } {
-    const { top: own, bottom } = this.#seen(this.#own)
+    const { top: own, bottom } = this.#measure(this.#dragged)
     const height = bottom - own
-    for (const { element, top } of this.#inSight()) {
-      if (element === this.#own) continue
+    for (const { element, top } of this.#visibleRows()) {
+      if (element === this.#dragged) continue
       const isPassed = landing !== null && (top > own ? top < landing - 1 : top >= landing - 1)
       element.style.transition = calmMotion.matches ? '' : 'translate var(--move) var(--ease)'
       element.style.translate = isPassed ? `0 ${top > own ? -height : height}px` : ''
@@ -62,16 +59,16 @@ export class MakingRoom {
     }
   }
 
-  *#inSight(): Generator<SeenRow> {
+  *#visibleRows(): Generator<SeenRow> {
     for (const section of this.#rows.children) {
       const { top, bottom } = section.getBoundingClientRect()
       if (bottom < 0 || !section.hasAttribute('data-section')) continue
       if (top > window.innerHeight) return
-      for (const row of section.children) if (row instanceof HTMLElement && row.dataset['item'] !== undefined) yield this.#seen(row)
+      for (const row of section.children) if (row instanceof HTMLElement && row.dataset['item'] !== undefined) yield this.#measure(row)
     }
   }
 
-  #seen(element: HTMLElement): SeenRow {
+  #measure(element: HTMLElement): SeenRow {
     const { section, top, height } = this.#placeOf(element)
     const from = section.getBoundingClientRect().top + top
     return { id: element.dataset['item'] ?? '', element, top: from, bottom: from + height }

@@ -1,4 +1,4 @@
-/** An item that somebody deleted while it is being edited here. It stays visible with the typed text. */
+/** A ghost row: an item that another user deleted while it is being edited here. It stays visible with the typed text. */
 import type { SteadyOrder } from './steady-order.svelte.ts'
 import { predecessor } from './order.ts'
 import type { Item, ItemId, Person, ItemStatus } from '../../view.ts'
@@ -7,24 +7,24 @@ const deleted = (by: Person | null): ItemStatus => ({ is: 'refused', why: 'delet
 
 export class Ghost {
   item: Item | null = null
-  readonly #calm: SteadyOrder
+  readonly #order: SteadyOrder
 
-  constructor(calm: SteadyOrder) {
-    this.#calm = calm
+  constructor(order: SteadyOrder) {
+    this.#order = order
   }
 
   is(id: ItemId | null): boolean {
     return id !== null && this.item?.id === id
   }
 
-  /** The item was deleted before the page was reloaded. */
+  /** Creates the ghost of an item that was deleted before the page reloaded. */
   of({ id, revision, from }: { readonly id: ItemId; readonly revision: number; readonly from: string }): void {
     this.item = { id, revision, text: from, done: false, standing: deleted(null) }
   }
 
-  /** These items and, if it is missing, the edited item in its old place. */
+  /** Returns `items`, with the edited item reinserted at its old position if it was deleted. */
   among(items: readonly Item[], edited: ItemId | null, deletedBy: (item: ItemId) => Person | null): readonly Item[] {
-    const { shown } = this.#calm
+    const { shown } = this.#order
     const id = edited ?? this.item?.id
     if (id === undefined || items.some((item) => item.id === id)) {
       this.item = null
@@ -41,7 +41,7 @@ export class Ghost {
   drop(): void {
     const { item } = this
     this.item = null
-    this.#calm.expectOwn()
-    this.#calm.receive(this.#calm.latest.filter(({ id }) => id !== item?.id))
+    this.#order.expectOwn()
+    this.#order.receive(this.#order.latest.filter(({ id }) => id !== item?.id))
   }
 }

@@ -1,28 +1,28 @@
 /**
- * Decides which rows are drawn. If hundreds arrive at once, the first ones are drawn immediately. The others follow where the user looks,
- * and in pieces while the browser is idle. Until then, gaps take their places.
+ * Renders rows incrementally. When hundreds arrive at once, the first screenful renders immediately. The rest render when they near the
+ * viewport, or in batches while the browser is idle. Until then, gap placeholders stand in for them.
  */
 import type { ItemId } from '../../view.ts'
 
 /**
- * With more rows than this, they are drawn in pieces. The browser then lays out only those near the screen; each of the others counts as
- * one line high, and so do the rows of a gap.
+ * Above this many rows, rendering is incremental and the browser lays out only rows near the viewport. Every other row, including those in
+ * gaps, counts as one line high.
  */
 export const MANY = 300
-/** The least height of a row, in px. */
+/** The minimum height of a row, in px. */
 const ROW_MIN = 24
-/** How many rows are drawn at a time: few enough that other work is not delayed noticeably. */
-const PIECE = 120
-/** If the browser is never idle, a piece is drawn this often, in ms. */
-const PIECE_EVERY = 100
-/** While many rows keep arriving, only visible ones are drawn, so that agreement has the processor. In ms. */
-const POURING = 500
+/** Rows per batch: few enough not to delay other work noticeably. */
+const BATCH_SIZE = 120
+/** If the browser is never idle, a batch renders this often, in ms. */
+const BATCH_INTERVAL_MS = 100
+/** For this many ms after a burst of new rows, only visible ones render, which leaves the CPU to replication. */
+const BURST_MS = 500
 
 interface RowEntry {
   readonly id: ItemId
 }
 
-/** Neighbouring rows that are not drawn yet. */
+/** A run of consecutive rows that are not rendered yet. */
 export interface Gap {
   /** Item ids never begin with a space. */
   readonly id: ` gap ${number}`
@@ -30,46 +30,46 @@ export interface Gap {
 }
 
 export class GradualRows {
-  /** Increased to draw more rows although the list did not change. */
-  #pieces = $state(0)
+  /** Incremented to render more rows when the list itself has not changed. */
+  #batches = $state(0)
   #entries: readonly RowEntry[] = []
-  /** Rows that are not drawn yet. */
-  readonly #owed = new Set<ItemId>()
-  #owedAt = -Infinity
-  /** In the order of the list. */
+  /** Rows that are not rendered yet. */
+  readonly #deferred = new Set<ItemId>()
+  #deferredAt = -Infinity
+  /** In list order. */
   #gaps: readonly Gap[] = []
 
   /**
-   * The entries to draw; the same array if none is missing. `needed` is always drawn. Use it in a $derived. Rows are new if the previous
-   * call did not have them.
+   * The entries and gaps to render, or the same array if there are no gaps. The row `needed` is always rendered. Call it from a $derived: a
+   * row counts as new if the previous call did not have it.
    */
   rows<E extends RowEntry>(entries: readonly E[], needed: ItemId | null): readonly (E | Gap)[] {
-    void this.#pieces
+    void this.#batches
     const coming = entries.length - this.#entries.length
-    if (coming > MANY || (entries.length > MANY && coming > screenful())) this.#owe(entries)
+    if (coming > MANY || (entries.length > MANY && coming > screenful())) this.#defer(entries)
     this.#entries = entries
-    if (needed !== null) this.#owed.delete(needed)
-    const rows = this.#owed.size === 0 ? [] : withGaps(entries, this.#owed)
+    if (needed !== null) this.#deferred.delete(needed)
+    const rows = this.#deferred.size === 0 ? [] : withGaps(entries, this.#deferred)
     this.#gaps = rows.filter((row) => isGap(row))
     if (this.#gaps.length > 0) return rows
-    this.#owed.clear()
+    this.#deferred.clear()
     return entries
   }
 
-  /** Continues until all rows are drawn. Returns a function that stops it. */
+  /** Renders batches until no gaps remain. Returns a function that cancels it. */
   inPieces(list: HTMLElement): () => void {
     const next = (): void => {
-      const isPouring = performance.now() - this.#owedAt < POURING
-      if (!this.inSight(list) && !isPouring) this.#draw(this.#gaps[0]?.missing.slice(0, PIECE) ?? [])
-      cancel = isPouring ? later(next, POURING) : whenIdle(next)
+      const isBurst = performance.now() - this.#deferredAt < BURST_MS
+      if (!this.inSight(list) && !isBurst) this.#render(this.#gaps[0]?.missing.slice(0, BATCH_SIZE) ?? [])
+      cancel = isBurst ? later(next, BURST_MS) : whenIdle(next)
     }
     let cancel = whenIdle(next)
     return () => cancel()
   }
 
   /**
-   * Draws the rows that the user sees, and two screens above and below. Returns false if they are drawn already. Browsers lay out rows at
-   * that distance, so one that is drawn later would move the visible ones.
+   * Renders the visible rows, plus two screens above and below. Returns false if they are already rendered. Browsers lay out rows at that
+   * distance, so rendering one later would shift the visible rows.
    */
   inSight(list: HTMLElement): boolean {
     const [from, to] = [-2 * window.innerHeight, 3 * window.innerHeight]
@@ -78,28 +78,28 @@ export class GradualRows {
       const { top, bottom, height } = places[at]!.getBoundingClientRect()
       if (bottom <= from || top >= to) continue
       const rowAt = (y: number): number => Math.floor(((y - top) / height) * missing.length)
-      this.#draw(missing.slice(Math.max(rowAt(from), 0), rowAt(to) + 1))
+      this.#render(missing.slice(Math.max(rowAt(from), 0), rowAt(to) + 1))
       return true
     }
     return false
   }
 
   all(): void {
-    this.#draw([...this.#owed])
+    this.#render([...this.#deferred])
   }
 
-  /** Of new rows, the first ones are drawn at once, until there are as many as a screen may show. */
-  #owe(entries: readonly RowEntry[]): void {
+  /** Defers all new rows beyond the first screenful. */
+  #defer(entries: readonly RowEntry[]): void {
     const before = new Set(this.#entries.map(({ id }) => id))
     let left = screenful() - before.size
-    for (const { id } of entries) if (!before.has(id) && left-- <= 0) this.#owed.add(id)
-    this.#owedAt = performance.now()
+    for (const { id } of entries) if (!before.has(id) && left-- <= 0) this.#deferred.add(id)
+    this.#deferredAt = performance.now()
   }
 
-  #draw(ids: readonly ItemId[]): void {
+  #render(ids: readonly ItemId[]): void {
     if (ids.length === 0) return
-    for (const id of ids) this.#owed.delete(id)
-    this.#pieces++
+    for (const id of ids) this.#deferred.delete(id)
+    this.#batches++
   }
 }
 
@@ -107,7 +107,7 @@ export function isGap(part: object): part is Gap {
   return 'missing' in part
 }
 
-function withGaps<E extends RowEntry>(entries: readonly E[], owed: ReadonlySet<ItemId>): readonly (E | Gap)[] {
+function withGaps<E extends RowEntry>(entries: readonly E[], deferred: ReadonlySet<ItemId>): readonly (E | Gap)[] {
   const rows: (E | Gap)[] = []
   let missing: ItemId[] = []
   let gaps = 0
@@ -118,7 +118,7 @@ function withGaps<E extends RowEntry>(entries: readonly E[], owed: ReadonlySet<I
     missing = []
   }
   for (const entry of entries) {
-    if (owed.has(entry.id)) missing.push(entry.id)
+    if (deferred.has(entry.id)) missing.push(entry.id)
     else {
       close()
       rows.push(entry)
@@ -131,10 +131,10 @@ function withGaps<E extends RowEntry>(entries: readonly E[], owed: ReadonlySet<I
 /** Safari does not have requestIdleCallback. */
 function whenIdle(work: () => void): () => void {
   if ('requestIdleCallback' in window) {
-    const request = requestIdleCallback(work, { timeout: PIECE_EVERY })
+    const request = requestIdleCallback(work, { timeout: BATCH_INTERVAL_MS })
     return () => cancelIdleCallback(request)
   }
-  return later(work, PIECE_EVERY / 4)
+  return later(work, BATCH_INTERVAL_MS / 4)
 }
 
 function later(work: () => void, delay: number): () => void {
@@ -142,7 +142,7 @@ function later(work: () => void, delay: number): () => void {
   return () => clearTimeout(timer)
 }
 
-/** The most rows that a screen may show. */
+/** The most rows that fit on the screen. */
 function screenful(): number {
   return Math.ceil(window.innerHeight / ROW_MIN)
 }

@@ -1,12 +1,12 @@
-/** Some phone keyboards do not send an Enter key. They insert a line break, which is treated as Enter here. */
+/** Some phone keyboards insert a line break instead of sending an Enter key. This module detects that and treats it as Enter. */
 
 export type Broken =
-  /** An Enter at position `at`. `text` does not include it. */
+  /** An Enter at offset `at`. `text` does not include the line break. */
   | { readonly is: 'enter'; readonly text: string; readonly at: number }
-  /** Several lines at once, for example from the clipboard of the keyboard. */
+  /** Several lines inserted at once, for example from the keyboard's clipboard. */
   | { readonly is: 'lines'; readonly text: string }
 
-/** The line break that this change of a text added. Null if there is none. */
+/** The line break that the change from `before` to `after` inserted, or null. */
 export function brokenBy(before: string, after: string): Broken | null {
   const most = Math.min(before.length, after.length)
   let head = 0
@@ -22,32 +22,32 @@ export function brokenBy(before: string, after: string): Broken | null {
 }
 
 export interface Listener {
-  /** The field's text as the page knows it. During an input event, that is the text before it. */
+  /** The field's text in the app's state. During an input event, that is the text before the input. */
   readonly text: () => string
   readonly typed: (text: string) => void
   readonly enter: (at: number) => void
   readonly lines: (text: string) => void
 }
 
-/** Listens to input in a field. Returns a function that stops it. */
+/** Handles input events on a field. Returns a cleanup function. */
 export function listen(field: HTMLTextAreaElement, { text, typed, enter, lines }: Listener): () => void {
-  const look = (event: Event): void => {
-    const broken = brokenBy(text(), field.value)
-    if (broken === null) return typed(field.value)
-    // A word is being composed, so the field must not be changed. Another event follows when it ends.
+  const onInput = (event: Event): void => {
+    const inserted = brokenBy(text(), field.value)
+    if (inserted === null) return typed(field.value)
+    // The field must not be modified during IME composition. Another event follows when it ends.
     if (event instanceof InputEvent && event.isComposing) return
-    if (broken.is === 'lines') lines(broken.text)
+    if (inserted.is === 'lines') lines(inserted.text)
     else {
-      field.value = broken.text
-      field.setSelectionRange(broken.at, broken.at)
-      typed(broken.text)
-      enter(broken.at)
+      field.value = inserted.text
+      field.setSelectionRange(inserted.at, inserted.at)
+      typed(inserted.text)
+      enter(inserted.at)
     }
-    // The page does not know of the line break, so it may see no reason to update the field.
+    // The app's state never contained the line break, so Svelte may not update the field.
     if (field.value !== text()) field.value = text()
   }
-  const client = new AbortController()
-  field.addEventListener('input', look, { signal: client.signal })
-  field.addEventListener('compositionend', look, { signal: client.signal })
-  return () => client.abort()
+  const controller = new AbortController()
+  field.addEventListener('input', onInput, { signal: controller.signal })
+  field.addEventListener('compositionend', onInput, { signal: controller.signal })
+  return () => controller.abort()
 }

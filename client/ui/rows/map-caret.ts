@@ -1,6 +1,6 @@
 /**
- * Two people see different texts of an item until what they type is agreed. This finds the place in `to` that belongs to the place `at`
- * in `from`, as if everything between their common start and end had been replaced. Places are in UTF-16 units.
+ * Maps the offset `at` in `from` to the corresponding offset in `to`, treating everything between their common prefix and suffix as
+ * replaced. Needed because two users see different texts of an item until their edits are agreed. Offsets are in UTF-16 units.
  */
 export function samePlace(from: string, to: string, at: number): number {
   const common = Math.min(from.length, to.length)

@@ -1,6 +1,6 @@
 /**
- * Animates changes of the list. Rows that moved slide to their new place, rows that others added or deleted fade, and the row that the
- * user looks at stays where it is on the screen.
+ * Animates list changes. Moved rows slide to their new position, rows that others added or deleted fade, and the anchor row keeps its
+ * position on screen.
  */
 import { rowElement, rowOf, rowsBelow } from './steady-order.svelte.ts'
 import { calmMotion } from '../browser/clipboard-and-files.ts'
@@ -15,7 +15,7 @@ export interface Places {
   readonly rows: HTMLElement
   readonly at: readonly { readonly id: ItemId; readonly element: HTMLElement; readonly top: number; readonly bottom: number }[]
   readonly anchor: { readonly id: ItemId; readonly element: HTMLElement; readonly top: number } | null
-  /** What stands below the list, if it is on the screen. */
+  /** The element below the list, if there is one. */
   readonly below: { readonly element: HTMLElement; readonly top: number } | null
   readonly focus: { readonly element: HTMLElement; readonly row: ItemId | null; readonly caret: readonly [number, number] | null } | null
 }
@@ -32,7 +32,7 @@ export function placesOf(rows: HTMLElement, anchor: ItemId | null): Places {
   return {
     rows,
     at,
-    anchor: anchor === null ? null : anchored(rows, anchor, at),
+    anchor: anchor === null ? null : findAnchor(rows, anchor, at),
     below: belowOf(),
     focus: focusIn(rows),
   }
@@ -43,22 +43,22 @@ function belowOf(): Places['below'] {
   return element === null ? null : { element, top: element.getBoundingClientRect().top }
 }
 
-/** Usually the row is visible. Searching for it among thousands would be slow. */
-function anchored(rows: HTMLElement, id: ItemId, at: Places['at']): Places['anchor'] {
+/** Checks the visible rows first, because querying thousands of rows is slow. */
+function findAnchor(rows: HTMLElement, id: ItemId, at: Places['at']): Places['anchor'] {
   const seen = at.find((place) => place.id === id)
   if (seen !== undefined) return { id, element: seen.element, top: seen.top }
   const element = rowElement(rows, id)
   return element === null ? null : { id, element, top: element.getBoundingClientRect().top }
 }
 
-/** False if rows have changed only below the screen, so that there is nothing to settle. Unchanged rows must be the same objects. */
+/** False if only rows below the viewport changed, so that `animateChange` can be skipped. Unchanged rows must be the same objects. */
 export function isMovedInSight({ at, focus }: Places, was: readonly { readonly id: string }[], now: readonly object[]): boolean {
   const last = at.at(-1)
   if (focus !== null || last === undefined || last.bottom < window.innerHeight) return true
   return was.slice(0, was.findIndex(({ id }) => id === last.id) + 1).some((row, nth) => row !== now[nth])
 }
 
-/** Call this after the rows have changed, in the same frame. Without `moves`, it only restores the focus and the scroll position. */
+/** Call after the rows have changed, in the same frame. Unless `moves` is set, it only restores focus and scroll position. */
 export function settle(before: Places, moves: boolean, keepsAnchor: boolean): void {
   const { rows } = before
   keepFocus(before)
@@ -82,16 +82,16 @@ export function settle(before: Places, moves: boolean, keepsAnchor: boolean): vo
 }
 
 /**
- * Returns the focus to an element that lost it by moving, or to its replacement if the row was created again. If another element was
- * focused on purpose, it keeps the focus.
+ * Restores focus to an element that lost it by moving, or to its replacement if the row was recreated. Does nothing if another element has
+ * been focused deliberately.
  */
 function keepFocus({ rows, focus }: Places): void {
   if (focus === null || (document.activeElement ?? document.body) !== document.body) return
   const { row, caret } = focus
-  const like = focus.element instanceof HTMLTextAreaElement ? 'textarea' : 'input[type=checkbox]'
-  // A new line has no item.
-  const made = row === null ? rows.querySelector('[data-draft]') : rowElement(rows, row)
-  const element = focus.element.isConnected ? focus.element : made?.querySelector<HTMLElement>(like)
+  const selector = focus.element instanceof HTMLTextAreaElement ? 'textarea' : 'input[type=checkbox]'
+  // A draft row has no item id.
+  const recreated = row === null ? rows.querySelector('[data-draft]') : rowElement(rows, row)
+  const element = focus.element.isConnected ? focus.element : recreated?.querySelector<HTMLElement>(selector)
   element?.focus({ preventScroll: true })
   if (caret !== null && element instanceof HTMLTextAreaElement) element.setSelectionRange(...caret)
 }
@@ -110,21 +110,21 @@ function slide(element: HTMLElement, from: number): boolean {
   return true
 }
 
-/** The row no longer exists. A copy of it fades out over the rows that close the gap. */
+/** Fades out a clone of a removed row, over the rows that close the gap. */
 function fadeOut(rows: HTMLElement, place: Places['at'][number]): void {
-  const picture = place.element.cloneNode(true) as HTMLElement
+  const clone = place.element.cloneNode(true) as HTMLElement
   const box = rows.getBoundingClientRect()
-  picture.inert = true
-  picture.ariaHidden = 'true'
-  picture.role = 'presentation'
-  delete picture.dataset['item']
-  picture.style.cssText = `position:absolute;left:0;right:0;top:${place.top - box.top}px;height:${place.bottom - place.top}px;pointer-events:none`
+  clone.inert = true
+  clone.ariaHidden = 'true'
+  clone.role = 'presentation'
+  delete clone.dataset['item']
+  clone.style.cssText = `position:absolute;left:0;right:0;top:${place.top - box.top}px;height:${place.bottom - place.top}px;pointer-events:none`
   const layer = rows.parentElement?.querySelector<HTMLElement>('[data-leaving]')
   if (layer === null || layer === undefined) return
-  layer.append(picture)
-  picture.animate({ opacity: [1, 0] }, { duration: FADE_MS, easing: 'ease-out', fill: 'forwards' }).finished.then(
-    () => picture.remove(),
-    () => picture.remove(),
+  layer.append(clone)
+  clone.animate({ opacity: [1, 0] }, { duration: FADE_MS, easing: 'ease-out', fill: 'forwards' }).finished.then(
+    () => clone.remove(),
+    () => clone.remove(),
   )
 }
 

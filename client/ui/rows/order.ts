@@ -1,11 +1,11 @@
-/** Pure functions about the order of items, and about which changes of order may be shown. */
+/** Pure functions for reordering items, and for deferring order changes on screen. */
 import type { Destination } from '../list/keys.ts'
 import { clean, linesIn } from '../../text/clean.ts'
 import type { Item, ItemId, NewItem } from '../../view.ts'
 
 /**
- * The item after which a step places an item (null: at the start). Undefined if it would not move. Steps count visible items, but the
- * result is valid for `all`, which includes hidden ones.
+ * The item that `id` follows after a move step (null: at the start), or undefined if it would not move. Steps count visible items, but the
+ * result is valid in `all`, which includes hidden ones.
  */
 export function afterStep(all: readonly Item[], visible: readonly Item[], id: ItemId, step: Destination): ItemId | null | undefined {
   const at = visible.findIndex((item) => item.id === id)
@@ -35,13 +35,13 @@ export function sameOrder(a: readonly Item[], b: readonly Item[]): boolean {
   return a.length === b.length && a.every((item, at) => item.id === b[at]?.id)
 }
 
-/** The new values of `next`, but with the members and the order of `shown`. */
+/** The items of `shown` in their order, updated with the values from `next`. */
 export function heldBack(shown: readonly Item[], next: readonly Item[]): readonly Item[] {
   const latest = new Map(next.map((item) => [item.id, item]))
   return shown.map((item) => latest.get(item.id) ?? item)
 }
 
-/** `next`, but items that are already shown keep their order. Others appear and disappear between them. */
+/** Applies the additions, deletions and values of `next`, but keeps the relative order of items that are already shown. */
 export function inPlace(shown: readonly Item[], next: readonly Item[]): readonly Item[] {
   const latest = new Map(next.map((item) => [item.id, item]))
   const stay = shown.flatMap((item) => latest.get(item.id) ?? [])
@@ -55,7 +55,7 @@ export function inPlace(shown: readonly Item[], next: readonly Item[]): readonly
   return [...(arrived.get(null) ?? []), ...stay.flatMap((item) => [item, ...(arrived.get(item.id) ?? [])])]
 }
 
-/** New items directly below `after`, which result from the user's own "add". */
+/** The new items directly below `after`, which are taken to be the result of the user's own add. */
 export function arrivedAfter(before: ReadonlySet<ItemId>, next: readonly Item[], after: ItemId | null): readonly ItemId[] {
   const start = after === null ? 0 : next.findIndex((item) => item.id === after) + 1
   const arrived: ItemId[] = []
@@ -66,7 +66,7 @@ export function arrivedAfter(before: ReadonlySet<ItemId>, next: readonly Item[],
   return arrived
 }
 
-/** How many px the anchor would move, from the heights of rows that appear and disappear above it. */
+/** How many px the anchor row would move, given the heights of the rows added and removed above it. */
 export function shiftOf(
   shown: readonly Item[],
   next: readonly Item[],
@@ -80,7 +80,7 @@ export function shiftOf(
   return { stays: true, px: height(next.slice(0, at)) - height(shown.slice(0, was)) }
 }
 
-/** Typed lines as items: trimmed, without empty ones. */
+/** Converts typed lines to items, trimming them and dropping empty ones. */
 export function linesOf(text: string): readonly NewItem[] {
   return linesIn(text)
     .map((line) => ({ text: clean(line), done: false }))

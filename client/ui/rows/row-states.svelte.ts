@@ -1,14 +1,14 @@
 /**
- * What only one row has at a time: the text that is edited, and the place among the page's Tab stops. Each row reads its own state. If all
- * read a common one, every key press would check thousands of rows.
+ * Per-row state that only one row has at a time: the open edit and the tab stop. If all rows read one shared signal instead, every key
+ * press would make Svelte check thousands of rows.
  */
 import type { Editing } from './editing.ts'
 import type { ItemId } from '../../view.ts'
 
 export class RowState {
-  /** The text that is being edited here. Null if there is none. */
+  /** This row's open edit, or null. */
   editing = $state.raw<Editing | null>(null)
-  /** This row can be reached with the Tab key. Only one row can. */
+  /** This row is the list's single tab stop. */
   isCurrent = $state(false)
 }
 
@@ -20,9 +20,9 @@ export class RowStates {
   of(id: ItemId): RowState {
     const known = this.#all.get(id)
     if (known !== undefined) return known
-    const made = new RowState()
-    this.#all.set(id, made)
-    return made
+    const created = new RowState()
+    this.#all.set(id, created)
+    return created
   }
 
   edit(editing: Editing | null): void {
@@ -40,10 +40,10 @@ export class RowStates {
     this.#current = current
   }
 
-  /** Forgets rows that are gone, once there are many of them. */
+  /** Drops the state of removed rows, once many have accumulated. */
   keep(rows: readonly { readonly id: ItemId }[]): void {
     if (this.#all.size < rows.length * 2 + 1_000) return
-    const there = new Set(rows.map(({ id }) => id))
-    for (const id of this.#all.keys()) if (!there.has(id)) this.#all.delete(id)
+    const ids = new Set(rows.map(({ id }) => id))
+    for (const id of this.#all.keys()) if (!ids.has(id)) this.#all.delete(id)
   }
 }

@@ -1,20 +1,20 @@
-/** Highlights search results with ranges, so that the rows themselves do not change. Browsers without highlights show none. */
+/** Highlights search matches with the CSS Custom Highlight API, which leaves the DOM unchanged. Browsers without it show no highlights. */
 import { placesIn } from '../list/search-key.ts'
 
-/** The name in the stylesheet. */
+/** The name used in `::highlight()` in the stylesheet. */
 const NAME = 'found'
 
-/** An empty `soughtKey` removes all highlights. */
-export function markFound(rows: HTMLElement, soughtKey: string): void {
+/** An empty `queryKey` removes all highlights. */
+export function markFound(rows: HTMLElement, queryKey: string): void {
   if (!('highlights' in CSS)) return
-  if (soughtKey === '') return void CSS.highlights.delete(NAME)
+  if (queryKey === '') return void CSS.highlights.delete(NAME)
   const ranges = [...rows.querySelectorAll('[data-item] .text > span')].flatMap((span) => {
-    const words = span.firstChild
-    return words instanceof Text ? placesIn(words.data, soughtKey).map((place) => rangeOf(words, place)) : []
+    const text = span.firstChild
+    return text instanceof Text ? placesIn(text.data, queryKey).map((place) => rangeOf(text, place)) : []
   })
   CSS.highlights.set(NAME, new Highlight(...ranges))
 }
 
-function rangeOf(words: Text, [from, to]: readonly [number, number]): StaticRange {
-  return new StaticRange({ startContainer: words, startOffset: from, endContainer: words, endOffset: to })
+function rangeOf(text: Text, [from, to]: readonly [number, number]): StaticRange {
+  return new StaticRange({ startContainer: text, startOffset: from, endContainer: text, endOffset: to })
 }

@@ -1,30 +1,31 @@
 /**
- * Decides which sections of a long list are laid out fully: those near the screen. For the others, the browser uses their last height, or
- * that of rows with one line.
+ * Marks the sections of a long list that are near the viewport, which alone get a full layout. For the others, the browser uses their last
+ * known height, or assumes one line per row.
  */
 import { settle, type Places } from './motion.ts'
 
-/** The distance above and below the screen, in screens. More than what browsers use by default. */
+/** The margin above and below the viewport, in screens. Larger than the browsers' default. */
 const MARGIN = 2
 
 export class SectionsInView {
   readonly #places: () => Places | null
   readonly #observer: IntersectionObserver
 
-  /** `places` returns the current positions of rows. What the user looks at stays in place while sections above it change their height. */
+  /** `places` measures the rows, so that visible content can stay in place while sections above it change height. */
   constructor(places: () => Places | null) {
     this.#places = places
     this.#observer = new IntersectionObserver((changes) => this.#mark(changes), { rootMargin: `${MARGIN * 100}% 0px` })
   }
 
-  /** Watches a section from its creation on. Returns a function that stops it. */
+  /** Attachment that observes a section. Returns a cleanup function. */
   readonly watch = (section: HTMLElement): (() => void) => {
     this.#observer.observe(section)
     return () => this.#observer.unobserve(section)
   }
 
   /**
-   * After a jump, lays out the visible sections before the next frame. Otherwise the browser would do it later and move what is visible.
+   * Call after a scroll jump, to lay out the visible sections before the next frame. The browser would do it later, and shift visible
+   * content.
    */
   look(sections: Iterable<Element>): void {
     const [from, to] = [-MARGIN * window.innerHeight, (1 + MARGIN) * window.innerHeight]

@@ -1,12 +1,12 @@
 /**
- * Divides a long list into sections. Before each frame, a browser checks every child of a list, which takes too long with thousands. So
- * neighbouring rows share one child. A row stays in its section while the order does not change. A row that moves to another section is
- * created again there.
+ * Divides a long list into sections. Browsers check every child of a list before each frame, which is too slow with thousands, so
+ * consecutive rows share a wrapper element. A row stays in its section while the order is unchanged. A row that moves to another section is
+ * recreated there.
  */
 import { isGap, type Gap } from './gradual-rows.svelte.ts'
 import type { ItemId } from '../../view.ts'
 
-/** The number of rows in a new section. Others may be added between them. A section with more than twice as many is divided. */
+/** The number of rows in a new section. A section that grows beyond twice this is split. */
 export const SECTION = 50
 
 interface RowEntry {
@@ -21,7 +21,7 @@ export interface Section<E> {
 
 export type SectionOrGap<E> = Section<E> | Gap
 
-/** A section in the making: the existing one at `home`, or a new one. */
+/** A section being built. `home`: the index of the existing section that it continues, or null for a new one. */
 interface Draft<E> {
   home: number | null
   readonly rows: E[]
@@ -29,11 +29,11 @@ interface Draft<E> {
 
 export class Sections<E extends RowEntry> {
   #sections: readonly Section<E>[] = []
-  #made = 0
+  #nextId = 0
 
   /**
-   * Divides these rows into sections. Sections without changes stay the same objects. If one is divided, the part with the row `held()`
-   * keeps its elements, because somebody may be about to click or type there. Use it in a $derived.
+   * Divides rows into sections, reusing the objects of unchanged ones. When a section is split, the part with the row `held()` keeps its
+   * DOM elements, because the user may be about to click or type there. Call it from a $derived.
    */
   of(rows: readonly (E | Gap)[], held: () => ItemId | null): readonly SectionOrGap<E>[] {
     const drafts = draft(rows, homesOf(rows, this.#sections), this.#sections)
@@ -44,26 +44,26 @@ export class Sections<E extends RowEntry> {
 
   #divide({ home, rows }: Draft<E>, held: () => ItemId | null): readonly Section<E>[] {
     const was = home === null ? null : this.#sections[home]!
-    if (rows.length <= 2 * SECTION) return [was === null ? this.#make(rows) : goesOn(was, rows)]
+    if (rows.length <= 2 * SECTION) return [was === null ? this.#make(rows) : reuseSection(was, rows)]
     const count = Math.floor(rows.length / SECTION)
     const size = Math.ceil(rows.length / count)
     const pieces = Array.from({ length: count }, (_, k) => rows.slice(k * size, (k + 1) * size))
     const id = was === null ? null : held()
-    const heir = pieces.find((piece) => piece.some((row) => row.id === id)) ?? pieces[0]!
-    return pieces.map((piece) => (piece === heir && was !== null ? goesOn(was, piece) : this.#make(piece)))
+    const survivor = pieces.find((piece) => piece.some((row) => row.id === id)) ?? pieces[0]!
+    return pieces.map((piece) => (piece === survivor && was !== null ? reuseSection(was, piece) : this.#make(piece)))
   }
 
   #make(rows: readonly E[]): Section<E> {
-    return { id: ` section ${this.#made++}`, rows }
+    return { id: ` section ${this.#nextId++}`, rows }
   }
 }
 
-function goesOn<E>(was: Section<E>, rows: readonly E[]): Section<E> {
+function reuseSection<E>(was: Section<E>, rows: readonly E[]): Section<E> {
   const isSame = was.rows.length === rows.length && rows.every((row, at) => row === was.rows[at])
   return isSame ? was : { id: was.id, rows }
 }
 
-/** New and moved rows join the section that they are in, or the one before or after it, as long as it has room. */
+/** Assigns rows to sections. New and moved rows join the section around them, or an adjacent one that has space. */
 function draft<E extends RowEntry>(
   rows: readonly (E | Gap)[],
   homes: readonly (number | null)[],
@@ -80,11 +80,11 @@ function draft<E extends RowEntry>(
       open = null
       continue
     }
-    const kept = homes[at]!
-    const home = kept === null || (taken.has(kept) && open?.home !== kept) ? null : kept
+    const previous = homes[at]!
+    const home = previous === null || (taken.has(previous) && open?.home !== previous) ? null : previous
     const isWithin: boolean = open !== null && open.home !== null && open.home === (home ?? ahead[at])
-    const hasRoom: boolean = open !== null && (home === null ? open.rows.length < SECTION : canGoOn(open, sections[home]!))
-    if (!isWithin && !hasRoom) parts.push((open = { home: null, rows: [] }))
+    const hasSpace: boolean = open !== null && (home === null ? open.rows.length < SECTION : canMerge(open, sections[home]!))
+    if (!isWithin && !hasSpace) parts.push((open = { home: null, rows: [] }))
     if (home !== null && open!.home !== home) {
       open!.home = home
       taken.add(home)
@@ -102,8 +102,8 @@ function homesAhead(rows: readonly (RowEntry | Gap)[], homes: readonly (number |
   return ahead
 }
 
-/** True if new rows before this section may join it. */
-function canGoOn<E>({ home, rows }: Draft<E>, section: Section<E>): boolean {
+/** True if the new rows before this section fit into it. */
+function canMerge<E>({ home, rows }: Draft<E>, section: Section<E>): boolean {
   return home === null && rows.length + section.rows.length <= SECTION
 }
 
@@ -129,7 +129,7 @@ function homesOf<E extends RowEntry>(rows: readonly (E | Gap)[], sections: reado
 
 /** The positions of a longest non-decreasing subsequence, ignoring nulls (patience sorting). */
 function longestInOrder(numbers: readonly (number | null)[]): ReadonlySet<number> {
-  /** For each length, the position of the least number that can end such a subsequence. */
+  /** For each length, the position of the smallest number that can end a subsequence of that length. */
   const ends: number[] = []
   const previous = new Map<number, number | undefined>()
   for (const [at, number] of numbers.entries()) {

@@ -1,15 +1,15 @@
 /**
- * The order in which rows are shown. Somebody else's change must not move rows under the pointer. It is shown at once if the row under
- * the pointer stays in place, or if scrolling can keep it there. Otherwise it waits until the pointer rests, at most 3 s. Only the order
- * is delayed, never the text.
+ * The display order of rows. A remote change must not move rows under the pointer. It is shown immediately if the row under the pointer
+ * stays in place, or scrolling can keep it there. Otherwise it waits until the pointer is idle, for at most 3 s. Only the order is delayed,
+ * never the text.
  */
 import { tick } from 'svelte'
 import { heldBack, inPlace, moved, sameOrder, shiftOf } from './order.ts'
 import type { Item, ItemId } from '../../view.ts'
 
-const POINTER_RESTS_MS = 600
+const POINTER_IDLE_MS = 600
 const WAIT_MAX_MS = 3_000
-/** A click counts for the row that was there this long before. */
+/** A click within this time after rows moved applies to the row that was there before. */
 const PRESS_MS = 200
 
 interface RowSpan {
@@ -20,10 +20,10 @@ interface RowSpan {
 
 export class SteadyOrder {
   shown = $state.raw<readonly Item[]>([])
-  /** Items that the user moves elsewhere. The page does not scroll to keep them in view. */
+  /** Items that the user is moving elsewhere. They are not used as the scroll anchor. */
   leaving: ReadonlySet<ItemId> = new Set()
   #latest: readonly Item[] = []
-  #mine = false
+  #isOwnChange = false
   #dragging = false
   #composing = false
   #waitingSince: number | null = null
@@ -32,7 +32,7 @@ export class SteadyOrder {
   #before: { readonly at: number; readonly scroll: number; readonly places: readonly RowSpan[] } | null = null
   #rows: () => HTMLElement | null = () => null
 
-  /** The list element, once it exists. */
+  /** Sets the getter for the list element, which returns null until the element exists. */
   watch(rows: () => HTMLElement | null): void {
     this.#rows = rows
   }
@@ -47,18 +47,18 @@ export class SteadyOrder {
     if (sameOrder(this.shown, next)) this.#show(next)
     else if (this.#dragging) this.shown = heldBack(this.shown, next)
     else if (this.#composing) this.shown = inPlace(this.shown, next)
-    else if (this.#mine || !this.#disturbs(next)) this.#show(next)
+    else if (this.#isOwnChange || !this.#disturbs(next)) this.#show(next)
     else this.#hold(next)
   }
 
-  /** The next change of order comes from this user, so it is shown at once. */
+  /** Marks the next order change as this user's own, so that it is shown immediately. */
   expectOwn(): void {
-    this.#mine = true
+    this.#isOwnChange = true
   }
 
   /** Shows a move before the view has it, so that a dropped row does not jump back for a frame. */
   move(id: ItemId, after: ItemId | null): void {
-    this.#mine = true
+    this.#isOwnChange = true
     this.shown = moved(this.shown, id, after)
   }
 
@@ -67,7 +67,7 @@ export class SteadyOrder {
     if (!on) this.receive(this.#latest)
   }
 
-  /** A word is being composed in a row. Moving the row would interrupt it. */
+  /** Set during IME composition in a row, which moving the row would interrupt. */
   set composing(on: boolean) {
     if (on === this.#composing) return
     this.#composing = on
@@ -78,37 +78,37 @@ export class SteadyOrder {
     this.#pointer = { at: performance.now(), x: event.clientX, y: event.clientY, down }
   }
 
-  /** Calls back after the pointer is released and the click was handled, or immediately if it is not pressed. */
-  afterPress(act: () => void): void {
-    if (!this.#pointer.down) return act()
-    const client = new AbortController()
+  /** Runs `callback` once the pointer is released and the click has been handled, or immediately if it is not pressed. */
+  afterPress(callback: () => void): void {
+    if (!this.#pointer.down) return callback()
+    const controller = new AbortController()
     const end = (): void => {
-      client.abort()
-      setTimeout(act)
+      controller.abort()
+      setTimeout(callback)
     }
-    for (const type of ['pointerup', 'pointercancel']) window.addEventListener(type, end, { capture: true, signal: client.signal })
+    for (const type of ['pointerup', 'pointercancel']) window.addEventListener(type, end, { capture: true, signal: controller.signal })
   }
 
-  /** The item that a press was meant for, if rows have just moved; else null. Whoever scrolled since has looked again. */
+  /** The item that a click was aimed at, if rows have just moved. Null otherwise, or if the user has scrolled since. */
   meant({ clientY, timeStamp }: MouseEvent): ItemId | null {
     if (this.#before === null || timeStamp - this.#before.at > PRESS_MS || window.scrollY !== this.#before.scroll) return null
     return this.#before.places.find((place) => place.top <= clientY && clientY < place.bottom)?.id ?? null
   }
 
-  /** The positions of the rows before somebody else's change moved them. */
+  /** Records the rows' positions before a remote change moved them. */
   remember(places: readonly RowSpan[]): void {
     this.#before = { at: performance.now(), scroll: window.scrollY, places }
   }
 
-  /** The row that must not move on the screen: the one under the pointer, or the focused one if it is visible, or the first visible one. */
+  /** The row that must keep its screen position: the one under the pointer, else the focused one if visible, else the first visible one. */
   anchor(): ItemId | null {
     const rows = this.#rows()
     if (rows === null) return null
     const under = document.elementFromPoint(this.#pointer.x, this.#pointer.y)
     const focused = rows.contains(document.activeElement) ? document.activeElement : null
-    const row = rowOf(under) ?? (focused !== null && isInSight(focused) ? rowOf(focused) : null)
+    const row = rowOf(under) ?? (focused !== null && isInViewport(focused) ? rowOf(focused) : null)
     if (row !== null && !this.leaving.has(row)) return row
-    // While the title is in sight, it is what stays in its place.
+    // While the title is visible, it is the anchor instead of a row.
     const ceiling = document.querySelector('header')?.getBoundingClientRect().bottom ?? 0
     if (rows.getBoundingClientRect().top >= ceiling) return null
     const first = rowsBelow(ceiling, rows).next()
@@ -120,7 +120,7 @@ export class SteadyOrder {
   }
 
   #show(next: readonly Item[]): void {
-    this.#mine = false
+    this.#isOwnChange = false
     this.#waitingSince = null
     this.shown = next
   }
@@ -130,14 +130,14 @@ export class SteadyOrder {
     const now = performance.now()
     this.#waitingSince ??= now
     if (this.#timer !== null) clearTimeout(this.#timer)
-    const rests = this.#pointer.down ? POINTER_RESTS_MS : this.#pointer.at + POINTER_RESTS_MS - now
-    const wait = Math.min(rests, this.#waitingSince + WAIT_MAX_MS - now)
+    const untilIdle = this.#pointer.down ? POINTER_IDLE_MS : this.#pointer.at + POINTER_IDLE_MS - now
+    const wait = Math.min(untilIdle, this.#waitingSince + WAIT_MAX_MS - now)
     this.#timer = setTimeout(() => this.receive(this.#latest), Math.max(0, wait) + 1)
   }
 
   #disturbs(next: readonly Item[]): boolean {
     const now = performance.now()
-    const busy = this.#pointer.down || now - this.#pointer.at < POINTER_RESTS_MS
+    const busy = this.#pointer.down || now - this.#pointer.at < POINTER_IDLE_MS
     if (!busy || (this.#waitingSince !== null && now - this.#waitingSince >= WAIT_MAX_MS)) return false
     const anchor = this.anchor()
     const rows = this.#rows()
@@ -152,7 +152,7 @@ export class SteadyOrder {
   }
 }
 
-/** Moves the focus to this item's checkbox, or to the field for new items, once the page shows it. */
+/** After the next render, focuses this item's checkbox, or else the add box. */
 export async function focusOn(id: ItemId | null): Promise<void> {
   await tick()
   const row = id === null ? null : document.querySelector<HTMLElement>(`[data-item="${CSS.escape(id)}"] input[type=checkbox]`)
@@ -168,24 +168,24 @@ export function rowOf(element: Element | null): ItemId | null {
   return element?.closest<HTMLElement>('[data-item]')?.dataset['item'] ?? null
 }
 
-function isInSight(element: Element): boolean {
+function isInViewport(element: Element): boolean {
   const { top, bottom } = element.getBoundingClientRect()
   return bottom > 0 && top < window.innerHeight
 }
 
-/** The rows from the first one that ends below a height. Sections that end above it are skipped, because distant rows are not laid out. */
+/** Yields the rows from the first one that ends below `height`. Skips whole sections above it, because distant rows are not laid out. */
 export function* rowsBelow(height: number, rows: HTMLElement): Generator<HTMLElement, undefined> {
   const sections = rows.children
   const first = firstBelow(height, sections)
   for (let at = first; at < sections.length; at++) {
     const section = sections[at]!
-    // A gap stands for its rows.
+    // A gap element stands in for its unrendered rows.
     const all = section.hasAttribute('data-gap') ? [section] : [...section.children]
     yield* all.slice(at === first ? firstBelow(height, all) : 0) as HTMLElement[]
   }
 }
 
-/** Rows are in order from top to bottom, so a binary search finds the first one that ends below a height. */
+/** Binary search for the first element that ends below `height`. */
 function firstBelow(height: number, all: ArrayLike<Element>): number {
   let low = 0
   let high = all.length
