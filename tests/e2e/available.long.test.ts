@@ -1,4 +1,7 @@
-/** Whoever was shown a list has it: from any connected tab, without a leader, also offline. Their edits wait and are agreed later. */
+/**
+ * Availability without a leader: any connected tab can hand the list to a newcomer, which keeps it offline too. Edits stay pending and are
+ * agreed later.
+ */
 import { afterAll, expect, test } from 'vitest'
 import { leftBehind, twoAges } from '../support/available.ts'
 import { killMachine } from '../support/kill.ts'
@@ -11,7 +14,7 @@ afterAll(() => environment.close())
 
 for (const { title, play } of [leftBehind, twoAges]) test(title, () => environment.play((scenario) => play(scenario, site)))
 
-test('without a leader, a second tab of a browser goes on as the first one did, which is closed', () =>
+test("without a leader, a second tab takes over the node and the pending edits of its browser's closed first tab", () =>
   environment.play(async (scenario) => {
     const both = await scenario.cluster(['E', 'F'], 'Two tabs')
     await both[0]!.add('Tent')
@@ -29,7 +32,7 @@ test('without a leader, a second tab of a browser goes on as the first one did, 
       ['Tent', 'agreed'],
       ['Rope', 'pending'],
     ])
-    await scenario.until('it hosts the node of the closed tab, so only that of the lost browser is missing', async () => {
+    await scenario.until('the second tab hosts the node of the closed tab', async () => {
       const { voters, hosted } = (await second.status())!
       return voters.filter((voter) => !hosted.includes(voter)).length === 1
     })

@@ -1,4 +1,4 @@
-/** A browser that blocks the data of this site: Web Locks and databases exist there, and refuse every request. */
+/** A browser that blocks site data: Web Locks and IndexedDB exist, but reject every request. */
 import { mkdir, mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'
 import { serveSite } from '../support/site.ts'
 
-test('a link opens the list, as a guest, and the page names the reason', async () => {
+test('with site data blocked, a share link opens as a guest, and creating a list explains that nothing can be stored', async () => {
   const profile = await mkdtemp(join(tmpdir(), 'flotilla-blocked-'))
   await mkdir(join(profile, 'Default'))
   const blocked = { profile: { default_content_setting_values: { cookies: 2 } } }

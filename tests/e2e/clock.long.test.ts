@@ -1,12 +1,11 @@
 /**
- * Wakes in tabs that are really hidden and throttled. This needs a plain Chromium, because in one that Playwright starts every page
- * counts as visible.
+ * Clock timers in tabs that are really hidden and throttled. Needs a plain Chromium, because Playwright makes every page count as visible.
  */
 import { expect, test } from 'vitest'
 import { openContractPage, serveContractPage } from '../support/contract-page.ts'
 import { startPlainChromium } from '../support/plain-chromium.ts'
 
-test('a hidden tab, whose own timers are throttled to one a second, wakes on time', async () => {
+test('the Clock fires on time in a hidden tab whose setTimeout is throttled to once a second', async () => {
   const bare = await serveContractPage()
   const machine = await startPlainChromium()
   try {

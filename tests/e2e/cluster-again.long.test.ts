@@ -1,12 +1,12 @@
-/** Tabs that are reloaded are the same nodes. */
+/** A reloaded tab resumes as the same Raft node. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
 
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-describe('a tab comes again', () => {
-  test('a reloaded follower, and a reloaded leader, are the same nodes with their logs, and the others settle', () =>
+describe('reloading a tab', () => {
+  test('a reloaded follower or leader keeps its node id and log, and the cluster agrees edits afterwards', () =>
     environment.play(async (scenario) => {
       const tabs = await scenario.cluster(['A', 'A', 'A'], 'Repairs')
       await tabs[0]!.addAll(['Hinge', 'Gutter'])

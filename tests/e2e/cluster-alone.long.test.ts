@@ -6,7 +6,7 @@ const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 describe('one tab', () => {
-  test('founds a list, works on it, and finds it again after a reload as the same node', () =>
+  test('a single tab creates a list, edits it, and reopens it as the same node after a reload', () =>
     environment.play(async (scenario) => {
       const tab = await scenario.open('A', 'A1')
       await tab.found('Island weekend')
@@ -21,7 +21,7 @@ describe('one tab', () => {
       await tab.choose('Coffee', 'Move to top')
       await tab.press('Tent', 'Alt+ArrowDown')
       await tab.rename('Island week')
-      await scenario.until('all of it is agreed', async () => (await tab.status())!.pending === 0)
+      await scenario.until('all edits are agreed', async () => (await tab.status())!.pending === 0)
       expect(await scenario.agree()).toEqual(['Coffee', 'Stove', 'Tent', 'Sunscreen'])
       expect((await tab.shown()).map(({ done }) => done)).toEqual([false, true, false, false])
 
@@ -41,7 +41,7 @@ describe('one tab', () => {
       const hasSeenFront = () => tab.page.evaluate(() => (window as unknown as { hasSeenFront: boolean }).hasSeenFront)
       await tab.reload()
       await tab.page.getByRole('heading', { name: 'Island week' }).waitFor()
-      await scenario.until('it leads again', async () => (await tab.status())?.role === 'leader')
+      await scenario.until('the tab is leader again', async () => (await tab.status())?.role === 'leader')
       const after = (await tab.status())!
       expect(after.id).toBe(before.id)
       expect(after.commitIndex).toBeGreaterThanOrEqual(before.commitIndex)
@@ -53,6 +53,6 @@ describe('one tab', () => {
       await scenario.until('the front page is seen', hasSeenFront)
       await tab.page.getByRole('link', { name: /Island week/ }).click()
       await tab.page.getByRole('heading', { name: 'Island week' }).waitFor()
-      await scenario.until('it is the same node', async () => (await tab.status())?.id === before.id)
+      await scenario.until('the tab has its old node id', async () => (await tab.status())?.id === before.id)
     }))
 })

@@ -1,4 +1,4 @@
-/** Tabs that cannot reach each other, any other tab, or the signaling server. The page says so in words and loses nothing. */
+/** Network partitions, absent peers and a dead signaling server. The page explains each state and loses no edits. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { serveSiteApart, type SiteApart } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -13,7 +13,7 @@ afterAll(() => environment.close())
 
 const countOf = (texts: readonly string[], text: string): number => texts.filter((other) => other === text).length
 
-/** While this is off, the page gets no answer from the signaling server, so a reloaded tab finds no others. */
+/** While the returned switch is off, the tab's requests to the signaling server fail, so after a reload it finds no peers. */
 async function signalingSwitch(tab: Tab): Promise<{ isOn: boolean }> {
   const state = { isOn: true }
   await tab.page.route(/\/socket\.io\//, (route) => (state.isOn ? route.continue() : route.abort()))
@@ -21,21 +21,21 @@ async function signalingSwitch(tab: Tab): Promise<{ isOn: boolean }> {
   return state
 }
 
-describe('§5.4: five tabs cut into three and two', () => {
-  test('the three go on, the two keep what they type in words, over a reload too, and healing agrees it exactly once', () =>
+describe('§5.4: five tabs partitioned into three and two', () => {
+  test('in a 3/2 partition the majority commits, the minority keeps its edits pending across a reload, and healing applies them exactly once', () =>
     environment.play(async (scenario) => {
       scenario.expectTrouble(/socket\.io|ERR_FAILED|WebSocket/)
       const tabs = await scenario.cluster(['A', 'B', 'C', 'D', 'E'], 'Cut in two')
       await tabs[0]!.addAll(['Before'])
       await scenario.agree()
-      // The leader is one of the two. It has entries of its own, which must be replaced.
+      // Put the leader in the minority, so that it appends entries that the next leader must overwrite.
       const reloaded = tabs.at(-1)!
       const leader = await scenario.leader(tabs)
       const few = [leader === reloaded ? tabs[0]! : leader, reloaded]
       const many = tabs.filter((tab) => !few.includes(tab))
       for (const tab of few) await tab.cut(many)
 
-      await scenario.until('the two know that they are too few', async () =>
+      await scenario.until('the minority knows that it has no majority', async () =>
         (await scenario.statuses(few)).every(({ majority }) => !majority),
       )
       for (const [i, tab] of few.entries()) await tab.add(`Few ${i + 1}`)
@@ -48,7 +48,7 @@ describe('§5.4: five tabs cut into three and two', () => {
           .first()
           .waitFor()
       }
-      // The former leader has not heard of the new one, and still shows nothing that may be out of date.
+      // The old leader does not know of the new one yet, but must not answer a linearizable read with stale data.
       const cutOff = few[0]!.page
       const late = cutOff.evaluate(() => flotilla.read())
       const local = await cutOff.evaluate(() => flotilla.read('local'))
@@ -69,7 +69,7 @@ describe('§5.4: five tabs cut into three and two', () => {
       signaling.isOn = false
       await reloaded.reload()
       await reloaded.page.getByRole('button', { name: 'Cluster: Only you right now' }).waitFor()
-      await scenario.until('it is the same node and shows what it keeps', async () => {
+      await scenario.until('the tab has its old node id and shows its pending edit', async () => {
         const shown = await reloaded.shown()
         return (await reloaded.status())?.id === id && shown.some(({ text, standing }) => text === 'Few 2' && standing === 'pending')
       })
@@ -89,12 +89,12 @@ describe('§5.4: five tabs cut into three and two', () => {
 })
 
 describe('the signaling server', () => {
-  test('killed: tabs in touch go on; started again: a new tab joins', () =>
+  test('connected tabs keep agreeing edits while the signaling server is down, and a new tab joins after its restart', () =>
     environment.play(async (scenario) => {
       scenario.expectTrouble(/socket\.io|ERR_CONNECTION_REFUSED|WebSocket/)
       const tabs = await scenario.cluster(['A', 'A', 'B'], 'No introductions')
       await site.kill()
-      await scenario.until('they notice', async () => (await scenario.statuses(tabs)).every(({ signaling }) => signaling === 'down'))
+      await scenario.until('all tabs see that signaling is down', async () => (await scenario.statuses(tabs)).every(({ signaling }) => signaling === 'down'))
       for (const tab of tabs) await tab.add(`${tab.name} meanwhile`)
       expect(await scenario.agree(tabs)).toHaveLength(3)
       await tabs[2]!.slip('Nobody else can join right now').waitFor()
@@ -103,14 +103,14 @@ describe('the signaling server', () => {
       await scenario.seated([...tabs, late])
       await late.add('late')
       expect(await scenario.agree()).toHaveLength(4)
-      await scenario.until('all are introduced again', async () =>
+      await scenario.until('all tabs see that signaling is up', async () =>
         (await scenario.statuses(tabs)).every(({ signaling }) => signaling === 'up'),
       )
     }))
 })
 
-describe('nobody here', () => {
-  test('a link whose holders are away: it waits in words, creates nothing, and joins by itself when one comes', () =>
+describe('opening a list whose members are offline', () => {
+  test('a tab that opens a share link while all members are offline waits, creates no list, and joins when a member returns', () =>
     environment.play(async (scenario) => {
       const first = await scenario.found('A', 'A1', 'Holidays')
       const { link } = first
@@ -127,13 +127,13 @@ describe('nobody here', () => {
       expect(await front.page.getByRole('link', { name: /Holidays/ }).count()).toBe(0)
 
       const again = await scenario.open('A', 'A4', link)
-      await scenario.until('it joined', async () => (await waiting.items()).length === 1)
+      await scenario.until('the waiting tab has joined', async () => (await waiting.items()).length === 1)
       await scenario.seated([again, waiting])
       await waiting.add('Towels')
       expect(await scenario.agree([again, waiting])).toEqual(['Passport', 'Towels'])
     }))
 
-  test('a copy of this browser whose other voter is away opens at once, keeps edits, and agrees them when it is back', () =>
+  test('a stored list opens at once while the other voter is offline, and its pending edits are agreed when that voter returns', () =>
     environment.play(async (scenario) => {
       const [ours, theirs] = await scenario.cluster(['A', 'B'], 'Two machines')
       const { link } = ours!
@@ -158,7 +158,7 @@ describe('nobody here', () => {
       expect(texts).toHaveLength(2)
     }))
 
-  test('a link that leads to no list opens the front page, which says so', () =>
+  test('a malformed share link opens the front page with an error', () =>
     environment.play(async (scenario) => {
       const tab = await scenario.open('A', 'A1', `${scenario.url}#not-a-list`)
       await tab.page.getByRole('alert').filter({ hasText: 'That is not a link to a list' }).waitFor()

@@ -1,4 +1,4 @@
-/** One cluster across two kinds of browser. */
+/** One cluster of Chromium and Firefox tabs. */
 import type { Browser } from 'puppeteer-core'
 import { afterAll, describe, expect, test } from 'vitest'
 import { findFirefox, startFirefox } from '../support/browser.ts'
@@ -12,8 +12,8 @@ afterAll(async () => {
   await environment.close()
 })
 
-describe.skipIf(findFirefox() === null)('Firefox among Chromium', () => {
-  test("joins, agrees edits both ways, and goes on when the leader's tab is closed", () =>
+describe.skipIf(findFirefox() === null)('Firefox in a Chromium cluster', () => {
+  test("a Firefox tab joins Chromium tabs, exchanges edits with them, and keeps working after the leader's tab closes", () =>
     environment.play(async (scenario) => {
       const chromium = await scenario.cluster(['A', 'A'], 'Two kinds')
       firefox = await startFirefox()

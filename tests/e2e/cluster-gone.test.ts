@@ -1,4 +1,4 @@
-/** Tabs close, with or without a farewell, while edits are under way. No agreed edit is lost, and the other tabs go on. */
+/** Tabs close or crash while edits are in flight. No agreed edit is lost, and the remaining tabs keep working. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { killMachine } from '../support/kill.ts'
 import { expectNothingLost, goOn, pouring } from '../support/edit-load.ts'
@@ -7,8 +7,8 @@ import { TestEnvironment } from '../support/environment.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-describe("the leader's tab", () => {
-  test.each(['closed', 'crashed'] as const)('%s with edits under way: nothing agreed is lost, the others elect and go on', (how) =>
+describe("losing the leader's tab", () => {
+  test.each(['closed', 'crashed'] as const)("when the leader's tab has %s with edits in flight, the others elect a leader and lose no agreed edit", (how) =>
     environment.play(async (scenario) => {
       const tabs = await scenario.cluster(['A', 'A', 'A'], `Leader ${how}`)
       await pouring(scenario, tabs)
@@ -25,7 +25,7 @@ describe("the leader's tab", () => {
       for (const { elections, electionMs, bytes } of await scenario.statuses(rest)) {
         expect(Math.min(elections, electionMs ?? 0, bytes.sent, bytes.received)).toBeGreaterThan(0)
       }
-      await scenario.until('whoever leads tells how far the other is', async () =>
+      await scenario.until('the leader reports the progress of its follower', async () =>
         (await scenario.statuses(rest)).some(
           ({ members, lastIndex, entriesPerMessage }) =>
             entriesPerMessage !== null &&
@@ -36,7 +36,7 @@ describe("the leader's tab", () => {
   )
 })
 
-test('the whole browser is killed and started again: everything agreed is there, and editable', () =>
+test('after the whole browser is killed and restarted, the list has every agreed edit and is editable', () =>
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['K', 'K', 'K'], 'Killed')
     const { link } = tabs[0]!

@@ -8,7 +8,7 @@ import { releasedPage } from '../support/released-page.ts'
 import { serveSite } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
-// Browsers trust localhost by name. Under any other name, the same server is a stranger on plain http.
+// Browsers treat localhost as a secure context by name. Under any other host name, the same http server is insecure.
 const ELSEWHERE = 'flotilla.test'
 const environment = new TestEnvironment(serveSite, () => startChromium({ args: [`--host-resolver-rules=MAP ${ELSEWHERE} 127.0.0.1`] }))
 afterAll(() => environment.close())
@@ -19,7 +19,7 @@ function fromElsewhere(link: string): string {
   return url.href
 }
 
-test('a guest sees the list and edits it, says why it only follows, never votes, and is nobody new after a reload', () =>
+test('a guest reads and edits the list, shows a notice, never votes, and replaces its old learner after a reload', () =>
   environment.play(async (scenario) => {
     const voter = await scenario.found('A', 'A1', 'Potluck')
     await voter.add('Bread')
@@ -36,7 +36,7 @@ test('a guest sees the list and edits it, says why it only follows, never votes,
 
     const before = (await guest.status())!.id
     await guest.reload()
-    await scenario.until('a new learner came for it, and the old one went', async () => {
+    await scenario.until('a new learner has replaced the old one', async () => {
       const { learners, voters } = (await voter.status())!
       const { id } = (await guest.status())!
       return id !== null && id !== before && learners.length === 1 && learners[0] === id && voters.length === 1
@@ -49,7 +49,7 @@ test('a guest sees the list and edits it, says why it only follows, never votes,
     expect(await scenario.agree([voter])).toHaveLength(3)
   }))
 
-test('somebody who tries to begin a list as a guest is told why that cannot be', () =>
+test('creating a list over plain http fails with an explanation', () =>
   environment.play(async (scenario) => {
     const guest = await scenario.open('B', 'guest', fromElsewhere(scenario.url))
     await guest.found('Potluck')
@@ -57,7 +57,7 @@ test('somebody who tries to begin a list as a guest is told why that cannot be',
     expect(await guest.status()).toBeNull()
   }))
 
-test('G3, G4: the only browser that stored the list is lost for good, and a newcomer goes on with what a guest still has', () =>
+test("G3, G4: after the only browser that stored the list is lost, a newcomer forces a new cluster from a guest's copy", () =>
   environment.play(async (scenario) => {
     const ana = await scenario.found('lost', 'Ana', 'Potluck')
     const { link } = ana
@@ -90,9 +90,9 @@ test('G3, G4: the only browser that stored the list is lost for good, and a newc
     expect(await scenario.agree([chi])).toHaveLength(texts.length + 1)
   }))
 
-test('C13: an older page that has nothing is asked to reload by a guest whose list it cannot read, and then goes on with it', () =>
+test("C13: an older page that cannot read a guest's list is asked to reload, and can then force a new cluster from it", () =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(/LOCAL_NETWORK_ACCESS_CHECKS/) // Chromium asks for the identity of pages that came from no network.
+    scenario.expectTrouble(/LOCAL_NETWORK_ACCESS_CHECKS/) // Chromium's local network access check complains about pages that a route served.
     const ana = await scenario.found('A', 'Ana', 'Garden work')
     const { link } = ana
     const guest = await scenario.open('B', 'guest', fromElsewhere(link))

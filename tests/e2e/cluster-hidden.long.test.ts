@@ -1,4 +1,4 @@
-/** Tabs as in an ordinary window: hidden and throttled behind another, or kept in the back-forward cache. */
+/** Clusters with tabs that are hidden and throttled, or held in the back-forward cache. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { startPlainChromium, throttling } from '../support/plain-chromium.ts'
 import { serveSite } from '../support/site.ts'
@@ -9,7 +9,7 @@ const environment = new TestEnvironment(serveSite, startPlainChromium)
 afterAll(() => environment.close())
 
 describe('hidden tabs', () => {
-  test('a hidden, throttled leader agrees edits of the tab in front and its own', () =>
+  test('a hidden, throttled leader commits its own edits and those of the foreground tab', () =>
     environment.play(async (scenario) => {
       const tabs = await scenario.cluster(['P', 'P', 'P'], 'Hidden')
       const leader = await scenario.leader(tabs)
@@ -34,8 +34,11 @@ describe('hidden tabs', () => {
 /** The browser decides whether it keeps a page in its cache, and a busy one sometimes does not. */
 const TRIPS_MAX = 5
 
-/** Leaves the list's page and goes back to it. Returns whether it came from the cache. In both cases it must be the same node again. */
-async function thereAndBack(scenario: Scenario, tab: Tab, tabs: readonly Tab[]): Promise<boolean> {
+/**
+ * Navigates away from the list and back, and asserts that the tab is the same node. Returns whether the page came from the back-forward
+ * cache.
+ */
+async function navigateAwayAndBack(scenario: Scenario, tab: Tab, tabs: readonly Tab[]): Promise<boolean> {
   const { id } = (await tab.status())!
   await tab.page.bringToFront()
   const openedAt = await tab.page.evaluate(() => {
@@ -45,15 +48,15 @@ async function thereAndBack(scenario: Scenario, tab: Tab, tabs: readonly Tab[]):
   })
   await tab.page.goto(`${scenario.url}healthz`)
   const others = tabs.filter((other) => other !== tab)
-  await scenario.until('the others go on', async () =>
+  await scenario.until('the other tabs have a leader', async () =>
     (await scenario.statuses(others)).every(({ leader }) => leader !== null && leader !== id),
   )
   const texts = [...(await others[0]!.items()).map(({ text }) => text), `While ${tab.name} was away at ${openedAt}`]
   await others[0]!.addAll(texts.slice(-1))
   await tab.page.goBack({ waitUntil: 'commit' })
-  // Until it gets an event, a restored page looks as before.
-  await scenario.until('it loads anew', () => tab.page.evaluate((old) => 'flotilla' in window && performance.timeOrigin !== old, openedAt))
-  await scenario.until('it is the same node again', async () => (await tab.status())?.id === id)
+  // A page restored from the cache shows its old state until it handles an event, so wait for a new time origin.
+  await scenario.until('the page has reloaded', () => tab.page.evaluate((old) => 'flotilla' in window && performance.timeOrigin !== old, openedAt))
+  await scenario.until('the tab has its old node id', async () => (await tab.status())?.id === id)
   const { isCached, types } = await tab.page.evaluate(() => ({
     isCached: sessionStorage.getItem('persisted') === 'true',
     types: performance.getEntriesByType('navigation').map((entry) => (entry as PerformanceNavigationTiming).type),
@@ -69,9 +72,9 @@ async function thereAndBack(scenario: Scenario, tab: Tab, tabs: readonly Tab[]):
 }
 
 describe('the back-forward cache', () => {
-  test('a page that comes back from it loads anew as the same node, and never lives twice', { timeout: 300_000 }, () =>
+  test('a page restored from the back-forward cache reloads as the same node, and no node runs twice', { timeout: 300_000 }, () =>
     environment.play(async (scenario) => {
-      scenario.expectTrouble(/404/) // The browser asks for an icon, because this address is not a page.
+      scenario.expectTrouble(/404/) // The browser requests a favicon for /healthz, which gives a 404.
       const tabs = await scenario.cluster(['P', 'P', 'P'], 'There and back')
       await tabs[0]!.addAll(['Before'])
       await scenario.until('all have the item', async () =>
@@ -81,7 +84,7 @@ describe('the back-forward cache', () => {
         let isCached = false
         for (let trips = 0; trips < TRIPS_MAX && !isCached; trips++) {
           const leader = await scenario.leader(tabs)
-          isCached = await thereAndBack(
+          isCached = await navigateAwayAndBack(
             scenario,
             tabs.find((tab) => (tab === leader) === leads)!,
             tabs,

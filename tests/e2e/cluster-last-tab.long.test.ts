@@ -1,4 +1,4 @@
-/** Tabs close or crash until one is left, or none. The others are told, and whoever is there goes on. */
+/** Tabs close or crash until one or none is left. The remaining tabs detect the loss and keep working. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { expectNothingLost, goOn, pouring } from '../support/edit-load.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -6,12 +6,12 @@ import { TestEnvironment } from '../support/environment.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-test('E26, K6: when a tab dies, its neighbours learn it from its lock, and other browsers from the signaling server', () =>
+test('E26, K6: tabs of the same browser detect a crashed tab through its Web Lock, other browsers through the signaling server', () =>
   environment.play(async (scenario) => {
-    // Playwright cannot expose its first function in a browser in which a page has crashed, so the other scenes have another browser.
+    // Playwright cannot expose its first function in a browser in which a page has crashed, so the other tests use a different browser.
     const [dying, near, far] = await scenario.cluster(['C', 'C', 'D'], 'Heard of')
     const { id } = (await dying!.status())!
-    const heard = await Promise.all(
+    const recordings = await Promise.all(
       [near!, far!].map((tab) =>
         tab.page.evaluateHandle(() => {
           const words: string[] = []
@@ -24,13 +24,13 @@ test('E26, K6: when a tab dies, its neighbours learn it from its lock, and other
       ),
     )
     await dying!.crash()
-    const words = (): Promise<readonly string[][]> => Promise.all(heard.map((one) => one.jsonValue()))
-    await scenario.until('both have heard of it', async () => {
+    const words = (): Promise<readonly string[][]> => Promise.all(recordings.map((one) => one.jsonValue()))
+    await scenario.until('both tabs have detected the crash', async () => {
       const [byLock, byServer] = await words()
       return byLock!.includes(`${id} true`) && byServer!.includes(`${id} false`)
     })
     expect((await words())[1]).not.toContain(`${id} true`)
-    // The leader may be the node of the dead tab, if its neighbour has taken it over beside its own.
+    // The leader may be the crashed tab's node, if the other tab of that browser has adopted it.
     await scenario.until('both follow a leader', async () => {
       const [one, other] = await Promise.all([near!, far!].map((tab) => tab.status()))
       return one!.leader !== null && one!.leader === other!.leader && one!.majority
@@ -38,7 +38,7 @@ test('E26, K6: when a tab dies, its neighbours learn it from its lock, and other
   }))
 
 describe('the last tab', () => {
-  test('the others are closed at once: the one that stays is soon editable by itself', () =>
+  test('when all other tabs close at once, the remaining tab agrees edits alone and loses nothing', () =>
     environment.play(async (scenario) => {
       const tabs = await scenario.cluster(['A', 'A', 'A', 'A'], 'Last one')
       await pouring(scenario, tabs)
@@ -55,7 +55,7 @@ describe('the last tab', () => {
     ['first to last', [0, 1, 2]],
     ['last to first', [2, 1, 0]],
     ['the middle one first', [1, 0, 2]],
-  ] as const)('all closed, %s, and one opened: the list is complete and editable', (_, order) =>
+  ] as const)('after all tabs close (%s), a new tab has the complete list and can edit it', (_, order) =>
     environment.play(async (scenario) => {
       const tabs = await scenario.cluster(['A', 'A', 'A'], 'All closed')
       const { link } = tabs[0]!

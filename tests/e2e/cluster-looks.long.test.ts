@@ -1,4 +1,4 @@
-/** The picture of a cluster with large letters, from right to left, and on paper. */
+/** Layout of the cluster diagram with large fonts, right to left, and in print. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { writeRecording } from '../../client/visualizer/playback/recording-file.ts'
@@ -8,12 +8,12 @@ import { TestEnvironment } from '../support/environment.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-/** Sizes are measured in one frame and used in the next. */
-async function laidOut(page: Page): Promise<void> {
+/** Waits four frames, because the diagram measures sizes in one frame and uses them in the next. */
+async function waitForLayout(page: Page): Promise<void> {
   for (let frames = 0; frames < 4; frames++) await page.evaluate(() => new Promise(requestAnimationFrame))
 }
 
-/** Words that are broken in two, and parts of the picture that cover each other or reach beyond the window. */
+/** Finds words broken across lines, and parts of the diagram that overlap or overflow the window. */
 const faultsIn = (page: Page) =>
   page.getByRole('complementary').evaluate((panel) => {
     const wrong: string[] = []
@@ -39,7 +39,7 @@ const faultsIn = (page: Page) =>
     return wrong
   })
 
-test('the panel of real tabs can be read on a phone with letters of twice the size', () =>
+test('the cluster panel has no broken words or overlaps on a phone at twice the font size', () =>
   environment.play(async (scenario) => {
     const [tab] = await scenario.cluster(['S', 'S', 'S'], 'Trip')
     const { page } = tab!
@@ -57,11 +57,11 @@ test('the panel of real tabs can be read on a phone with letters of twice the si
     await tab!.cluster.click()
     await page.getByRole('button', { name: /^\W?Vermilion\W? 3,/ }).waitFor()
     await page.getByRole('button', { name: /^\W?Vermilion\W? 2,/ }).waitFor()
-    await laidOut(page)
+    await waitForLayout(page)
     expect(await faultsIn(page)).toEqual([])
   }))
 
-test('Now keeps the focus when it has nothing more to do', () =>
+test('the Now button keeps the focus when it becomes disabled', () =>
   environment.play(async (scenario) => {
     const tab = await scenario.found('S', 'S1', 'Trip')
     const { page } = tab
@@ -70,11 +70,11 @@ test('Now keeps the focus when it has nothing more to do', () =>
     const now = page.getByRole('button', { name: 'Now', exact: true })
     await now.and(page.getByRole('button', { disabled: false })).press('Enter')
     await now.and(page.getByRole('button', { disabled: true })).waitFor()
-    await laidOut(page)
+    await waitForLayout(page)
     expect(await page.evaluate(() => document.activeElement?.textContent)).toBe('Now')
   }))
 
-test('what a side of a cut can do stands above that side, also from right to left; buttons are not printed', () =>
+test("each partition's label is on the side of its nodes in both text directions, and buttons are hidden in print", () =>
   environment.play(async (scenario) => {
     const { page } = await scenario.open('T', 'T1', `${scenario.url}#practice`)
     await page.setViewportSize({ width: 1280, height: 800 })
@@ -86,7 +86,7 @@ test('what a side of a cut can do stands above that side, also from right to lef
     await page.getByRole('heading', { name: 'cut.json' }).waitFor()
     for (const dir of ['ltr', 'rtl']) {
       await page.evaluate((dir) => (document.documentElement.dir = dir), dir)
-      await laidOut(page)
+      await waitForLayout(page)
       const [most, few] = [await page.getByText('3 of 5 can').boundingBox(), await page.getByText('2 of 5 cannot').boundingBox()]
       const [ana, eve] = [
         await page.locator('button[data-node=ana]').boundingBox(),

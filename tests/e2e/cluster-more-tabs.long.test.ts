@@ -1,4 +1,4 @@
-/** A list gets more tabs: duplicated ones, one that the share sheet opens, and more than may vote. */
+/** Adding tabs to a cluster: by duplicating a tab, from the share sheet, and beyond the limit of five voters. */
 import { afterAll, expect, test } from 'vitest'
 import type { Flotilla } from '../../client/tab/console.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -7,7 +7,7 @@ import type { Tab } from '../support/tab.ts'
 declare const flotilla: Flotilla
 declare global {
   interface Window {
-    /** Tells the test that this node is a learner. */
+    /** Reports a learner's node id to the test. */
     learns?: (id: string) => Promise<void>
   }
 }
@@ -15,7 +15,7 @@ declare global {
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-test('a duplicated tab is a different node, and both live', () =>
+test('a duplicated tab becomes a separate node, and both tabs can edit', () =>
   environment.play(async (scenario) => {
     const [first] = await scenario.cluster(['A', 'A'], 'Choir')
     const remembered = (tab: Tab): Promise<string> => tab.page.evaluate(() => JSON.stringify(sessionStorage))
@@ -36,7 +36,7 @@ test('a duplicated tab is a different node, and both live', () =>
     expect((await scenario.agree()).toSorted()).toEqual(['Alto', 'Bass'])
   }))
 
-test('"Open another tab" on the share sheet joins, and "Copy link" copies what joins', () =>
+test('"Open another tab" on the share sheet joins the cluster, and "Copy link" copies the share link', () =>
   environment.play(async (scenario) => {
     const first = await scenario.found('A', 'A1', 'Book club')
     await first.context.grantPermissions(['clipboard-read', 'clipboard-write'], { origin: new URL(scenario.url).origin })
@@ -53,11 +53,11 @@ test('"Open another tab" on the share sheet joins, and "Copy link" copies what j
     expect(await scenario.agree()).toEqual(['Middlemarch'])
   }))
 
-test('a fourth joins as a learner and becomes a voter, a fifth too, a sixth stays a learner and follows', () =>
+test('the fourth and fifth tab join as learners and become voters, while the sixth stays a learner', () =>
   environment.play(async (scenario) => {
     const tabs = [...(await scenario.cluster(['A', 'A', 'A'], 'Regatta'))]
     await tabs[0]!.addAll(Array.from({ length: 30 }, (_, i) => `Boat ${i + 1}`))
-    // The nodes report this in every step, because a fast learner is one for less time than a look at the page takes.
+    // Collect learners from every step, because a fast learner is promoted between two polls of the page.
     const learners = new Set<string>()
     await tabs[0]!.page.exposeFunction('learns', (id: string) => learners.add(id))
     await tabs[0]!.page.evaluate(() =>
@@ -89,6 +89,6 @@ test('a fourth joins as a learner and becomes a voter, a fifth too, a sixth stay
     expect((await sixth.status())!.voters).toHaveLength(5)
     await sixth.page.getByRole('button', { name: 'Cluster: 6 tabs, all in touch' }).click()
     const panel = sixth.page.getByRole('complementary', { name: 'Cluster' })
-    await scenario.until('the panel has a row for each tab, and one of heads', async () => (await panel.getByRole('row').count()) === 7)
-    await scenario.until('the panel says who learns', async () => (await panel.getByRole('cell', { name: 'Learner' }).count()) === 1)
+    await scenario.until('the panel has a header row and a row for each tab', async () => (await panel.getByRole('row').count()) === 7)
+    await scenario.until('the panel shows one learner', async () => (await panel.getByRole('cell', { name: 'Learner' }).count()) === 1)
   }))

@@ -1,4 +1,4 @@
-/** A picture of each main state, for people to look at. They are kept in artefacts/screens. */
+/** Saves a screenshot of each main state of the page to artefacts/screens, for manual review. */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -19,12 +19,12 @@ async function shoot({ page }: Tab, name: string, size = DESKTOP, colours: 'ligh
   await page.emulateMedia({ colorScheme: colours, reducedMotion: 'reduce' })
   await page.bringToFront()
   const picture = await page.screenshot({ path: join(SCREENS, `${name}.png`) })
-  // A picture of a page in one colour would be far smaller.
+  // A screenshot of a blank page would be far smaller.
   expect(picture.byteLength).toBeGreaterThan(6_000)
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} fits its width`).toBe(true)
 }
 
-/** Takes the pictures: desktop and phone, each light and dark. */
+/** Takes four screenshots: desktop and phone, each light and dark. */
 async function shootAll(tab: Tab, name: string): Promise<void> {
   await shoot(tab, name)
   await shoot(tab, `${name}-dark`, DESKTOP, 'dark')
@@ -33,24 +33,24 @@ async function shootAll(tab: Tab, name: string): Promise<void> {
   await tab.page.setViewportSize(DESKTOP)
 }
 
-describe('pictures', () => {
-  test('front page, empty list, list, panel and sheets', () =>
+describe('screenshots', () => {
+  test('the front page, the list, the cluster panel and the sheets render and fit the window', () =>
     environment.play(async (scenario) => {
       const tab = await scenario.open('S', 'S1')
       await tab.page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
       await shootAll(tab, 'front-empty')
       await tab.found('Island weekend')
       await tab.page.getByText('Yours alone for now.').waitFor()
-      await scenario.until('it leads', async () => (await tab.status())?.role === 'leader')
+      await scenario.until('the tab is leader', async () => (await tab.status())?.role === 'leader')
       await shootAll(tab, 'empty')
 
       const others = [await scenario.open('S', 'S2', tab.link), await scenario.open('T', 'T3', tab.link)]
       await scenario.seated([tab, ...others])
       for (const text of ITEMS) await tab.add(text)
       await tab.check('Coffee')
-      await scenario.until('it is all agreed', async () => (await others[1]!.items()).filter(({ done }) => done).length === 1)
-      // The mark of the last agreement fades by itself.
-      await scenario.until('nothing is being said', async () => (await tab.page.getByRole('button', { name: 'Got it' }).count()) === 1)
+      await scenario.until('the tick is agreed', async () => (await others[1]!.items()).filter(({ done }) => done).length === 1)
+      // The "agreed" mark of the last edit fades by itself.
+      await scenario.until('the Got it button is shown', async () => (await tab.page.getByRole('button', { name: 'Got it' }).count()) === 1)
       await shoot(tab, 'list-twin')
       await tab.page.getByRole('button', { name: 'Got it' }).click()
       await shootAll(tab, 'list')
@@ -90,13 +90,13 @@ describe('pictures', () => {
       await shootAll(front, 'front')
     }))
 
-  test('looking, waiting and alone', () =>
+  test('the screens for a cut-off tab, searching for members and waiting for members render and fit the window', () =>
     environment.play(async (scenario) => {
       const tabs = await scenario.cluster(['S', 'T', 'V'], 'Garden work')
       for (const text of ITEMS) await tabs[0]!.add(text)
       await scenario.agree()
       await tabs[0]!.cut(tabs.slice(1))
-      await scenario.until('it is alone', async () => !(await tabs[0]!.status())!.majority)
+      await scenario.until('the tab has no majority', async () => !(await tabs[0]!.status())!.majority)
       await tabs[0]!.add('Wheelbarrow')
       await tabs[0]!
         .row('Wheelbarrow')

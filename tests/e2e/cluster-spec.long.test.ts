@@ -1,4 +1,4 @@
-/** Real tabs behave as the specification allows. They record every transition of their nodes while people edit. */
+/** Trace validation: records every node transition in real tabs during edits, and checks the trace against the specification. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, describe, expect, test } from 'vitest'
 import type { SeenTransition } from '../../client/tab/browser.ts'
@@ -20,9 +20,9 @@ declare global {
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-const LEFT = 'recorded:'
+const STORAGE_PREFIX = 'recorded:'
 
-/** Records from the first moment of every page. Transitions are collected in `recorded`, and those of a closing page in localStorage. */
+/** Records transitions from the start of every page, in `window.recorded`. A closing page saves its transitions to localStorage. */
 function recordAll(context: BrowserContext): Promise<unknown> {
   return context.addInitScript((left) => {
     const recorded: SeenTransition[] = []
@@ -41,30 +41,30 @@ function recordAll(context: BrowserContext): Promise<unknown> {
         listen(flotilla)
       },
     })
-  }, LEFT)
+  }, STORAGE_PREFIX)
 }
 
-/** Takes what a page has recorded so far. */
-async function take(page: Page): Promise<readonly Seen[]> {
-  return seen(await page.evaluate(() => JSON.stringify(window.recorded!.splice(0))))
+/** Removes and returns the transitions that a page has recorded so far. */
+async function drainRecorded(page: Page): Promise<readonly Seen[]> {
+  return parseTransitions(await page.evaluate(() => JSON.stringify(window.recorded!.splice(0))))
 }
 
-/** Takes the transitions that the one closed page of this browser stored. */
-async function takeLeft(page: Page): Promise<readonly Seen[]> {
+/** Reads the transitions that this browser's only closed page saved to localStorage. */
+async function readFromClosedPage(page: Page): Promise<readonly Seen[]> {
   const texts = await page.evaluate(
     (left) => Object.entries(localStorage).flatMap(([key, text]) => (key.startsWith(left) ? [String(text)] : [])),
-    LEFT,
+    STORAGE_PREFIX,
   )
   expect(texts).toHaveLength(1)
-  return seen(texts[0]!)
+  return parseTransitions(texts[0]!)
 }
 
-function seen(text: string): readonly Seen[] {
+function parseTransitions(text: string): readonly Seen[] {
   return (JSON.parse(text) as readonly SeenTransition[]).map((transition) => ({ at: transition.at, observation: observe(transition) }))
 }
 
 describe('three tabs of one machine and one of another', () => {
-  test('do nothing that the specification does not allow while they form a cluster, edit, and lose their leader', () =>
+  test('the trace of four tabs that form a cluster, edit and lose their leader conforms to the specification', () =>
     environment.play(async (scenario) => {
       for (const name of ['A', 'B']) await recordAll((await environment.machine(name)).context)
       const tabs = await scenario.cluster(['A', 'A', 'A', 'B'], 'Regatta')
@@ -72,16 +72,16 @@ describe('three tabs of one machine and one of another', () => {
       await scenario.agree()
       const leader = await scenario.leader(tabs)
       const others = tabs.filter((tab) => tab !== leader)
-      const streams = new Map<Tab, readonly Seen[]>([[leader, await take(leader.page)]])
-      // Another page of the same browser reads what the first one stored at its end.
+      const streams = new Map<Tab, readonly Seen[]>([[leader, await drainRecorded(leader.page)]])
+      // A second page of the leader's browser reads the transitions that the leader saves when it closes.
       const reader = await leader.context.newPage()
       await leader.close()
       await scenario.leader(others)
       for (const tab of others) await tab.addAll([1, 2, 3].map((n) => `${tab.name} after ${n}`))
       expect(await scenario.agree()).toHaveLength(29)
-      for (const tab of others) streams.set(tab, await take(tab.page))
+      for (const tab of others) streams.set(tab, await drainRecorded(tab.page))
       await reader.goto(scenario.url)
-      const last = await takeLeft(reader)
+      const last = await readFromClosedPage(reader)
       await reader.close()
       streams.set(leader, [...streams.get(leader)!, ...last])
 

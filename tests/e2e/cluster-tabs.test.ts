@@ -7,7 +7,7 @@ const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 describe('three tabs of one machine and one of another', () => {
-  test('concurrent edits from each arrive everywhere, once, in one order', () =>
+  test('concurrent edits from four tabs reach every tab exactly once and in the same order', () =>
     environment.play(async (scenario) => {
       const tabs = await scenario.cluster(['A', 'A', 'A', 'B'], 'Potluck')
       const bulk = (tab: Tab): readonly string[] => Array.from({ length: 20 }, (_, i) => `${tab.name} bulk ${i + 1}`)
@@ -37,10 +37,10 @@ describe('three tabs of one machine and one of another', () => {
     }))
 })
 
-test('every tab is told of an edit when its log has it, and then that it is agreed', () =>
+test('every tab emits `received` for an edit before it emits `agreed`', () =>
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['A', 'A', 'B'], 'Told')
-    const heard = await Promise.all(
+    const eventLogs = await Promise.all(
       tabs.map((tab) =>
         tab.page.evaluateHandle(() => {
           const events: string[] = []
@@ -59,9 +59,9 @@ test('every tab is told of an edit when its log has it, and then that it is agre
     )
     await scenario.agree()
     const expected = ids.flatMap((id) => [`received ${id}`, `agreed ${id}`])
-    for (const events of heard) {
-      const told = await events.jsonValue()
-      expect(told.toSorted()).toEqual(expected.toSorted())
-      for (const id of ids) expect(told.indexOf(`received ${id}`)).toBeLessThan(told.indexOf(`agreed ${id}`))
+    for (const events of eventLogs) {
+      const emitted = await events.jsonValue()
+      expect(emitted.toSorted()).toEqual(expected.toSorted())
+      for (const id of ids) expect(emitted.indexOf(`received ${id}`)).toBeLessThan(emitted.indexOf(`agreed ${id}`))
     }
   }))

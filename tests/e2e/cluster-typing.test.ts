@@ -1,4 +1,4 @@
-/** Text that was typed while the page was reloaded is all there, once. */
+/** Text that is being typed survives a reload or a closed tab, and is submitted exactly once. */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -35,7 +35,7 @@ test('a reload in the middle of typing loses nothing and sends nothing twice', (
     expect(await texts()).toEqual(['Tent and pegs, four', 'Rope', 'Stove', 'Kite'])
   }))
 
-test('words typed before a tab was closed are there in the next one, once', () =>
+test('text that was being typed when a tab closed is restored in the next tab only, and applied once', () =>
   environment.play(async (scenario) => {
     const tab = await scenario.open('A', 'A1')
     await tab.found('Island weekend')
@@ -52,7 +52,7 @@ test('words typed before a tab was closed are there in the next one, once', () =
     await next.row('Stove').waitFor()
     const box = next.page.getByRole('textbox', { name: 'Add an item', exact: true })
     await expect.poll(() => box.inputValue()).toBe('Kite')
-    await scenario.until('it is on the list', async () => (await next.items())[0]?.text === 'Tent for six')
+    await scenario.until('the restored edit is on the list', async () => (await next.items())[0]?.text === 'Tent for six')
 
     const third = await scenario.open('A', 'A3', tab.link)
     await third.row('Stove').waitFor()
@@ -62,6 +62,6 @@ test('words typed before a tab was closed are there in the next one, once', () =
     await third.close()
     const last = await scenario.open('A', 'A4', tab.link)
     await last.row('Rope').waitFor()
-    await scenario.until('it is agreed, once', async () => (await last.status())?.pending === 0)
+    await scenario.until('no edit is pending', async () => (await last.status())?.pending === 0)
     expect((await last.items()).map(({ text }) => text)).toEqual(['Tent for six', 'Stove', 'Rope'])
   }))

@@ -1,4 +1,4 @@
-/** The cluster panel describes an election in real tabs, sentence by sentence, also if it is opened afterwards. */
+/** The cluster panel on real tabs: narration of an election (also when opened afterwards), lab tools and saved recordings. */
 import { mkdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -15,7 +15,7 @@ afterAll(() => environment.close())
 
 const panelOf = ({ page }: Tab) => page.getByRole('complementary', { name: 'Cluster' })
 
-/** Takes pictures on a desktop and on a phone. Neither is wider than its window. */
+/** Takes desktop and phone screenshots, and asserts that the page does not overflow horizontally. */
 async function shoot({ page }: Tab, name: string): Promise<void> {
   mkdirSync(SCREENS, { recursive: true })
   for (const [size, width, height] of [
@@ -35,8 +35,8 @@ async function sentences(tab: Tab): Promise<readonly string[]> {
   return panelOf(tab).getByRole('list', { name: 'Sentences' }).getByRole('button').allInnerTexts()
 }
 
-/** What the panel shows at one moment: the current sentence, and who leads according to the picture, the table and the line above. */
-interface Shown {
+/** A snapshot of the panel: the current sentence, and the leader according to the diagram, the table and the summary line. */
+interface PanelState {
   readonly clock: string
   readonly sentence: string
   readonly boats: readonly string[]
@@ -44,10 +44,10 @@ interface Shown {
   readonly line: string
 }
 
-/** Notes every state of the panel from now on, also those that last for one frame only. */
-async function noteAll({ page }: Tab): Promise<() => Promise<readonly Shown[]>> {
+/** Starts recording every state of the panel, even those that last one frame. Returns a function that reads the distinct states. */
+async function recordPanelStates({ page }: Tab): Promise<() => Promise<readonly PanelState[]>> {
   await page.evaluate(() => {
-    const shown: Shown[] = []
+    const shown: PanelState[] = []
     Object.assign(window, { shown })
     const textOf = (element: Element | null | undefined): string => element?.textContent.trim() ?? ''
     const look = (): void => {
@@ -66,13 +66,13 @@ async function noteAll({ page }: Tab): Promise<() => Promise<readonly Shown[]>> 
     new MutationObserver(look).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true })
   })
   return async () => {
-    const all = await page.evaluate(() => (window as unknown as { shown: Shown[] }).shown)
+    const all = await page.evaluate(() => (window as unknown as { shown: PanelState[] }).shown)
     return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()]
   }
 }
 
-/** The picture, the table and the line above it name the same leader. Only the picture still has boats of closed tabs. */
-function expectAgreement(all: readonly Shown[], own: string): void {
+/** Asserts that the diagram, the table and the summary line name the same leader. Only the diagram still shows closed tabs. */
+function expectAgreement(all: readonly PanelState[], own: string): void {
   const leaders = (some: readonly string[]): readonly string[] => some.filter((one) => one.endsWith(' leader')).toSorted()
   for (const shown of all) {
     expect(leaders(shown.rows), JSON.stringify(shown)).toEqual(leaders(shown.boats))
@@ -81,7 +81,7 @@ function expectAgreement(all: readonly Shown[], own: string): void {
   }
 }
 
-test('from its first picture on, a panel says only what is so', () =>
+test('a newly opened cluster panel shows all nodes and the right leader from its first frame', () =>
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['A', 'B', 'B'], 'Island weekend')
     // Two followers may still be connecting to each other. A panel draws a tab that does not vote once it is connected.
@@ -89,7 +89,7 @@ test('from its first picture on, a panel says only what is so', () =>
       (await scenario.statuses(tabs)).every(({ peers }) => peers.length === 2 && peers.every(({ nodes }) => nodes.length === 1)),
     )
     for (const tab of tabs) {
-      const shown = await noteAll(tab)
+      const shown = await recordPanelStates(tab)
       await tab.cluster.click()
       // Each tab reports four times a second.
       await scenario.until('all tabs have reported', async () => new Set((await shown()).map(({ clock }) => clock)).size > 5)
@@ -101,7 +101,7 @@ test('from its first picture on, a panel says only what is so', () =>
     }
   }))
 
-test('five tabs, and the leader’s is closed: the panel says who campaigned, who voted and who leads now', () =>
+test("after the leader's tab closes, the cluster panel narrates the candidacy, the votes and the new leader", () =>
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['A', 'A', 'A', 'A', 'A'], 'Island weekend')
     const old = await scenario.leader(tabs)
@@ -109,7 +109,7 @@ test('five tabs, and the leader’s is closed: the panel says who campaigned, wh
     const [watching, later] = others
     await watching!.cluster.click()
     await panelOf(watching!).getByRole('button', { name: 'Back' }).waitFor()
-    const shown = await noteAll(watching!)
+    const shown = await recordPanelStates(watching!)
     const before = (await old.status())!.term
     await old.close()
     await scenario.seated(others)
@@ -122,7 +122,7 @@ test('five tabs, and the leader’s is closed: the panel says who campaigned, wh
       .waitFor()
     expectAgreement(await shown(), (await watching!.status())!.id!)
     await shoot(watching!, 'watched-live')
-    // Their order depends on the tabs' clocks. Tests with simulated tabs, whose clocks are known, check the order.
+    // The order of the sentences depends on the tabs' clocks, so only the tests with simulated tabs check it.
     const told = [/is gone/, new RegExp(`asks? .*term ${term}`), new RegExp(`for .*term ${term}`), new RegExp(`leads term ${term}`)]
     for (const [when, tab] of [
       ['during it', watching!],
@@ -142,7 +142,7 @@ test('five tabs, and the leader’s is closed: the panel says who campaigned, wh
     await shoot(later!, 'watched-later')
   }))
 
-test('on a practice list the tools act on the tabs themselves, and whoever sits there can end it', () =>
+test("on a practice list the lab tools partition and pause real tabs, and a paused tab's user can end the pause", () =>
   environment.play(async (scenario) => {
     const first = await scenario.found('A', 'A1', 'Island weekend')
     await first.cluster.click()
@@ -158,7 +158,7 @@ test('on a practice list the tools act on the tabs themselves, and whoever sits 
     await first.cluster.click()
     await panelOf(first).getByRole('button', { name: 'Whole window' }).click()
     const boat = (node: string | null) => first.page.locator(`button[data-node="${node}"]`)
-    // A leader that is cut off is replaced, and follows once the network is whole.
+    // A partitioned leader is replaced, and becomes a follower once the partition heals.
     const old = (await (await scenario.leader(tabs)).status())!.id
     await boat(old).click()
     await first.page.getByRole('button', { name: 'Partition', exact: true }).click()
@@ -185,7 +185,7 @@ test('on a practice list the tools act on the tabs themselves, and whoever sits 
     // The lab learns that the pause has ended: the tool offers to pause the tab again.
     await first.page.getByRole('button', { name: 'Pause', exact: true }).waitFor()
 
-    // Back leads to the list, and the page was not loaded again.
+    // The browser's Back button returns to the list without a reload.
     await first.page.goBack()
     await first.page.getByRole('textbox', { name: 'Add an item' }).waitFor()
   }))
@@ -193,9 +193,9 @@ test('on a practice list the tools act on the tabs themselves, and whoever sits 
 /** The terms, roles and commit indexes that a node had, in order. */
 type States = readonly string[]
 
-const inTurn = (all: States): States => all.filter((state, i) => state !== all[i - 1])
+const withoutRepeats = (all: States): States => all.filter((state, i) => state !== all[i - 1])
 
-test('a saved recording has what each tab’s own transitions told, state by state', () =>
+test("a saved recording has the same sequence of states as each tab's own transitions", () =>
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['A', 'A', 'A'], 'Island weekend')
     const [first, ...others] = tabs
@@ -213,11 +213,11 @@ test('a saved recording has what each tab’s own transitions told, state by sta
         for (const { id, role, term, commitIndex } of picture.nodes)
           states.set(id, [...(states.get(id) ?? []), `${role} of ${term}, ${commitIndex} committed`])
       }
-      return new Map([...states].map(([node, all]) => [node, inTurn(all)]))
+      return new Map([...states].map(([node, all]) => [node, withoutRepeats(all)]))
     }
-    // The button is there before the other tabs have heard that the panel is open.
+    // The Save button appears before the other tabs know that the panel is open.
     await others[0]!.page.evaluate(() => window.flotilla.add('Map'))
-    await scenario.until('all tabs tell the panel what they do', async () => {
+    await scenario.until('all tabs report their state to the panel', async () => {
       const [seen, all] = [await statesOf(), await scenario.statuses(tabs)]
       return all.every(({ id, role, term, commitIndex }) => seen.get(id!)?.at(-1) === `${role} of ${term}, ${commitIndex} committed`)
     })
@@ -235,11 +235,11 @@ test('a saved recording has what each tab’s own transitions told, state by sta
     for (const text of ['Tent', 'Stove', 'Rope']) await others[0]!.page.evaluate((text) => window.flotilla.add(text), text)
     await scenario.agree(tabs)
     const told = await Promise.all(tabs.map(({ page }) => page.evaluate(() => (window as unknown as { told: [string, string][] }).told)))
-    await scenario.until('the recording has come so far', async () => {
+    await scenario.until('the recording has caught up', async () => {
       const seen = await statesOf()
       return told.every((of) => {
         const [node] = of[0]!
-        const own = inTurn(of.map(([, state]) => state))
+        const own = withoutRepeats(of.map(([, state]) => state))
         return seen.get(node)?.join('; ').includes(own.join('; ')) === true
       })
     })

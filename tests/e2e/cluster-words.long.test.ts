@@ -1,4 +1,4 @@
-/** What the page says of the others: true, and where one sees it. */
+/** Page texts about other members: who made a change, who is missing, and who else has the list. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
@@ -6,8 +6,8 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-/** Whoever has just opened a link is asked. */
-async function callMe({ page }: Tab, name: string): Promise<void> {
+/** Answers the name prompt that appears after opening a share link. */
+async function setName({ page }: Tab, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Use my name…' }).click()
   await page.getByRole('textbox', { name: 'Your name' }).fill(name)
   await page.getByRole('button', { name: 'Call me this' }).click()
@@ -15,32 +15,32 @@ async function callMe({ page }: Tab, name: string): Promise<void> {
 
 const codesOf = ({ page }: Tab) => page.getByRole('complementary', { name: 'Cluster' }).locator('code').allInnerTexts()
 
-/** What the front page says before it forgets a list. */
-async function forgetting({ page }: Tab, list: string): Promise<string> {
+/** Opens the front page's Forget dialog for a list and returns its text. */
+async function forgetDialogText({ page }: Tab, list: string): Promise<string> {
   await page.getByRole('button', { name: `Actions for ${list}` }).click()
   await page.getByRole('menuitem', { name: 'Forget…' }).click()
   return page.getByRole('dialog', { name: `Forget “${list}”?` }).innerText()
 }
 
-describe('people', () => {
-  test('news name who did it', () =>
+describe('texts about other members', () => {
+  test('activity messages, the cluster panel and the front page name the other member, also after that member crashes', () =>
     environment.play(async (scenario) => {
       const [ana, ben] = await scenario.cluster(['A', 'B'], 'Garden work')
-      const told = ben!.slip(/You are on the list.*To the others you are \w+\./s)
-      await told.waitFor()
-      await callMe(ben!, 'Ben')
-      await told.waitFor({ state: 'detached' })
+      const notice = ben!.slip(/You are on the list.*To the others you are \w+\./s)
+      await notice.waitFor()
+      await setName(ben!, 'Ben')
+      await notice.waitFor({ state: 'detached' })
       await ben!.add('Rope')
       await ana!.page.getByRole('status').getByText('Ben added Rope.').waitFor({ state: 'attached' })
 
-      // Every tab calls a tab by the same code, and goes on to when it is lost.
+      // All tabs show the same code for a given tab, also after that tab is lost.
       for (const tab of [ana!, ben!]) await tab.cluster.click()
       let codes: readonly string[] = []
       await scenario.until('both panels have the same two codes', async () => {
         codes = (await codesOf(ana!)).toSorted()
         return codes.length === 2 && (await codesOf(ben!)).toSorted().join() === codes.join()
       })
-      // A leader of two would go on alone; whoever follows waits.
+      // Make Ben the leader: the leader of two would continue alone, whereas the follower waits.
       await ana!.reload()
       await scenario.until('Ben leads', async () => (await ben!.status())?.role === 'leader' && (await ana!.status())?.majority === true)
       await ben!.crash()
@@ -50,26 +50,26 @@ describe('people', () => {
       await ana!.page.getByRole('row', { name: /Ben’s computer Last here today/ }).waitFor()
       expect((await codesOf(ana!)).toSorted()).toEqual(codes)
 
-      // What was done last counts, though the tab goes at once.
+      // The front page must count the last edit even though the tab closes right after it.
       await ana!.page.getByRole('button', { name: 'Close cluster' }).click()
       await ana!.add('Kite')
       await ana!.page.getByRole('checkbox', { name: 'Kite' }).waitFor({ state: 'attached' })
       await ana!.close()
       const front = await scenario.open('A', 'A3')
       await front.page.getByRole('link', { name: /Garden work 2 items, 1 not yet agreed with Ben/ }).waitFor()
-      expect(await forgetting(front, 'Garden work')).toContain('It goes from this browser. Ben keeps theirs.')
+      expect(await forgetDialogText(front, 'Garden work')).toContain('It goes from this browser. Ben keeps theirs.')
     }))
 
-  test('that nobody else has a list is said where it is known', () =>
+  test('the front page and the Forget dialog say when only this browser has a list', () =>
     environment.play(async (scenario) => {
       const tab = await scenario.found('A', 'A1', 'Own things')
       await tab.add('Socks')
       await tab.page.getByRole('link', { name: 'All lists' }).click()
       await tab.page.getByRole('link', { name: /Own things 1 item, .*only this browser/ }).waitFor()
-      expect(await forgetting(tab, 'Own things')).toContain('Nobody else has it: it will be gone.')
+      expect(await forgetDialogText(tab, 'Own things')).toContain('Nobody else has it: it will be gone.')
     }))
 
-  test('who was away for an hour reads what others did since', () =>
+  test('a user who was away for an hour sees a summary of the changes since then', () =>
     environment.play(async (scenario) => {
       const [ana, ben] = await scenario.cluster(['C', 'D'], 'Picnic')
       const { link } = ben!

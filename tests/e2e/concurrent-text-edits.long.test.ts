@@ -1,4 +1,7 @@
-/** Two people write on the same line. The words of both stay. Where both changed the same ones, whoever lost theirs has them one press away. */
+/**
+ * Two users edit the same item. Edits to different words merge. If both changed the same words, the loser can restore theirs with one
+ * click.
+ */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
@@ -25,7 +28,7 @@ async function bothEdit(
   return scenario.agree()
 }
 
-test('the words of both stay, and an undo removes only the own ones', () =>
+test("concurrent edits to different words of an item merge, and undo removes only the user's own words", () =>
   environment.play(async (scenario) => {
     const both = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     const [ana, ben] = both
@@ -37,7 +40,7 @@ test('the words of both stay, and an undo removes only the own ones', () =>
     await scenario.until('only what Ben wrote is gone', async () => (await texts(ana))[0] === 'Wine, two red')
   }))
 
-test('of the same words the later ones stand, and who lost theirs gets them back, over a reload and without end of it', () =>
+test('when two users change the same words the later edit wins, and "Use mine" restores the other after a reload without a new conflict', () =>
   environment.play(async (scenario) => {
     const both = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     const [ana, ben] = both
@@ -52,10 +55,10 @@ test('of the same words the later ones stand, and who lost theirs gets them back
     await scenario.agree()
     expect([await useMine(ana).count(), await useMine(ben).count()]).toEqual([0, 0])
     await ben.page.keyboard.press('Control+z')
-    await scenario.until('it is undone', async () => (await texts(ana))[0] === 'Wine for six')
+    await scenario.until('the edit is undone', async () => (await texts(ana))[0] === 'Wine for six')
   }))
 
-test('words that one deletes while the other writes are kept for the writer, and so is the name that one gave the list', () =>
+test('a user can restore an edit to an item that was deleted meanwhile, and a list name that was overwritten', () =>
   environment.play(async (scenario) => {
     const [ana, ben] = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     await ana.add('Cheese')
@@ -63,7 +66,7 @@ test('words that one deletes while the other writes are kept for the writer, and
     await ben.row('Cheese').getByText('Cheese', { exact: true }).click()
     await ben.page.getByRole('textbox', { name: 'Edit Cheese' }).fill('Cheese from the market')
     await ana.press('Cheese', 'Delete')
-    await scenario.until('it is gone in both', async () => (await texts(ben)).length === 0)
+    await scenario.until('the item is deleted in both tabs', async () => (await texts(ben)).length === 0)
     await ben.page.keyboard.press('Escape')
     const name = await ben.page.locator('.refused bdi').innerText()
     await ben.page.getByText(`${name} deleted this`).waitFor()

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { findFirefox, startFirefox } from '../support/browser.ts'
 import { broken, serveContractPage } from '../support/contract-page.ts'
 
-test.skipIf(findFirefox() === null)('Disk, Registry, Outbox and Clock keep their contracts', async () => {
+test.skipIf(findFirefox() === null)('Disk, Registry, Outbox and Clock pass their contract tests in Firefox', async () => {
   const site = await serveContractPage()
   const firefox = await startFirefox()
   try {

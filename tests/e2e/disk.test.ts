@@ -22,7 +22,7 @@ const openTab = (origin: string): Promise<Page> => openContractPage(chromium.con
 const PLACES = ['bucket', 'database'] as const
 
 describe.each(PLACES)('Chromium, journals in a %s', (place) => {
-  test('Disk keeps its contract', async () => {
+  test('Disk passes its contract tests in Chromium', async () => {
     const page = await openTab(`contract-${place}`)
     const session = await chromium.context.newCDPSession(page)
     const { origin } = new URL(page.url())
@@ -31,13 +31,13 @@ describe.each(PLACES)('Chromium, journals in a %s', (place) => {
       await session.send('Storage.overrideQuotaForOrigin', { origin, ...(room === 'tight' ? { quotaSize: usage + 500_000 } : {}) })
     })
     expect(await page.evaluate(() => window.contract.hasBuckets)).toBe(true)
-    const scenes = await page.evaluate((place) => window.contract.playDisk(place), place)
-    expect(scenes.map(({ title }) => title).join()).toContain('a full browser says full')
-    expect(broken(scenes)).toEqual([])
+    const results = await page.evaluate((place) => window.contract.playDisk(place), place)
+    expect(results.map(({ title }) => title).join()).toContain('a full browser says full')
+    expect(broken(results)).toEqual([])
     await page.close()
   })
 
-  test('a journal outlives garbage collection', async () => {
+  test('an open journal still accepts appends after garbage collection', async () => {
     const page = await openTab(`garbage-${place}`)
     const outcome = await page.evaluate(async (place) => {
       const collect = async (): Promise<void> => {
@@ -63,14 +63,14 @@ describe.each(PLACES)('Chromium, journals in a %s', (place) => {
     await page.close()
   })
 
-  test('a page that is reloaded while it writes leaves nothing torn, and nothing lands late', async () => {
+  test('a reload during journal writes leaves no torn entry, and no old write lands afterwards', async () => {
     const page = await openTab(`reload-${place}`)
     const acknowledged: number[] = []
     await page.exposeFunction('acknowledged', (number: number) => acknowledged.push(number))
     await page.evaluate((place) => window.contract.create(place, 'node'), place)
     let last = 1
     for (let round = 0; round < 5; round++) {
-      page.evaluate((from) => window.contract.pour('node', from), last + 1).catch(() => {}) // The call ends with its page.
+      page.evaluate((from) => window.contract.pour('node', from), last + 1).catch(() => {}) // The call rejects when the page unloads.
       await expect.poll(() => acknowledged.at(-1) ?? 0, { timeout: 60_000 }).toBeGreaterThan(last + 3)
       await reloadContractPage(page)
       const opened = await page.evaluate((place) => window.contract.open(place, 'node'), place)
@@ -83,18 +83,18 @@ describe.each(PLACES)('Chromium, journals in a %s', (place) => {
     await page.close()
   })
 
-  test('◆ two tabs: the host that was replaced collides with its next save', async () => {
+  test("◆ when a second tab opens a journal, the first tab's next save fails with a collision", async () => {
     const [old, young] = [await openTab(`two-${place}`), await openTab(`two-${place}`)]
     await old.evaluate((place) => window.contract.create(place, 'node'), place)
-    const pouring = old.evaluate(() => window.contract.pour('node', 2))
+    const writing = old.evaluate(() => window.contract.pour('node', 2))
     const opened = await young.evaluate((place) => window.contract.open(place, 'node'), place)
-    expect(await pouring).toBe('collision')
+    expect(await writing).toBe('collision')
     const numbers = await young.evaluate((place) => window.contract.numbers(place, 'node'), place)
     expect(opened.ok && numbers.length === opened.value.length + 1).toBe(true)
     await Promise.all([old.close(), young.close()])
   })
 
-  test('somebody clears the site: who writes is told, who opens finds nothing, and life goes on', async () => {
+  test('after site data is cleared, appending fails as aborted, opening reports a missing journal, and a new one can be created', async () => {
     const page = await openTab(`cleared-${place}`)
     await page.evaluate((place) => window.contract.create(place, 'node'), place)
     const machine = await page.evaluate(() => window.contract.origin.registry.machine())
@@ -110,7 +110,7 @@ describe.each(PLACES)('Chromium, journals in a %s', (place) => {
 })
 
 describe('Chromium', () => {
-  test('Registry, Outbox and Clock (over a Worker) keep their contracts', async () => {
+  test('Registry, Outbox and the Worker-based Clock pass their contract tests in Chromium', async () => {
     const page = await openTab('origin')
     expect(broken(await page.evaluate(() => window.contract.playRegistry()))).toEqual([])
     expect(broken(await page.evaluate(() => window.contract.playOutbox()))).toEqual([])
@@ -118,14 +118,14 @@ describe('Chromium', () => {
     await page.close()
   })
 
-  test('tabs that start at once mint one machine', async () => {
+  test('tabs that start at the same time generate a single machine id', async () => {
     const tabs = await Promise.all([1, 2, 3].map(() => openTab('minting')))
-    const minted = await Promise.all(tabs.map((tab) => tab.evaluate(() => window.contract.origin.registry.machine())))
-    expect(new Set(minted).size).toBe(1)
+    const machineIds = await Promise.all(tabs.map((tab) => tab.evaluate(() => window.contract.origin.registry.machine())))
+    expect(new Set(machineIds).size).toBe(1)
     await Promise.all(tabs.map((tab) => tab.close()))
   })
 
-  test('an acknowledged entry survives SIGKILL of the browser while it writes, without a gap', async () => {
+  test('acknowledged journal entries survive a SIGKILL of the browser during writes, without gaps', async () => {
     const acknowledged = { bucket: [] as number[], database: [] as number[] }
     let machineId = ''
     await acrossKill(
@@ -138,7 +138,7 @@ describe('Chromium', () => {
             const place = PLACES[i]!
             await tab.exposeFunction('acknowledged', (number: number) => acknowledged[place].push(number))
             await tab.evaluate((place) => window.contract.create(place, 'node'), place)
-            tab.evaluate(() => window.contract.pour('node', 2)).catch(() => {}) // The call ends with its page.
+            tab.evaluate(() => window.contract.pour('node', 2)).catch(() => {}) // The call rejects when the browser is killed.
           }),
         )
         await expect.poll(() => Math.min(...PLACES.map((place) => acknowledged[place].length)), { timeout: 60_000 }).toBeGreaterThan(40)

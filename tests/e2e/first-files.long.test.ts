@@ -1,4 +1,4 @@
-/** What the page needs to open. The front page needs neither the cluster's code nor that of a list. */
+/** Initial page load and bundle sizes. The front page needs neither the cluster chunk nor the list chunk. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startChromium, type Machine } from '../support/browser.ts'
@@ -20,7 +20,7 @@ afterAll(async () => {
   await site?.close()
 })
 
-test('the logo is drawn while scripts and stylesheets still load, until there is something else', async () => {
+test('the logo is painted while scripts and stylesheets load, and removed once the page renders', async () => {
   const opening = await machine.context.newPage()
   let arrive = (): void => {}
   const arrived = new Promise<void>((resolve) => (arrive = resolve))
@@ -38,7 +38,7 @@ test('the logo is drawn while scripts and stylesheets still load, until there is
   await opening.close()
 })
 
-test('it opens without them, and says so if a list cannot be opened', async () => {
+test('the front page opens when the cluster and list chunks fail to load, and creating a list shows an error', async () => {
   const missing: string[] = []
   await page.route(/\/assets\/(?:cluster|list)-[^/]*\.js$/, (route) => {
     missing.push(route.request().url())
@@ -52,7 +52,7 @@ test('it opens without them, and says so if a list cannot be opened', async () =
   await page.getByRole('alert').getByText('This part of the page could not be loaded').waitFor()
 })
 
-test('the front page loads less than 71 kB, and a list less than 220 in all', async () => {
+test('the front page loads less than 71 kB, and a list page less than 220 kB in total', async () => {
   const dist = await builtPage()
   expect(frontSize(dist)).toBeLessThan(71)
   expect(pageSize(dist)).toBeLessThan(220)

@@ -1,4 +1,4 @@
-/** Two tabs are there when a browser that they need is lost. Either may decide to go on without it, or both do. */
+/** Forcing a new cluster when two tabs are open but have no majority. Either tab may do it, or both. */
 import { afterAll, expect, test } from 'vitest'
 import { goOn, untilAgreed } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
@@ -8,7 +8,7 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-test('G4: a tab without a copy that waits beside one decides, too', () =>
+test('G4: a newcomer without a stored copy can force a new cluster while another leaderless tab has the list', () =>
   environment.play(async (scenario) => {
     const [ana, ben] = await scenario.cluster(['D', 'E'], 'Garden work')
     const { link } = ben!
@@ -16,7 +16,7 @@ test('G4: a tab without a copy that waits beside one decides, too', () =>
     await scenario.agree()
     await ana!.add('Hoe')
     await scenario.agree()
-    await scenario.until('the device in hand leads', async () => (await ana!.status())!.role === 'leader')
+    await scenario.until('the tab that edited last is leader', async () => (await ana!.status())!.role === 'leader')
     await killMachine(await environment.machine('E'))
     await ana!.add('Spade')
     await untilAgreed(scenario, ana!, 'Spade')
@@ -32,7 +32,7 @@ test('G4: a tab without a copy that waits beside one decides, too', () =>
     for (const tab of [holder, chi]) await untilAgreed(scenario, tab, 'Rake', 'Seeds')
   }))
 
-test('G6: two halves both decide, and come together when they meet', () =>
+test('G6: two partitioned tabs each force a new cluster, and their edits merge when the partition heals', () =>
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['F', 'G', 'H'], 'Three people')
     const [ana, ben] = tabs as readonly [Tab, Tab, Tab]
@@ -40,7 +40,7 @@ test('G6: two halves both decide, and come together when they meet', () =>
     await scenario.agree()
     await killMachine(await environment.machine('H'))
     await ana.cut([ben])
-    await scenario.until('nobody leads', async () =>
+    await scenario.until('neither tab has a majority', async () =>
       (await Promise.all([ana, ben].map((one) => one.status()))).every((one) => !one!.majority),
     )
     for (const one of [ana, ben]) await goOn(one)

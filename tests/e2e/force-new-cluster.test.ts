@@ -1,4 +1,4 @@
-/** A browser that the others need is lost, for good or for long. A person decides, and the list goes on under the same link. */
+/** A browser that the majority needs is lost. A user forces a new cluster, and the list continues under the same share link. */
 import { afterAll, expect, test } from 'vitest'
 import { goOn, untilAgreed } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
@@ -7,16 +7,16 @@ import { TestEnvironment } from '../support/environment.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-test('G2 to G9: one press and both edit; the lost browser comes back, what only it had comes in once, and what met is listed', () =>
+test('G2 to G9: forcing a new cluster restores editing; when the lost browser returns, its edits merge once and conflicts are shown', () =>
   environment.play(async (scenario) => {
     const [ana, ben] = await scenario.cluster(['A', 'B'], 'Two people')
     const { link } = ben!
     await ana!.add('Tent')
     await scenario.agree()
-    // With the second edit, the other browser stores that the first is agreed. Of the last edit it may not know that after a crash.
+    // The second edit makes the other browser persist that the first is agreed. After a crash it may not know this of the last edit.
     await ana!.add('Pegs')
     await scenario.agree()
-    await scenario.until('the device in hand leads', async () => (await ana!.status())!.role === 'leader')
+    await scenario.until('the tab that edited last is leader', async () => (await ana!.status())!.role === 'leader')
     await killMachine(await environment.machine('B'))
     await ana!.add('Stove')
     await ana!.edit('Tent', 'Large tent')
@@ -39,7 +39,7 @@ test('G2 to G9: one press and both edit; the lost browser comes back, what only 
     const all = ['Lamp', 'Pegs', 'Rope', 'Small tent', 'Stove']
     for (const tab of [again, chi, back]) await untilAgreed(scenario, tab, ...all)
     expect([...(await scenario.agree([again, chi, back]))].toSorted()).toEqual(all)
-    // These words are kept until somebody decides.
+    // The losing text of the conflict stays, even across a reload, until a user resolves it.
     await back.row('Small tent').getByText('“Large tent”').waitFor()
     await back.reload()
     await back.row('Small tent').getByRole('button', { name: 'Use that' }).click()

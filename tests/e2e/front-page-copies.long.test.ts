@@ -1,4 +1,4 @@
-/** What the front page does with a list without opening it: copies, a new name, and all lists in one file. */
+/** List actions on the front page: export a list, rename it, and export or import all lists as one file. */
 import { readFile } from 'node:fs/promises'
 import type { Locator } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
@@ -20,13 +20,13 @@ async function choose({ page }: Tab, list: string, entry: string): Promise<Locat
 }
 
 /** Presses a button by keyboard and returns the name and the text of the file that is saved. */
-async function saved({ page }: Tab, button: Locator): Promise<readonly [name: string, text: string]> {
+async function download({ page }: Tab, button: Locator): Promise<readonly [name: string, text: string]> {
   await button.focus()
   const [file] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')])
   return [file.suggestedFilename(), await readFile(await file.path(), 'utf8')]
 }
 
-test('K9: a copy of a list is saved from the front page, closed or open in another tab, which goes on', () =>
+test('K9: the front page exports a list that is closed or open in another tab, without disturbing that tab', () =>
   environment.play(async (scenario) => {
     const list = await scenario.found('A', 'A1', 'Picnic')
     await list.add('Bread')
@@ -35,7 +35,7 @@ test('K9: a copy of a list is saved from the front page, closed or open in anoth
     const front = await scenario.open('A', 'A2')
     const opener = await choose(front, 'Picnic', 'Save a copy…')
     const sheet = front.page.getByRole('dialog', { name: 'Save a copy' })
-    expect(await saved(front, sheet.getByRole('button', { name: /^Text/ }))).toEqual(['Picnic.txt', 'Picnic\n\n[x] Bread\n'])
+    expect(await download(front, sheet.getByRole('button', { name: /^Text/ }))).toEqual(['Picnic.txt', 'Picnic\n\n[x] Bread\n'])
     await sheet.waitFor({ state: 'detached' })
     expect(await opener.evaluate((button) => button === document.activeElement)).toBe(true)
 
@@ -43,7 +43,7 @@ test('K9: a copy of a list is saved from the front page, closed or open in anoth
     await expect.poll(async () => (await list.items()).length).toBe(2)
     await list.page.getByRole('link', { name: 'All lists' }).click()
     await choose(list, 'Picnic', 'Save a copy…')
-    const [, json] = await saved(list, list.page.getByRole('button', { name: /^Everything/ }))
+    const [, json] = await download(list, list.page.getByRole('button', { name: /^Everything/ }))
     const items = [
       { text: 'Bread', done: true },
       { text: 'Butter', done: false },
@@ -52,7 +52,7 @@ test('K9: a copy of a list is saved from the front page, closed or open in anoth
     expect(await list.page.evaluate(async () => (await navigator.locks.query()).held?.length)).toBe(0)
   }))
 
-test('a list is renamed from the front page on its own page, where the name is agreed', () =>
+test('Rename on the front page opens the list with its name field focused, and the new name is agreed', () =>
   environment.play(async (scenario) => {
     const tab = await scenario.found('B', 'B1', 'Picnic')
     await tab.page.getByRole('link', { name: 'All lists' }).click()
@@ -70,7 +70,7 @@ test('a list is renamed from the front page on its own page, where the name is a
     expect(await field.count()).toBe(0)
   }))
 
-test('all lists are saved in one file, and come back from it as new ones', () =>
+test('all lists are exported to one file, and importing that file creates them as new lists', () =>
   environment.play(async (scenario) => {
     const tab = await scenario.found('C', 'C1', 'Picnic')
     await tab.add('Bread')
@@ -82,7 +82,7 @@ test('all lists are saved in one file, and come back from it as new ones', () =>
     await tab.page.getByRole('heading', { name: 'Picnic' }).waitFor()
     await tab.page.getByRole('link', { name: 'All lists' }).click()
     await tab.page.getByRole('button', { name: 'Save a copy of everything' }).click()
-    const [name, text] = await saved(tab, tab.page.getByRole('button', { name: 'Save', exact: true }))
+    const [name, text] = await download(tab, tab.page.getByRole('button', { name: 'Save', exact: true }))
     expect(name).toMatch(/^Flotilla \d{4}-\d{2}-\d{2}\.txt$/)
     expect(text).toBe('Picnic\n\n[ ] \n\nPicnic\n\n[x] Bread\n[ ] Butter\n')
 

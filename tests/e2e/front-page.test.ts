@@ -1,4 +1,4 @@
-/** What the front page does with links and files. */
+/** Share links and files that are typed, pasted or dropped on the front page. */
 import { afterAll, expect, test } from 'vitest'
 import { handOver } from '../support/hand-over.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -6,7 +6,7 @@ import { TestEnvironment } from '../support/environment.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-test('a link opens its list also where the name of a new one belongs, and a dropped file shows its lists', () =>
+test('on the front page, a share link typed as a list name or pasted opens its list, and a dropped file opens the import preview', () =>
   environment.play(async (scenario) => {
     const list = await scenario.found('E', 'E1', 'Picnic')
     await list.add('Bread')

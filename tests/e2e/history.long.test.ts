@@ -1,4 +1,4 @@
-/** Two people change an item, and both read who did what and when. */
+/** An item's history in two browsers: who changed what, and when. */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
@@ -8,18 +8,18 @@ afterAll(() => environment.close())
 
 const history = ({ page }: Tab) => page.getByRole('dialog', { name: 'History' })
 
-/** Without the time, which may have become yesterday's. */
-async function told(tab: Tab): Promise<readonly string[]> {
-  const deeds = await history(tab).getByRole('listitem').allInnerTexts()
-  return deeds.map((deed) =>
-    deed
+/** Returns the entries of the History dialog with the time replaced by "then", because a test may run past midnight. */
+async function historyEntries(tab: Tab): Promise<readonly string[]> {
+  const entries = await history(tab).getByRole('listitem').allInnerTexts()
+  return entries.map((entry) =>
+    entry
       .replaceAll(/\s+/g, ' ')
       .replace(/, (?:today \d\d:\d\d|yesterday)/, ' then')
       .trim(),
   )
 }
 
-test('C20: both see the same history, over a reload, and an earlier text comes back in both tabs', () =>
+test("C20: both users see an item's history, also after a reload, and restoring an earlier text changes both tabs", () =>
   environment.play(async (scenario) => {
     const [ana, ben] = await scenario.cluster(['A', 'B'], 'Island weekend')
     await ana!.add('Tent')
@@ -29,7 +29,7 @@ test('C20: both see the same history, over a reload, and an earlier text comes b
     await ana!.row('Big tent').and(ana!.page.locator('.done')).waitFor()
     await ana!.choose('Big tent', 'History…')
     const all = [/^.+ finished this then$/, /^Big tent .+ changed this then$/, /^Tent You added this then Bring back$/]
-    await expect.poll(() => told(ana!)).toEqual(all.map((one) => expect.stringMatching(one)))
+    await expect.poll(() => historyEntries(ana!)).toEqual(all.map((one) => expect.stringMatching(one)))
 
     await history(ana!).getByRole('button', { name: 'Bring back: Tent' }).click()
     await ben!.row('Tent').waitFor()
@@ -38,6 +38,6 @@ test('C20: both see the same history, over a reload, and an earlier text comes b
     await ben!.reload()
     await ben!.row('Big tent').waitFor()
     await ben!.choose('Big tent', 'History…')
-    await expect.poll(() => told(ben!)).toHaveLength(3)
-    expect((await told(ben!)).at(-1)).toMatch(/^Tent .+ added this then Bring back$/)
+    await expect.poll(() => historyEntries(ben!)).toHaveLength(3)
+    expect((await historyEntries(ben!)).at(-1)).toMatch(/^Tent .+ added this then Bring back$/)
   }))

@@ -1,4 +1,4 @@
-/** The icon on the home screen of a phone. Each has to open where the list can be stored. */
+/** A home screen icon must open a page that can store the list. On an iPhone, each icon has separate storage. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startChromium, type Machine } from '../support/browser.ts'
 import { serveSite, type Site } from '../support/site.ts'
@@ -9,9 +9,9 @@ beforeAll(async () => void ([site, machine] = await Promise.all([serveSite(), st
 afterAll(() => Promise.all([machine.discard(), site.close()]))
 
 test.each([
-  ['an iPhone, where it has storage of its own, it opens the page it was made from', true],
-  ['other devices, it opens the front page, as the manifest says', false],
-])('on %s', async (_, isApple) => {
+  ['an iPhone gets no manifest, so a home screen icon opens the page it was made from', true],
+  ['other devices get the manifest, so a home screen icon opens the front page', false],
+])('%s', async (_, isApple) => {
   const page = await machine.context.newPage()
   if (isApple) await page.addInitScript(() => Object.defineProperty(Navigator.prototype, 'standalone', { value: false }))
   await page.goto(site.url)

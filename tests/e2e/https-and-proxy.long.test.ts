@@ -1,4 +1,4 @@
-/** One list by http on this computer and by https from another, with the page in a folder. */
+/** One list reached by http on localhost and by https under another host name, with the page served from a subpath. */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -22,18 +22,18 @@ async function serve(): Promise<Site> {
   return { url: `http://localhost:${server.port}/lists/`, close }
 }
 
-/** Under this name the server is a stranger on plain http, which browsers do not trust. */
+/** Under this host name, the http server is not a secure context. */
 const ELSEWHERE = 'flotilla.test'
 const args = ['--ignore-certificate-errors', `--host-resolver-rules=MAP ${ELSEWHERE} 127.0.0.1`]
 const environment = new TestEnvironment(serve, () => startChromium({ args }))
 afterAll(() => environment.close())
 
-async function alsoByHttps(scenario: Scenario): Promise<void> {
+async function allowHttpsOrigin(scenario: Scenario): Promise<void> {
   const port = /<meta name="secure" content="(\d+)"/.exec(await (await fetch(scenario.url)).text())![1]
   scenario.alsoAt(`https://${ELSEWHERE}:${port}`)
 }
 
-test('a page in a folder asks for nothing outside it, and a guest who goes on by https votes and keeps the list', () =>
+test('a page under a subpath requests nothing outside it, and a guest that switches to https becomes a voter', () =>
   environment.play(async (scenario) => {
     const first = await scenario.found('A', 'A1', 'Ways in')
     const guest = await scenario.open('B', 'B2', first.link.replace('localhost', ELSEWHERE))
@@ -41,7 +41,7 @@ test('a page in a folder asks for nothing outside it, and a guest who goes on by
       const { id, members } = (await first.status())!
       return members.some(({ node }) => node !== id)
     })
-    await alsoByHttps(scenario)
+    await allowHttpsOrigin(scenario)
     const slip = guest.slip('This page forgets the list when you close it')
     await slip.getByRole('button', { name: 'Open by https' }).click()
     await slip.waitFor({ state: 'detached' })
@@ -52,14 +52,14 @@ test('a page in a folder asks for nothing outside it, and a guest who goes on by
     expect(paths.filter((path) => !path.startsWith('/lists/'))).toEqual([])
   }))
 
-test('G4: a guest who alone still has the list opens it by https beside its tab, and goes on there', () =>
+test('G4: a guest with the only copy of a list opens an https tab, which forces a new cluster and stores the list', () =>
   environment.play(async (scenario) => {
     const first = await scenario.found('A', 'A1', 'Last copy')
     const guest = await scenario.open('B', 'B2', first.link.replace('localhost', ELSEWHERE))
     await first.add('Tent')
     await scenario.agree()
     await first.close()
-    await alsoByHttps(scenario)
+    await allowHttpsOrigin(scenario)
     const opened = guest.context.waitForEvent('page')
     await guest.slip('Waiting for').getByRole('button', { name: 'Open by https' }).click()
     const beside = scenario.adopt(await opened, 'by https')

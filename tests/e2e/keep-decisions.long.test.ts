@@ -1,4 +1,6 @@
-/** Keep and Stop in real browsers, when the hand-over fails or the server's folder is lost or restored. */
+/**
+ * The keeper's Keep and Stop buttons in real browsers, when the hand-over is interrupted or the server's data folder is lost or restored.
+ */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -41,7 +43,7 @@ async function restartAfter(change: () => void): Promise<void> {
 
 const keepsNothing = async (): Promise<boolean> => /^flotilla_kept_lists 0$/m.test(await (await fetch(`${site.url}metrics`)).text())
 
-test('K12: whoever presses Stop and closes the page at once can write at the next visit', () =>
+test('K12: a user who stops the keeper and closes the page at once can edit on the next visit', () =>
   environment.play(async (scenario) => {
     const tab = await keptList(scenario, 'Closed at once')
     const { link } = tab
@@ -53,7 +55,7 @@ test('K12: whoever presses Stop and closes the page at once can write at the nex
     await scenario.until('the server keeps nothing', keepsNothing)
   }))
 
-test('K12: the browser that pressed Stop repeats it to a server that was restored to an earlier time', () =>
+test('K12: the browser that stopped the keeper repeats the request after the server is restored from an older backup', () =>
   environment.play(async (scenario) => {
     const tab = await keptList(scenario, 'Restored')
     await restartAfter(() => cpSync(folder, backup, { recursive: true }))
@@ -73,7 +75,7 @@ test('K12: the browser that pressed Stop repeats it to a server that was restore
     await untilAgreed(scenario, again, 'Tent', 'Lamp')
   }))
 
-test('K12: a server that has lost its folder gets a list back with one press', () =>
+test('K12: after the server loses its data folder, pressing Keep gives the keeper the list again', () =>
   environment.play(async (scenario) => {
     const tab = await keptList(scenario, 'Emptied')
     const { link } = tab

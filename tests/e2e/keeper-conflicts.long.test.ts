@@ -9,7 +9,7 @@ import { TestEnvironment } from '../support/environment.ts'
 const environment = new TestEnvironment(serveKeeper)
 afterAll(() => environment.close())
 
-test('G13: a conflict that the keeper found is shown to others until its author comes, who can then use the losing text', () =>
+test('G13: a conflict that the keeper found is shown to other users until its author returns, who can then restore the losing text', () =>
   environment.play(async (scenario) => {
     const [ben] = await scenario.cluster(['B', 'A'], 'Trip')
     const { link } = ben!

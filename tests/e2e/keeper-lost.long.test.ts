@@ -1,4 +1,4 @@
-/** A list that the server keeps, while phones vanish and the server is killed, and with a page of the released build. */
+/** A list with a keeper, when browsers or the server are killed, and with a page of a released build. */
 import { afterAll, expect, test } from 'vitest'
 import { pockets, serverKilled } from '../support/available.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
@@ -14,7 +14,7 @@ afterAll(() => environment.close())
 
 for (const { title, play } of [pockets, serverKilled]) test(title, () => environment.play((scenario) => play(scenario, site)))
 
-test('A17: two of three browsers are killed one after the other, and the third writes at once', () =>
+test('A17: with a keeper, the last of three browsers can edit at once after the other two are killed in turn', () =>
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['A', 'B', 'C'], 'Sleepers')
     await keepIt(tabs[0]!)
@@ -27,7 +27,7 @@ test('A17: two of three browsers are killed one after the other, and the third w
     expect((await tabs[2]!.shown()).map(({ text }) => text)).toEqual(['after A', 'after B'])
   }))
 
-test('a page of the released build shares a list that the server keeps', () =>
+test('a page of a released build opens and edits a list that only the keeper has online', () =>
   environment.play(async (scenario) => {
     scenario.expectTrouble(/LOCAL_NETWORK_ACCESS_CHECKS/)
     const { context } = await environment.machine('older')

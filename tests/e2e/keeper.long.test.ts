@@ -1,4 +1,4 @@
-/** A list that the server keeps, in real browsers: it is there when nobody has it open. */
+/** In real browsers, a list with a keeper stays available while no tab has it open. */
 import { afterAll, test } from 'vitest'
 import { nobodyThere } from '../support/available.ts'
 import { serveKeeper, type SiteApart } from '../support/site.ts'

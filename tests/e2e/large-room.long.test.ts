@@ -1,4 +1,4 @@
-/** A class opens one link: more tabs than have a link to every other (N15). */
+/** Sparse topology: a room with too many tabs for a full mesh (N15). */
 import { afterAll, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -16,7 +16,7 @@ const TABS = 12
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-function noteConnections(): void {
+function trackConnections(): void {
   window.connections = new Set()
   const { prototype } = RTCPeerConnection
   const open = Object.getOwnPropertyDescriptor(prototype, 'setLocalDescription')!.value as RTCPeerConnection['setLocalDescription']
@@ -29,15 +29,15 @@ function noteConnections(): void {
 const linksOf = ({ page }: Tab): Promise<number> =>
   page.evaluate(() => [...window.connections].filter(({ connectionState }) => connectionState === 'connected').length)
 
-test('N15: twelve tabs share a list with few links, also after one has left and another has come', { timeout: 300_000 }, () =>
+test('N15: twelve tabs agree edits over a sparse topology, also after one leaves and another joins', { timeout: 300_000 }, () =>
   environment.play(async (scenario) => {
-    for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(noteConnections)
+    for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(trackConnections)
     const tabs = [await scenario.found('A', 'A0', 'Class')]
     await tabs[0]!.add('Welcome')
     for (let k = 1; k < TABS; k++)
       tabs.push(await scenario.open(MACHINES[k % MACHINES.length]!, `${MACHINES[k % MACHINES.length]}${k}`, tabs[0]!.link))
     await scenario.seated(tabs)
-    await scenario.until('everybody is in touch with everybody', async () =>
+    await scenario.until('every tab is connected to every other', async () =>
       (await scenario.statuses(tabs)).every(({ peers }) => peers.length === TABS - 1),
     )
     const last = tabs.at(-1)!

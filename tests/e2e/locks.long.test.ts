@@ -1,4 +1,4 @@
-/** Locks between real tabs that are closed, crashed and reloaded. The scenes are those that tests/contract plays in memory. */
+/** Locks between real tabs that are closed, crashed and reloaded. Runs the same scenarios that tests/contract runs in memory. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { locksScenes, type LocksDocument, type LocksEnvironment } from '../contract/locks.ts'
@@ -14,13 +14,13 @@ beforeAll(async () => {
 afterAll(() => bare.close())
 
 /** The methods that the pages of Playwright and Puppeteer share. */
-interface Evaluates {
+interface EvaluatingPage {
   evaluate<Argument, Answer>(ask: (argument: Argument) => Answer | Promise<Answer>, argument: Argument): Promise<Answer>
 }
 
-function remote(page: Evaluates): LocksDocument {
+function remote(page: EvaluatingPage): LocksDocument {
   return {
-    take: (name, patience) => page.evaluate(([name, patience]) => window.contract.locks.take(name, patience), [name, patience] as const),
+    take: (name, timeout) => page.evaluate(([name, timeout]) => window.contract.locks.take(name, timeout), [name, timeout] as const),
     release: (name) => page.evaluate((name) => window.contract.locks.release(name), name),
     held: () => page.evaluate(() => window.contract.locks.held(), null),
     watch: (name) => page.evaluate((name) => window.contract.locks.watch(name), name),
@@ -49,7 +49,7 @@ describe('Chromium: Locks between tabs', () => {
     }
     const crash = async (document: LocksDocument): Promise<void> => {
       const crashed = pageOf(document).waitForEvent('crash')
-      // No answer comes, because the tab that would answer is dead.
+      // The navigation never completes, because it crashes the tab.
       pageOf(document)
         .goto('chrome://crash')
         .catch(() => {})
@@ -76,29 +76,29 @@ describe('Chromium: Locks between tabs', () => {
 })
 
 describe.skipIf(findFirefox() === null)('Firefox: Locks between tabs', () => {
-  test('keep their contract', async () => {
+  test('Locks pass their contract tests between Firefox tabs', async () => {
     const firefox = await startFirefox()
     try {
-      const played: string[] = []
+      const failures: string[] = []
       for (const { title, play } of locksScenes) {
         const pages = new Map<LocksDocument, Awaited<ReturnType<typeof firefox.newPage>>>()
         const open = async (): Promise<LocksDocument> => {
           const page = await firefox.newPage()
           await page.goto(bare.url)
           await page.waitForFunction(() => 'contract' in window)
-          const document = remote(page as Evaluates)
+          const document = remote(page as EvaluatingPage)
           pages.set(document, page)
           return document
         }
         const close = async (document: LocksDocument): Promise<void> => pages.get(document)!.close()
         const reload = async (document: LocksDocument): Promise<void> => void (await pages.get(document)!.reload())
-        // A single tab of this browser cannot be crashed from outside.
+        // Firefox offers no way to crash a single tab, so `crash` closes it.
         await play({ open, name: unused, close, crash: close, reload }).catch((error: unknown) => {
-          played.push(`${title}: ${String(error)}`)
+          failures.push(`${title}: ${String(error)}`)
         })
         for (const page of pages.values()) if (!page.isClosed()) await page.close()
       }
-      expect(played).toEqual([])
+      expect(failures).toEqual([])
     } finally {
       await firefox.close()
     }

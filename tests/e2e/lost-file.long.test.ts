@@ -1,16 +1,16 @@
-/** A file of the page that was lost once is asked for again, also by browsers that remember a failed import. */
+/** A chunk that failed to load is requested again, even in browsers that cache a failed dynamic import. */
 import { expect, test, vi } from 'vitest'
 import { startServer } from '../../server/server.ts'
 import { findFirefox, startFirefox } from '../support/browser.ts'
 import { listen, proxyOf } from '../support/proxy.ts'
 import { builtPage } from '../support/site.ts'
 
-test.skipIf(findFirefox() === null)('a tab connects although the code for links to other tabs was lost at first', async () => {
+test.skipIf(findFirefox() === null)('a Firefox tab joins its signaling room although the mesh chunk failed to load at first', async () => {
   const server = await startServer({ port: 0, host: 'localhost', stun: 0, dist: await builtPage() })
   const pass = proxyOf(server.port)
   let lost = 0
   const proxy = await listen((request, response) => {
-    // The browser asks twice: for the link that the build adds, and for the import.
+    // Fail two requests: one for the preload link that the build adds, and one for the import.
     if (!/\/open-/.test(request.url!) || lost === 2) return pass(request, response)
     lost += 1
     return void response.writeHead(503).end()

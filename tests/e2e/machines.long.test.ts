@@ -1,4 +1,4 @@
-/** The quick scenes between separate machines. `npm run machines` plays all of them. */
+/** Runs the quick scenarios between separate machines. `npm run machines` runs all of them. */
 import { playOnMachines } from '../machines/play.ts'
 
 playOnMachines((isQuick) => isQuick)

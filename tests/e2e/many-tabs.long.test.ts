@@ -1,4 +1,4 @@
-/** The picture of a large room: boats and names lie apart from each other, and inside the picture. */
+/** The diagram of a large room: node markers and names neither overlap nor leave the diagram. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { writeRecording } from '../../client/visualizer/playback/recording-file.ts'
@@ -15,7 +15,7 @@ const WINDOWS = [
   [{ width: 360, height: 740 }, '200%'],
 ] as const
 
-/** The fourth leads. `cutOff`: so many are behind a partition. */
+/** A recording of `count` nodes in which the fourth leads and the last `cutOff` are partitioned off. */
 function recordingOf(count: number, cutOff: number): Buffer {
   const ids = Array.from({ length: count }, (_, nth) => `n${nth}`)
   const crew = ids.map((node, nth) => ({ node, person: `${nth % NAMES.length}`, name: NAMES[nth % NAMES.length]! }))
@@ -24,25 +24,25 @@ function recordingOf(count: number, cutOff: number): Buffer {
   return Buffer.from(writeRecording({ version: 1, crew, from: pictureOf({ nodes, faults }), events: [] }))
 }
 
-/** Who is named, and what covers something else or is outside. */
-const lookAt = (page: Page) =>
+/** Counts the nodes and the overlapping or overflowing parts, and checks that the leader's name is visible. */
+const inspectDiagram = (page: Page) =>
   page.getByRole('region', { name: 'Mesh' }).evaluate((mesh) => {
-    const room = mesh.getBoundingClientRect()
+    const bounds = mesh.getBoundingClientRect()
     const boats = [...mesh.querySelectorAll<HTMLElement>('[data-node]')]
     const named = boats.filter((boat) => boat.querySelector('b')!.checkVisibility({ visibilityProperty: true }))
     const names = named.map((boat) => boat.querySelector('b')!.parentElement!.getBoundingClientRect())
-    const buoys = boats.map((boat) => boat.getBoundingClientRect())
-    const meet = (a: DOMRect, b: DOMRect) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom
+    const markers = boats.map((boat) => boat.getBoundingClientRect())
+    const overlap = (a: DOMRect, b: DOMRect) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom
     const isOut = ({ left, top, right, bottom }: DOMRect) =>
-      left < room.left || top < room.top || right > room.right || bottom > room.bottom
+      left < bounds.left || top < bounds.top || right > bounds.right || bottom > bounds.bottom
     const wrong = [
-      ...names.filter((name) => isOut(name) || names.some((other) => other !== name && meet(name, other))),
-      ...buoys.filter((a) => isOut(a) || buoys.some((b) => a !== b && Math.hypot(a.x - b.x, a.y - b.y) < a.width)),
+      ...names.filter((name) => isOut(name) || names.some((other) => other !== name && overlap(name, other))),
+      ...markers.filter((a) => isOut(a) || markers.some((b) => a !== b && Math.hypot(a.x - b.x, a.y - b.y) < a.width)),
     ]
     return { boats: boats.length, wrong: wrong.length, namesLeader: named.some(({ dataset }) => dataset['role'] === 'leader') }
   })
 
-test('13, 40 and 64 boats, whole or cut in two, on a desk and a phone', () =>
+test('the diagram of 13, 40 or 64 nodes has no overlaps on a desktop or a phone, with or without a partition', () =>
   environment.play(async (scenario) => {
     const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice`)
     await page.emulateMedia({ reducedMotion: 'reduce' })
@@ -60,9 +60,9 @@ test('13, 40 and 64 boats, whole or cut in two, on a desk and a phone', () =>
       for (const [size, letters] of WINDOWS) {
         await page.setViewportSize(size)
         await page.evaluate((letters) => (document.documentElement.style.fontSize = letters), letters)
-        // Sizes are measured in one frame and used in the next.
+        // The diagram measures sizes in one frame and uses them in the next.
         for (let frames = 0; frames < 4; frames++) await page.evaluate(() => new Promise(requestAnimationFrame))
-        expect.soft(await lookAt(page), `${name} in ${size.width} px`).toEqual({ boats: count, wrong: 0, namesLeader: true })
+        expect.soft(await inspectDiagram(page), `${name} in ${size.width} px`).toEqual({ boats: count, wrong: 0, namesLeader: true })
       }
     }
   }))

@@ -1,4 +1,4 @@
-/** Links between browsers of two makers. */
+/** Peer links between Firefox and Chromium. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { findFirefox, startFirefox } from '../support/browser.ts'
 import { bytesOf, hears, isUp, openMeshSite, PageEnvironment, tabOn, until, type DrivenPage, type MeshSite } from '../support/mesh-pages.ts'
@@ -7,7 +7,7 @@ let site: MeshSite
 beforeAll(async () => void (site = await openMeshSite()))
 afterAll(() => site?.close())
 
-test.skipIf(findFirefox() === null)('a tab of Firefox is linked with two of Chromium', async () => {
+test.skipIf(findFirefox() === null)('Firefox tabs connect to Chromium tabs both as answerer and as initiator, and exchange messages', async () => {
   const environment = new PageEnvironment(site)
   const [a, b] = [await environment.greeting(), await environment.greeting()]
   const firefox = await startFirefox()
@@ -15,7 +15,7 @@ test.skipIf(findFirefox() === null)('a tab of Firefox is linked with two of Chro
     const page = await firefox.newPage()
     await page.goto(`http://localhost:${site.server.port}/`)
     const driven: DrivenPage = { evaluate: (work, argument) => page.evaluate(work as (argument: unknown) => never, argument) }
-    // Its id is first the highest and then the lowest. So it answers, and then it initiates.
+    // The first Firefox tab has the highest id and so answers. The second has the lowest and so initiates.
     const f = await tabOn(driven, environment.nextId(), environment.secret)
     await f.call('setHello', bytesOf('from the other side'))
     await Promise.all([until(f, isUp(a)), until(f, isUp(b)), until(a, isUp(f)), until(b, isUp(f))])

@@ -1,4 +1,4 @@
-/** The mesh between real pages: the contract of the Transport, and cases that need real links and a real signaling server. */
+/** The mesh between real pages: the Transport contract, and cases that need real peer links and a real signaling server. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { startServer } from '../../server/server.ts'
 import { transportScenes } from '../contract/transport.ts'
@@ -25,31 +25,31 @@ describe('Transport over simple-peer between pages of Chromium', () => {
   }
 })
 
-describe('Links and the signaling server', () => {
-  test('links outlive the signaling server, and a new one on its port introduces a third tab', async () => {
+describe('peer links and the signaling server', () => {
+  test('peer links survive a signaling server restart, and a third tab connects through the new server', async () => {
     environment = new PageEnvironment(site)
-    const mortal = await startServer({ port: 0, dist: site.dist })
-    const [a, b] = [await environment.greeting(mortal.port), await environment.greeting(mortal.port)]
+    const firstServer = await startServer({ port: 0, dist: site.dist })
+    const [a, b] = [await environment.greeting(firstServer.port), await environment.greeting(firstServer.port)]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
-    await mortal.close()
+    await firstServer.close()
     await Promise.all([until(a, isSignaling('down')), until(b, isSignaling('down'))])
     await a.call('send', b.id, bytesOf('without it'))
     await until(b, hears('without it'))
 
-    const risen = await startServer({ port: mortal.port, dist: site.dist })
+    const restarted = await startServer({ port: firstServer.port, dist: site.dist })
     try {
-      const c = await environment.greeting(risen.port)
+      const c = await environment.greeting(restarted.port)
       await Promise.all([until(c, isUp(a)), until(c, isUp(b)), until(a, isUp(c)), until(b, isUp(c))])
-      // There is one connection for each pair, and none was made twice.
+      // Each pair made exactly one connection attempt.
       const counts = await Promise.all([a.counts(), b.counts(), c.counts()])
       expect(counts.map((count) => count['attempt:made'])).toEqual([2, 2, 2])
     } finally {
       await environment.close()
-      await risen.close()
+      await restarted.close()
     }
   })
 
-  test('if page and signaling have different origins, the page is introduced at the other one', async () => {
+  test('tabs connect through a signaling server on a different origin than the page', async () => {
     environment = new PageEnvironment(site)
     const signaling = await startServer({ port: 0 })
     const page = await startServer({ port: 0, dist: site.dist, connectTo: [`http://localhost:${signaling.port}`] })
@@ -57,7 +57,7 @@ describe('Links and the signaling server', () => {
       const [a, b] = [await environment.greeting(page.port), await environment.greeting(page.port)]
       await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
       expect([signaling.counts()['joined'], page.counts()['joined']]).toEqual([2, undefined])
-      // If a policy forbade it, the browser would have reported that here.
+      // A Content Security Policy violation would show up here.
       expect(environment.problems).toEqual([])
     } finally {
       await environment.close()
@@ -65,7 +65,7 @@ describe('Links and the signaling server', () => {
     }
   })
 
-  test('junk from a hostile signaling server ends in counts, and the link that is up does not notice', async () => {
+  test('malformed signals are counted as refused and do not disturb an established peer link', async () => {
     environment = new PageEnvironment(site)
     const [a, b] = [await environment.greeting(), await environment.greeting()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
@@ -91,7 +91,7 @@ describe('Links and the signaling server', () => {
     expect(environment.problems).toEqual([])
   })
 
-  test('a message that may be lost has a channel of its own, where nothing waits for it', async () => {
+  test('a lossy message is sent on a separate data channel that is unordered and never retransmits', async () => {
     environment = new PageEnvironment(site)
     const [a, b] = [await environment.greeting(), await environment.greeting()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
@@ -103,7 +103,7 @@ describe('Links and the signaling server', () => {
           channels.push(`${this.label}, ordered: ${this.ordered}, sent again: ${this.maxRetransmits ?? 'until it arrives'}`)
           send.call(this, data)
         }
-        // The channel is used once something has come over it.
+        // The lossy channel is used only after something has arrived on it.
         while (!channels.some((channel) => channel.startsWith('loose'))) {
           probe.call('send', [tab, words, true])
           await new Promise((resolve) => setTimeout(resolve, 20))
@@ -116,7 +116,7 @@ describe('Links and the signaling server', () => {
     await until(b, hears('a caret'))
   })
 
-  test('a page that is closed says goodbye in pagehide', async () => {
+  test('a farewell sent during pagehide reaches the peer when the page closes', async () => {
     environment = new PageEnvironment(site)
     const [a, b] = [await environment.greeting(), await environment.greeting()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])

@@ -1,4 +1,4 @@
-/** Tabs of the released build and of this one share a list, or the older page asks to be reloaded. */
+/** Tabs of released builds and of the current build either share a list, or the older page asks for a reload. */
 import { afterAll, expect, test } from 'vitest'
 import { goOn } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
@@ -7,11 +7,11 @@ import { BUILDS } from '../support/released.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
 const environment = new TestEnvironment()
-/** If the page came from no network, Chromium asks for its identity, and the tab begins with polling. */
+/** For a page that a route served, Chromium's local network access check blocks the WebSocket, and the tab starts with polling. */
 const UNKNOWN_PAGE = /LOCAL_NETWORK_ACCESS_CHECKS/
 afterAll(() => environment.close())
 
-test('N12: an older page is asked to reload by whoever cannot trust it, and has its list when it did', () =>
+test('N12: an older page that a newcomer cannot authenticate asks for a reload, and shares its list after the reload', () =>
   environment.play(async (scenario) => {
     scenario.expectTrouble(UNKNOWN_PAGE)
     const { context } = await environment.machine('older')
@@ -28,7 +28,7 @@ test('N12: an older page is asked to reload by whoever cannot trust it, and has 
     expect(await scenario.agree()).toEqual(['Tent', 'Stove'])
   }))
 
-test('N12: members of both builds go on together, whichever reloads first', () =>
+test('N12: members on a released build keep agreeing edits while they reload to the current build one by one', () =>
   environment.play(async (scenario) => {
     scenario.expectTrouble(UNKNOWN_PAGE)
     const [first, second] = [(await environment.machine('first')).context, (await environment.machine('second')).context]
@@ -49,7 +49,7 @@ test('N12: members of both builds go on together, whichever reloads first', () =
     expect(await scenario.agree()).toHaveLength(2)
   }))
 
-test('C12, N12: a list that an older page has, too, has no takes until that page is reloaded', () =>
+test('C12, N12: takes are unavailable while a member runs an older page, and appear when that page reloads', () =>
   environment.play(async (scenario) => {
     scenario.expectTrouble(UNKNOWN_PAGE)
     const { context } = await environment.machine('before-takes')
@@ -61,11 +61,11 @@ test('C12, N12: a list that an older page has, too, has no takes until that page
     await newer.edit('Tent', 'Big tent')
     await older.add('Stove')
     expect(await scenario.agree()).toEqual(['Big tent', 'Stove'])
-    const hand = newer.page.getByRole('button', { name: 'I’m on it: Big tent' })
-    expect(await hand.count()).toBe(0)
+    const takeButton = newer.page.getByRole('button', { name: 'I’m on it: Big tent' })
+    expect(await takeButton.count()).toBe(0)
     await context.unrouteAll()
     await older.reload()
-    await hand.waitFor({ state: 'attached' })
+    await takeButton.waitFor({ state: 'attached' })
     await newer.press('Big tent', 't')
     await older
       .row('Big tent')
@@ -74,7 +74,7 @@ test('C12, N12: a list that an older page has, too, has no takes until that page
     expect(await scenario.agree()).toHaveLength(2)
   }))
 
-test('C31: beside a page of 17beb1e, Delete done from an offline tab spares what that page changed', () =>
+test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spares the items that this member changed', () =>
   environment.play(async (scenario) => {
     scenario.expectTrouble(UNKNOWN_PAGE)
     await releasedPage((await environment.machine('before-conditions')).context, '17beb1e')
@@ -96,7 +96,7 @@ test('C31: beside a page of 17beb1e, Delete done from an offline tab spares what
     expect(await scenario.agree()).toEqual(['Milk', 'Six eggs'])
   }))
 
-test.each(BUILDS)('G5, G7: a lost browser with the page of %s comes back, and what only it had comes in', (build) =>
+test.each(BUILDS)('G5, G7: a lost browser on build %s returns after a new cluster was forced, and its unshared edits are merged', (build) =>
   environment.play(async (scenario) => {
     scenario.expectTrouble(UNKNOWN_PAGE)
     const [first, second] = [(await environment.machine('lost')).context, (await environment.machine('left')).context]
@@ -123,11 +123,11 @@ test.each(BUILDS)('G5, G7: a lost browser with the page of %s comes back, and wh
     // Builds before protocol 6 cannot follow a list to another cluster, so they ask their user to reload.
     if (build !== 'c2ae9ae' && build !== '17beb1e') {
       const reload = back.slip('Reload to join them').getByRole('button', { name: 'Reload' })
-      await scenario.until('it is asked to reload', () => reload.isVisible())
+      await scenario.until('the older page asks for a reload', () => reload.isVisible())
       await context.unrouteAll()
       await reload.click()
     }
-    await scenario.until('everything came in', async () => (await again.items()).length === 3)
+    await scenario.until('all edits are merged', async () => (await again.items()).length === 3)
     expect([...(await scenario.agree([again, back]))].toSorted()).toEqual(['Rope', 'Stove', 'Tent'])
   }),
 )

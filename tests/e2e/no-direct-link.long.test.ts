@@ -1,4 +1,4 @@
-/** Two people in one room whom no direct link joins: they meet all the same, and no page says that nobody is there. */
+/** Two tabs that cannot open a direct connection use the server relay, and neither page claims that the list has no members online. */
 import { afterAll, expect, test } from 'vitest'
 import { keepWords, wordsOf } from '../support/said-words.ts'
 import { relaysOnly, withoutLinks } from '../support/broken-webrtc.ts'
@@ -8,12 +8,12 @@ const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 test.each([
-  ['whose browser has no address to tell', 'relays', relaysOnly, /no address of its own/],
-  ['whose browser has no WebRTC', 'none', withoutLinks, /no WebRTC/],
-] as const)('N10: of two, one %s: they go on by way of the server, and the page says so', (_, name, spoil, why) =>
+  ['has no ICE candidates', 'relays', relaysOnly, /no address of its own/],
+  ['has no WebRTC', 'none', withoutLinks, /no WebRTC/],
+] as const)('N10: when one of two browsers %s, they agree edits over the server relay and the cluster panel says why', (_, name, breakWebRtc, why) =>
   environment.play(async (scenario) => {
     const { context } = await environment.machine(name)
-    await spoil(context)
+    await breakWebRtc(context)
     await keepWords(context)
     const a = await scenario.found('A', 'A', 'Apart')
     await a.add('Tent')
@@ -29,7 +29,7 @@ test.each([
   }),
 )
 
-test('a browser without WebRTC keeps a list by itself, and names the tabs it cannot reach', () =>
+test('a browser without WebRTC can edit a list alone, and shows that it cannot reach others', () =>
   environment.play(async (scenario) => {
     const { context } = await environment.machine('alone')
     await withoutLinks(context)

@@ -1,4 +1,4 @@
-/** Which of several builds the stored page opens: a whole one, and the newer one after a reload. */
+/** Which cached build the service worker serves: only a complete one, and the newer one after a reload. */
 import { cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,11 +9,11 @@ import { builtPage } from '../support/site.ts'
 const { environment, serve } = offlineStage()
 afterAll(() => environment.close())
 
-test('a build that could not be stored is not announced, and the page opens without its server from a whole one', () =>
+test('a partly cached build is not announced, and the page opens offline from the complete build', () =>
   environment.play(async (scenario) => {
     scenario.expectTrouble(AWAY)
     const tab = await scenario.found('D', 'D1', 'Trip')
-    // The browser was closed while the worker stored the files.
+    // Simulates a browser that closed while the service worker was caching a build.
     await tab.page.evaluate(() => caches.open(`flotilla build ${new URL('./', document.baseURI).href} ${Date.now() + 60_000} half`))
     await stored(tab)
     const again = await scenario.open('D', 'D2', tab.link)
@@ -27,7 +27,7 @@ test('a build that could not be stored is not announced, and the page opens with
     await serve(await builtPage())
   }))
 
-/** The same page as another build: all files whose names have a hash get other names. */
+/** Copies the built page and changes every hashed file name, so that it looks like a newer build. */
 async function newerBuild(): Promise<string> {
   const dist = await mkdtemp(join(tmpdir(), 'flotilla-build-'))
   // The compressed copies would keep the old names.
@@ -49,7 +49,7 @@ async function newerBuild(): Promise<string> {
   return dist
 }
 
-test('a newer build says so, the old page still loads its own parts, and a reload opens the new one', () =>
+test('when a newer build is deployed, the open page announces it, still loads its own chunks, and a reload opens the new build', () =>
   environment.play(async (scenario) => {
     scenario.expectTrouble(AWAY)
     const tab = await scenario.found('C', 'C1', 'Trip')

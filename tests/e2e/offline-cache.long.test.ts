@@ -1,4 +1,4 @@
-/** Which page opens if something else answers in place of the server: another program on its port, or a proxy. */
+/** What the service worker shows when another program or a proxy answers in place of the server. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startServer } from '../../server/server.ts'
@@ -12,11 +12,11 @@ afterAll(() => machine.discard())
 
 const serve = async (port = 0) => startServer({ port, host: 'localhost', dist: await builtPage() })
 
-/** Opens the front page and waits until this browser has stored it. */
+/** Opens the front page and waits until the service worker controls it. */
 async function storedPage(url: string): Promise<Page> {
   const page = await machine.context.newPage()
   await page.goto(url)
-  // The page does the same after some seconds.
+  // The page would register the worker itself, but only after some seconds.
   await page.evaluate(() => void navigator.serviceWorker.register('./service-worker.js', { updateViaCache: 'none' }))
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
   return page
@@ -24,13 +24,13 @@ async function storedPage(url: string): Promise<Page> {
 
 const isOurs = (page: Page): Promise<boolean> => page.evaluate(() => document.querySelector('#page') !== null)
 
-test('another program on the port of a stopped server is shown, and nothing of ours stays in its way', async () => {
+test("when another program takes over the server's port, its page is shown and the service worker unregisters", async () => {
   const server = await serve()
   const page = await storedPage(`http://localhost:${server.port}/`)
   await server.close()
   await page.reload()
   expect(await isOurs(page)).toBe(true)
-  // Longer than the page of a distant server is waited for.
+  // The delay exceeds the time that the worker waits for a remote server's page.
   const other = await listen((_, response) => void setTimeout(() => response.writeHead(500).end('My project'), 3_500), server.port)
   await page.reload()
   expect(await page.textContent('body')).toBe('My project')
@@ -38,7 +38,7 @@ test('another program on the port of a stopped server is shown, and nothing of o
   await other.close()
 })
 
-test('behind a proxy the stored page opens, however the proxy says that the server is away', async () => {
+test("behind a proxy, the cached page opens on status 400, 404 and 502, and the proxy's page on 403 and 200", async () => {
   const server = await serve()
   let away: number | null = null
   const proxy = await listen((request, response) => {
@@ -51,7 +51,7 @@ test('behind a proxy the stored page opens, however the proxy says that the serv
     await page.reload()
     expect(await isOurs(page), `status ${away}`).toBe(true)
   }
-  // Somebody has to sign in, or the address belongs to another site.
+  // These mean that the user must sign in, or that the address now belongs to another site.
   for (away of [403, 200]) {
     await page.reload()
     expect(await page.textContent('p'), `status ${away}`).toBe('The proxy')
@@ -59,7 +59,7 @@ test('behind a proxy the stored page opens, however the proxy says that the serv
   await proxy.close()
 })
 
-test('the page opens if a proxy takes its folder off and the last slash is missing', async () => {
+test('the page opens behind a proxy that strips its subpath when the URL has no trailing slash', async () => {
   const server = await serve()
   const proxy = await listen(proxyOf(server.port, '/lists'))
   const page = await machine.context.newPage()

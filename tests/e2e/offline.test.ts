@@ -1,4 +1,4 @@
-/** The page opens without its server, and takes edits. */
+/** The page opens and accepts edits while its server is down. */
 import { afterAll, expect, test } from 'vitest'
 import { AWAY, offlineStage, stored } from '../support/offline-environment.ts'
 import { builtPage } from '../support/site.ts'
@@ -6,7 +6,7 @@ import { builtPage } from '../support/site.ts'
 const { environment, serve } = offlineStage()
 afterAll(() => environment.close())
 
-test('the page opens without its server, by the link of a list and at the front, in any language, and sends edits later, once', () =>
+test('with the server down, a list and the front page open in any language, and offline edits are later agreed exactly once', () =>
   environment.play(async (scenario) => {
     scenario.expectTrouble(AWAY)
     const [first, other] = await scenario.cluster(['A', 'B'], 'Trip')

@@ -1,4 +1,4 @@
-/** People who type in the same item see each other there. */
+/** Presence while two users edit the same item. */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
@@ -8,7 +8,7 @@ afterAll(() => environment.close())
 
 const texts = async (tab: Tab) => (await tab.items()).map(({ text }) => text)
 
-test('two people in one item see the flag and the caret of each other, and the words of both stay', () =>
+test("two users editing one item see each other's flag and caret, and both edits are merged", () =>
   environment.play(async (scenario) => {
     const [ana, ben] = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     for (const text of ['Wine and cheese', 'Bread']) await ana.add(text)
@@ -26,18 +26,18 @@ test('two people in one item see the flag and the caret of each other, and the w
       .getByText(/ is editing$/)
       .waitFor()
     expect(await carets(ben, 'Bread').count()).toBe(0)
-    // Ana has typed before words that Ben sees at their old place.
+    // Ana typed at the start. Ben does not see her text yet, so her caret must be at the start of the old text.
     const [caret, words] = [carets(ben, 'Wine and cheese'), ben.row('Wine and cheese').getByText('Wine and cheese', { exact: true })]
     await scenario.until('the caret is before the words', async () => {
       const [at, text] = [await caret.boundingBox(), await words.boundingBox()]
       return at !== null && text !== null && Math.abs(at.x - text.x) < 3
     })
     await write(ben, 'Wine and cheese', 'End', ' for six')
-    const isToo = (tab: Tab) => tab.row('Wine and cheese').getByText(/ is editing, too$/)
+    const editingToo = (tab: Tab) => tab.row('Wine and cheese').getByText(/ is editing, too$/)
     await scenario.until('each sees that the other is there, too', async () => {
-      // Whoever presses no key for ten seconds is not shown any more.
+      // Presence expires after ten seconds without a key press.
       for (const key of ['ArrowLeft', 'ArrowRight']) for (const { page } of [ana, ben]) await page.keyboard.press(key)
-      return (await isToo(ana).isVisible()) && (await isToo(ben).isVisible())
+      return (await editingToo(ana).isVisible()) && (await editingToo(ben).isVisible())
     })
 
     await ana.page.keyboard.press('Escape')

@@ -1,4 +1,4 @@
-/** From the end of practice to an election in one's own tabs, by pressing what is offered. */
+/** The guided path from the end of practice to an election between the user's real tabs. */
 import { afterAll, test } from 'vitest'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
@@ -6,7 +6,7 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-/** Presses only Next until there is something else to press. */
+/** Presses Next until "Begin a practice list" appears, and presses that. */
 async function finishPractice(scenario: Scenario): Promise<Tab> {
   const tab = await scenario.open('S', 'S1', `${scenario.url}#practice/kept-list`)
   const begin = tab.page.getByRole('button', { name: 'Begin a practice list' })
@@ -20,7 +20,7 @@ async function finishPractice(scenario: Scenario): Promise<Tab> {
   return tab
 }
 
-test('practice ends with a list whose page leads to an election in one’s own tabs, and notices it', () =>
+test('the practice list guides the user to open five tabs and close the leader, then announces the new leader', () =>
   environment.play(async (scenario) => {
     const tabs = [await finishPractice(scenario)]
     for (const more of ['four more tabs', 'three more tabs', 'two more tabs', 'one more tab']) {

@@ -1,4 +1,4 @@
-/** Tabs whose direct links fail go on over a third one, and the page names it. */
+/** Tabs without a direct connection communicate through a relay peer, or through BroadcastChannel within one browser. */
 import { afterAll, expect, test } from 'vitest'
 import { relaysOnly } from '../support/broken-webrtc.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -6,7 +6,7 @@ import { TestEnvironment } from '../support/environment.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-test('N7: a follower without a link to its leader edits, sees what others do, and is back on a link of its own', () =>
+test('N7: a follower that cannot reach its leader directly edits through a relay peer, and reconnects directly after healing', () =>
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['A', 'B', 'C'], 'Round')
     const leader = await scenario.leader(tabs)
@@ -20,9 +20,9 @@ test('N7: a follower without a link to its leader edits, sees what others do, an
     expect(await scenario.agree()).toHaveLength(3)
     expect((await follower!.status())!.peers.map(({ tab }) => tab)).toContain(id)
 
-    // Both links are cut at once, so the remaining tab cannot learn of one from the other.
+    // Cut the relay peer's link to the leader too, which leaves no path to the leader.
     await third!.part([leader])
-    await scenario.until('nobody carries to the leader any more', async () => (await leader.status())!.peers.length === 0)
+    await scenario.until('the leader has no peers left', async () => (await leader.status())!.peers.length === 0)
     for (const tab of [follower!, third!]) await tab.heal()
     await over.waitFor({ state: 'detached' })
     await leader.add('straight again')

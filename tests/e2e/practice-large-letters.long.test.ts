@@ -1,4 +1,4 @@
-/** Practice on a phone with letters of twice the size (WCAG 1.4.4): each text is on one screen with Next. */
+/** Practice on a phone at twice the font size (WCAG 1.4.4): each text fits on one screen with the Next button. */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -6,10 +6,10 @@ const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 const PHONE = { width: 360, height: 740 }
-/** By Next alone. */
+/** Upper limit on presses of Next. */
 const PRESSES = 30
 
-test('whoever presses Next reads each text without scrolling', () =>
+test('on a phone at twice the font size, each practice text is readable without scrolling', () =>
   environment.play(async (scenario) => {
     const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice/cut-in-two`)
     await page.setViewportSize(PHONE)

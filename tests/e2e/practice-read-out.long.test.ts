@@ -1,4 +1,4 @@
-/** What screen readers depend on in practice. Orca with Firefox showed what goes wrong otherwise. */
+/** Screen reader behaviour of practice. The requirements come from testing with Orca in Firefox. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
@@ -8,11 +8,11 @@ afterAll(() => environment.close())
 
 const next = (page: Page): Promise<void> => page.getByRole('button', { name: 'Next' }).click()
 
-test('while messages move, only sentences and roles change for screen readers', () =>
+test('animating messages in practice changes no accessible text or label more than a few times', () =>
   environment.play(async (scenario) => {
     const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice`)
     await page.getByText('In the beginning all are followers').waitFor()
-    // The focus is on the element that has this text itself. Of a paragraph around it, only "blank" would be read.
+    // The focus must be on the element that directly contains the text. For an enclosing paragraph, Orca reads only "blank".
     expect(await page.evaluate(() => document.activeElement?.firstChild?.nodeValue)).toMatch(/^Each boat is a tab/)
     // Counts the changes of every text and name that is in the accessibility tree.
     await page.evaluate(() => {
@@ -32,7 +32,7 @@ test('while messages move, only sentences and roles change for screen readers', 
     expect(most).toBeLessThan(5)
   }))
 
-test('a sentence with a typed text is a new element, so that it is read as a whole', () =>
+test('a practice sentence that quotes an item is rendered as a new element, so that screen readers read all of it', () =>
   environment.play(async (scenario) => {
     const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice/one-edit`)
     const now = page.getByRole('status', { name: 'Now' })

@@ -1,4 +1,4 @@
-/** Practice as a newcomer meets it, from the front page on: by mouse, by keys alone, and on a phone. */
+/** The practice tutorial end to end, starting at the front page: by mouse, by keyboard and on a phone. */
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -9,7 +9,7 @@ afterAll(() => environment.close())
 
 const PHONE = { width: 390, height: 844 }
 const AFTER_ELECTION = ['one-edit', 'leader-gone', 'split-vote', 'cut-in-two', 'kept-list']
-/** On a busy machine, too. */
+/** A polling timeout that is long enough for a busy machine. */
 const SOON = { timeout: 60_000 }
 
 async function openPractice(fixture: Scenario, scenario = ''): Promise<Page> {
@@ -32,19 +32,19 @@ async function isAtEnd(page: Page): Promise<boolean> {
   return nth === all
 }
 
-/** How a person goes on, and does what a text suggests. */
-interface Hand {
+/** An input method: how to advance, and how to press the action that a text offers. */
+interface InputMethod {
   readonly next: (page: Page) => Promise<void>
   readonly take: (page: Page, offer: Locator) => Promise<void>
 }
 
-const MOUSE: Hand = {
+const MOUSE: InputMethod = {
   next: (page) => page.getByRole('button', { name: 'Next' }).click(),
   take: (_, offer) => offer.click(),
 }
 
-/** The focus is in the text, and its buttons come next. */
-const KEYS: Hand = {
+/** The focus is on the lesson text, so one Tab reaches its first button. */
+const KEYS: InputMethod = {
   next: (page) => page.keyboard.press('ArrowRight'),
   take: async (page, offer) => {
     const words = await offer.innerText()
@@ -54,18 +54,18 @@ const KEYS: Hand = {
   },
 }
 
-/** Does what the text suggests, or goes on, until the last text is there. Calls `look` before each. */
-async function toTheEnd(page: Page, hand = MOUSE, look = async (): Promise<void> => {}): Promise<void> {
+/** Presses the offered action, or else Next, until the last text is shown. Calls `onStep` before each press and at the end. */
+async function toTheEnd(page: Page, input = MOUSE, onStep = async (): Promise<void> => {}): Promise<void> {
   const offered = scenarioOf(page).getByRole('paragraph').getByRole('button', { disabled: false })
   for (let presses = 0; presses < 200; presses++) {
-    // Next would do what a text suggests that appears just then.
+    // Wait for the animation to stop: Next would otherwise trigger the action of a text that appears at that moment.
     await page.locator('[data-runs=no]').waitFor()
-    await look()
+    await onStep()
     if (await isAtEnd(page)) return
-    if ((await offered.count()) === 0) await hand.next(page)
+    if ((await offered.count()) === 0) await input.next(page)
     else {
       const words = await offered.first().innerText()
-      await hand.take(page, offered.first())
+      await input.take(page, offered.first())
       await expect.poll(async () => (await offered.allInnerTexts()).includes(words), SOON).toBe(false)
     }
   }
@@ -73,7 +73,7 @@ async function toTheEnd(page: Page, hand = MOUSE, look = async (): Promise<void>
 }
 
 describe('practice', () => {
-  test('the front page leads to it, and an election is found out by pressing Next', () =>
+  test('the front page links to practice, where pressing Next plays an election to its end', () =>
     environment.play(async (fixture) => {
       const { page, requests } = await fixture.open('S', 'S1')
       const link = page.getByRole('link', { name: 'See how tabs agree' })
@@ -93,24 +93,24 @@ describe('practice', () => {
       await link.waitFor()
     }))
 
-  test('neither the front page nor a list loads any of it', () =>
+  test('the narration code is not loaded by the front page or a list until the cluster panel opens', () =>
     environment.play(async (fixture) => {
       const tab = await fixture.found('S', 'S1', 'Quick')
       await tab.add('Rope')
       await fixture.agree()
-      /** The loaded scripts that can describe a recording in sentences. */
-      const tellers = async (urls: readonly string[]): Promise<readonly string[]> => {
+      /** The loaded scripts that contain the narrator. */
+      const narratorScripts = async (urls: readonly string[]): Promise<readonly string[]> => {
         const scripts = [...new Set(urls)].filter((url) => url.endsWith('.js'))
         const texts = await Promise.all(scripts.map(async (url) => (await fetch(url)).text()))
         return scripts.filter((_, nth) => texts[nth]!.includes('heard no leader'))
       }
-      expect(await tellers(tab.requests)).toEqual([])
+      expect(await narratorScripts(tab.requests)).toEqual([])
       await tab.cluster.click()
       await tab.page.getByRole('button', { name: 'Back' }).waitFor()
-      expect(await tellers(tab.requests)).toHaveLength(1)
+      expect(await narratorScripts(tab.requests)).toHaveLength(1)
     }))
 
-  test.each(AFTER_ELECTION)('%s comes to its end by mouse, and by keys alone', (scenario) =>
+  test.each(AFTER_ELECTION)('the practice scenario %s can be finished by mouse, and by keyboard alone', (scenario) =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture, `/${scenario}`)
       await toTheEnd(page)
@@ -119,44 +119,44 @@ describe('practice', () => {
     }),
   )
 
-  test('by keys alone: on, back to the beginning, and on again to the same moment', () =>
+  test('in practice, Home jumps to the start and End returns to the same last moment', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture)
-      const told = async (): Promise<readonly string[]> => [
+      const narration = async (): Promise<readonly string[]> => [
         await page.getByRole('status', { name: 'Now' }).innerText(),
         await mesh(page).getByRole('timer').innerText(),
       ]
       await toTheEnd(page, KEYS)
       await page.keyboard.press('ArrowLeft')
       await page.keyboard.press('End')
-      const end = await told()
+      const end = await narration()
       await page.keyboard.press('Home')
-      expect([await chapter(page), ...(await told())]).toEqual([
+      expect([await chapter(page), ...(await narration())]).toEqual([
         '1 of 6',
         'Five nodes are followers in term 0. There is no leader.',
         '0.000 s',
       ])
       await page.keyboard.press('End')
-      expect(await told()).toEqual(end)
+      expect(await narration()).toEqual(end)
     }))
 
-  test('in words it is the same story: every sentence, and each leads to its moment', () =>
+  test('the Words view of practice lists every sentence, and clicking one jumps to its moment', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture, '/one-edit')
       const now = page.getByRole('status', { name: 'Now' })
-      const told: string[] = []
-      await toTheEnd(page, MOUSE, async () => void told.push(await now.innerText()))
+      const narration: string[] = []
+      await toTheEnd(page, MOUSE, async () => void narration.push(await now.innerText()))
       await page.getByText('Words', { exact: true }).click()
       const sentences = page.getByRole('list', { name: 'Sentences' }).getByRole('button')
       const all = await sentences.allInnerTexts()
-      for (const text of told) expect(all.filter((sentence) => sentence.endsWith(text)).length, text).toBeGreaterThan(0)
+      for (const text of narration) expect(all.filter((sentence) => sentence.endsWith(text)).length, text).toBeGreaterThan(0)
       const written = /^\w+ writes “Rope” into its log, and sends it to all others\.$/
       await sentences.filter({ hasText: 'into its log' }).click()
       await page.getByText('Picture', { exact: true }).click()
       expect(await now.innerText()).toMatch(written)
     }))
 
-  test('a deed after going back changes what comes: a candidate that crashes leads nobody', () =>
+  test('crashing the candidate after stepping back in practice makes another node the leader', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture)
       await toTheEnd(page)
@@ -173,7 +173,7 @@ describe('practice', () => {
       expect(await leader.innerText()).not.toContain(name)
     }))
 
-  test('a recording that was saved opens again, by button and by drop; anything else is refused in words', () =>
+  test('a saved recording opens by drop and by file chooser, and any other file shows an error', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture)
       await toTheEnd(page)
@@ -203,21 +203,21 @@ describe('practice', () => {
     }))
 
   test.each(['election', ...AFTER_ELECTION])(
-    'on a phone %s comes to its end; each text fits one screen, and leaves the picture where it is',
+    'on a phone, each text of the practice scenario %s fits one screen and the diagram does not move',
     (scenario) =>
       environment.play(async (fixture) => {
         const page = await openPractice(fixture, `/${scenario}`)
         await page.setViewportSize(PHONE)
-        const look = async (): Promise<readonly (number | undefined)[]> => {
+        const measure = async (): Promise<readonly (number | undefined)[]> => {
           const [width, height] = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight])
           return [width, height, (await mesh(page).boundingBox())!.y]
         }
-        const [, , top] = await look()
-        await toTheEnd(page, MOUSE, async () => expect(await look(), await chapter(page)).toEqual([PHONE.width, PHONE.height, top]))
+        const [, , top] = await measure()
+        await toTheEnd(page, MOUSE, async () => expect(await measure(), await chapter(page)).toEqual([PHONE.width, PHONE.height, top]))
       }),
   )
 
-  test('an action after going back to a moment replaces what was done there', () =>
+  test('an action after stepping back in practice replaces the action taken at that moment', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture, '/leader-gone')
       const crash = page.getByRole('button', { name: /^Crash \w/ })
@@ -239,7 +239,7 @@ describe('practice', () => {
       expect(await chapter(page)).toBe('1 of 5')
     }))
 
-  test('a scenario that is pressed again begins again', () =>
+  test('choosing the current practice scenario again restarts it', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture)
       await toTheEnd(page)
@@ -247,7 +247,7 @@ describe('practice', () => {
       await expect.poll(() => chapter(page), SOON).toBe('1 of 6')
     }))
 
-  test('with the keyboard, the focus stays: in the lesson after its button, among the tools with the arrows', () =>
+  test('in practice, the focus returns to the lesson after its button is pressed, and arrow keys move within the toolbar', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture, '/leader-gone')
       const focused = page.locator(':focus')
@@ -267,7 +267,7 @@ describe('practice', () => {
       expect(await mesh(page).getByRole('timer').innerText()).toBe(at)
     }))
 
-  test('without motion every message is drawn where it stands, with a line from its sender', () =>
+  test('with reduced motion, practice draws each message in place with a line from its sender', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture)
       await page.emulateMedia({ reducedMotion: 'reduce' })
@@ -278,7 +278,7 @@ describe('practice', () => {
       await mesh(page).getByText('asks for a vote').waitFor()
     }))
 
-  test('on a phone no boat’s words leave the picture when the network is cut', () =>
+  test('on a phone, node labels stay on screen when the practice network is partitioned', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture, '/leader-gone')
       await page.setViewportSize(PHONE)

@@ -1,4 +1,4 @@
-/** In real browsers: the server's folder is restored from a backup while nobody has the list open. */
+/** In real browsers: the keeper's data folder is restored from a backup while no tab has the list open. */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -35,7 +35,7 @@ afterAll(async () => {
 
 const items = async (tab: Tab): Promise<readonly string[]> => (await tab.shown()).map(({ text }) => text)
 
-test('G10 G11: edits from before and after a restore of the server end in one list in both browsers', () =>
+test('G10 G11: edits from before and after the keeper is restored from a backup merge into one list in both browsers', () =>
   environment.play(async (scenario) => {
     const visit = async (person: string, name: string, ...texts: readonly string[]): Promise<Tab> => {
       const tab = await scenario.open(person, name, first.link)

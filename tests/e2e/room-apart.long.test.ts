@@ -1,16 +1,16 @@
-/** Rooms in real browsers that lose each other, have other versions, or begin anew. */
+/** Rooms in real browsers: lost browsers, version upgrades, separate origins and expiry. */
 import { afterAll, expect, test } from 'vitest'
 import { RoomStage, SEATS, until, type SomeRoom } from '../support/room-tab.ts'
 
 const environment = new RoomStage()
 afterAll(() => environment.close())
 
-test("the leader's browser is killed: the other waits for its person by name, goes on, and both unite when it returns", async () => {
+test("when the leader's browser is killed, the other room member reports who is missing, forces a new cluster, and merges on its return", async () => {
   const ada = await environment.open('A', 'Ada')
   const { link } = await ada.look()
   const ben = await environment.open('B', 'Ben', link)
   await until('both are here', async () => (await ben.look()).people.length === 2)
-  // The device in use leads. If it is lost, the other one does not go on by itself.
+  // The browser in use becomes the leader. The follower of two does not continue alone when the leader is lost.
   for (let k = 0; k < 30; k++) await ada.do('count')
   await environment.kill('A')
   await until('Ben waits or leads', async () => {
@@ -29,7 +29,7 @@ test("the leader's browser is killed: the other waits for its person by name, go
   expect(await again.do('take', 8)).toEqual({ yours: 8 })
 })
 
-test('a newer version leads, and the tab with the older one is asked to reload', async () => {
+test('a tab with a newer room version upgrades the state, and the older tab is asked to reload', async () => {
   const old = await environment.open('A', 'Ada')
   const { link } = await old.look()
   expect(await old.do('take', 1)).toEqual({ yours: 1 })
@@ -37,10 +37,10 @@ test('a newer version leads, and the tab with the older one is asked to reload',
   const young = await environment.open('B', 'Ben', link, newer)
   expect((await young.look()).state).toMatchObject({ rows: 2 })
   expect(await young.do('take', 2)).toEqual({ yours: 2 })
-  await until('the old one is told', async () => (await old.look()).waiting?.for === 'reload')
+  await until('the older tab is asked to reload', async () => (await old.look()).waiting?.for === 'reload')
 })
 
-test('two rooms in one page have nothing to do with each other', async () => {
+test('two rooms in one page have separate states and links', async () => {
   const tab = await environment.open('A', 'Ada')
   const states = await tab.page.evaluate(async () => {
     const { openRoom, room } = window as unknown as { openRoom: (options: object) => Promise<SomeRoom>; room: SomeRoom }
@@ -51,7 +51,7 @@ test('two rooms in one page have nothing to do with each other', async () => {
   expect(states).toEqual([2, 1, false])
 })
 
-test('page, library and signaling server may have three origins', async () => {
+test('a room works when the page, the library and the signaling server have three different origins', async () => {
   const [library, signals] = [new RoomStage(), new RoomStage()]
   const pages = new RoomStage()
   try {
@@ -66,7 +66,7 @@ test('page, library and signaling server may have three origins', async () => {
   }
 })
 
-test('a browser forgets a room that was not opened for 30 days when it opens another one', async () => {
+test('opening a room deletes a stored room that was not opened for 30 days', async () => {
   const tab = await environment.open('D', 'Dov')
   const { link } = await tab.look()
   expect(await tab.do('take', 1)).toEqual({ yours: 1 })
@@ -77,8 +77,8 @@ test('a browser forgets a room that was not opened for 30 days when it opens ano
   })
   await tab.page.close()
   const other = await environment.open('D', 'Dov')
-  await until('it is forgotten', () => other.page.evaluate((one) => localStorage.getItem(one) === null, key))
+  await until('the old room is deleted', () => other.page.evaluate((one) => localStorage.getItem(one) === null, key))
   const again = await environment.open('D', 'Dov', link)
   expect((await again.look()).state.seats).toEqual({})
-  await until('nobody has it', async () => (await again.look()).waiting?.for === 'anybody')
+  await until('the room has no members', async () => (await again.look()).waiting?.for === 'anybody')
 })

@@ -1,4 +1,4 @@
-/** The examples that `npm start` serves, used as a person would. */
+/** The example apps that `npm start` serves, driven through their user interfaces. */
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
@@ -7,7 +7,7 @@ const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 /** Opens an example in one browser, and its link in another one. */
-async function two(file: string): Promise<readonly [Page, Page]> {
+async function openInTwoBrowsers(file: string): Promise<readonly [Page, Page]> {
   const { url } = await environment.site()
   const open = async (machine: string, link: string): Promise<Page> => {
     const page = await (await environment.machine(machine)).context.newPage()
@@ -24,8 +24,8 @@ async function two(file: string): Promise<readonly [Page, Page]> {
 }
 const problems: string[] = []
 
-test('seats: of two people who take one seat, one reads who was first', async () => {
-  const [ada, ben] = await two('seats.html')
+test('seats example: a user who picks a taken seat is told who took it first', async () => {
+  const [ada, ben] = await openInTwoBrowsers('seats.html')
   await ada.getByLabel('Your name').fill('Ada')
   await ben.getByLabel('Your name').fill('Ben')
   await ada.getByText('Here: you, Ben').waitFor()
@@ -37,8 +37,8 @@ test('seats: of two people who take one seat, one reads who was first', async ()
   expect(problems).toEqual([])
 })
 
-test('buzzer: the one who asked leaves, and the quiz goes on', async () => {
-  const [ada, ben] = await two('buzzer.html')
+test('buzzer example: the quiz continues after the user who asked closes their tab', async () => {
+  const [ada, ben] = await openInTwoBrowsers('buzzer.html')
   await ben.getByRole('button', { name: 'I know it' }).click()
   await ben.getByText('Nobody has asked yet.').waitFor()
   await ben.getByLabel('Your name').fill('Ben')
@@ -57,12 +57,12 @@ test('buzzer: the one who asked leaves, and the quiz goes on', async () => {
   expect(problems).toEqual([])
 })
 
-test('four in a row: whoever leads closes the tab in the middle of a move, and the move counts', async () => {
-  const [ada, ben] = await two('four.html')
+test("four in a row example: a move counts although the other player's tab closes at the same moment", async () => {
+  const [ada, ben] = await openInTwoBrowsers('four.html')
   const cell = (page: Page, column: number, row: number) => page.getByRole('button', { name: `Column ${column}, row ${row}` })
   await cell(ada, 1, 1).click()
   await ben.getByText('○ is next.').waitFor()
-  // The tab closes before anybody could have answered.
+  // The other tab closes before it can acknowledge the move.
   await Promise.all([cell(ben, 2, 1).click(), ada.close()])
   await ben.getByText('● is next.').waitFor()
   const back = await (await environment.machine('A')).context.newPage()
@@ -74,7 +74,7 @@ test('four in a row: whoever leads closes the tab in the middle of a move, and t
   expect(problems).toEqual([])
 })
 
-test.each(['seats', 'buzzer', 'four'])('%s: a link that nobody has open says what to do', async (name) => {
+test.each(['seats', 'buzzer', 'four'])('%s example: a link to a room with no members online tells the user what to do', async (name) => {
   const { url } = await environment.site()
   const page = await (await environment.machine('B')).context.newPage()
   await page.goto(`${url}examples/${name}.html#AAECAwQFBgcICQoLDA0ODw`)

@@ -14,7 +14,7 @@ afterAll(async () => {
   await environment.close()
 })
 
-test('both take the same seats at the same moment, and one gets each', async () => {
+test('when Chromium and Firefox tabs race for the same seats, each seat has exactly one winner', async () => {
   const chromium = await environment.open('A', 'Ada')
   const page = await (await firefox).newPage()
   await page.goto((await chromium.look()).link.replace('Ada', 'Fox'))

@@ -1,4 +1,4 @@
-/** Tabs and whole browsers end while people take seats. Each seat has one winner, the same for all. */
+/** Leader tabs close and browsers are killed while users race for seats. All tabs agree on one winner per seat. */
 import { afterAll, expect, test } from 'vitest'
 import { RoomStage, until, type RoomTab } from '../support/room-tab.ts'
 
@@ -6,7 +6,7 @@ const RACES = 200
 const environment = new RoomStage()
 afterAll(() => environment.close())
 
-test(`${RACES} races for a seat while leaders are closed and killed`, { timeout: 600_000 }, async () => {
+test(`${RACES} races for a seat each have one winner while leaders are closed and killed`, { timeout: 600_000 }, async () => {
   const first = await environment.open('A', 'A0')
   const { link } = await first.look()
   const tabs = new Map<string, RoomTab>([['A', first]])

@@ -1,4 +1,4 @@
-/** `openRoom` in pages that are not ours, with the real signaling server. */
+/** `openRoom` in third-party pages, with the real signaling server. */
 import { afterAll, expect, test } from 'vitest'
 import { RoomStage, SEATS, until, type SomeRoom } from '../support/room-tab.ts'
 
@@ -7,7 +7,7 @@ declare const room: SomeRoom
 const environment = new RoomStage()
 afterAll(() => environment.close())
 
-test('two browsers take the same seats at the same moment: one gets each, and both know who', async () => {
+test('when two browsers race for the same seats, each seat has one winner and the loser learns who won', async () => {
   const ada = await environment.open('A', 'Ada')
   const { link } = await ada.look()
   expect(link).toMatch(/#[\w-]{22}$/)
@@ -28,7 +28,7 @@ test('two browsers take the same seats at the same moment: one gets each, and bo
   expect(Object.keys((await ada.look()).state.seats)).toHaveLength(20)
 })
 
-test('an error reaches whoever gave the command, and says what to do', async () => {
+test('a failing room command rejects with an actionable error, and the room keeps working', async () => {
   const tab = await environment.open('A', 'Ada')
   expect(await tab.do('refuse')).toBe('Not now')
   expect(await tab.do('keep', 'function')).toContain('state.kept is a function. Use null,')
@@ -37,7 +37,7 @@ test('an error reaches whoever gave the command, and says what to do', async () 
   expect(await tab.do('tkae')).toContain('no command tkae. It has take, count, where')
   expect(await tab.do('count')).toBe(1)
   expect((await tab.look()).waiting).toBeNull()
-  // A link within the page changes the address only for a moment.
+  // The room restores its link after an in-page anchor changes the hash.
   const { link } = await tab.look()
   await tab.page.evaluate(() => (location.hash = 'chapter-2'))
   await tab.page.waitForURL(link)
@@ -45,13 +45,13 @@ test('an error reaches whoever gave the command, and says what to do', async () 
   expect(await tab.do('count')).toContain('has left the room')
 })
 
-test('whoever opens a link while nobody has the room sees its first state, and what would help', async () => {
+test('a room with no members online shows its initial state and reports that it is waiting for `anybody`', async () => {
   const tab = await environment.open('A', 'Ada', `#${'A'.repeat(22)}`)
-  await until('it says so', async () => (await tab.look()).waiting?.for === 'anybody')
+  await until('the room reports that it has no members', async () => (await tab.look()).waiting?.for === 'anybody')
   expect((await tab.look()).state).toEqual({ seats: {}, count: 0 })
 })
 
-test('a page that cannot open a room is told why', async () => {
+test('openRoom rejects with an explanation for missing storage, a bad link, a file: server or an invalid start state', async () => {
   const openWith = (options: string, link = ''): Promise<unknown> => environment.open('A', 'Ada', link, options)
   await expect(openWith(`(delete Navigator.prototype.locks, ${SEATS})`)).rejects.toThrow('stores nothing for this page')
   await expect(openWith(SEATS, '#chapter-2')).rejects.toThrow('The address ends in "#chapter-2", which is no room.')

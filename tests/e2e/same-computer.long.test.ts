@@ -1,4 +1,4 @@
-/** On the computer that runs the server, a list is found from each of its addresses, because a browser keeps the lists of each apart. */
+/** A browser stores lists per origin. On the computer that runs the server, the page therefore links to the server's other addresses. */
 import { afterAll, expect, test } from 'vitest'
 import { localName } from '../../server/http/public-urls.ts'
 import { ownCertificate } from '../../server/http/certificate.ts'
@@ -19,7 +19,7 @@ const environment = new TestEnvironment(
 )
 afterAll(() => environment.close())
 
-test.skipIf(localName() === null)('the shared link of a list made at localhost leads to the list, in one press, and back', () =>
+test.skipIf(localName() === null)("on the server's own computer, the share link of a list created at localhost offers a link to localhost, and vice versa", () =>
   environment.play(async (scenario) => {
     const first = await scenario.found('A', 'A1', 'Trip')
     await first.add('Tent')

@@ -1,4 +1,4 @@
-/** A browser that stores nothing, for want of room, for a while or on purpose: the page says so in time, and nothing is lost. */
+/** Storage failures: a full quota, a temporarily unreachable database and a private window. The page warns in time and loses no edits. */
 import type { Browser, Page } from 'puppeteer-core'
 import { afterAll, expect, test } from 'vitest'
 import { findFirefox, startFirefox } from '../support/browser.ts'
@@ -14,14 +14,14 @@ afterAll(async () => {
 
 const LONG = 'Sunscreen, '.repeat(150)
 
-/** In sight, however far one has scrolled. */
-async function isInSight(tab: Tab, words: string): Promise<boolean> {
+/** Whether an alert with this text is within the viewport. */
+async function isAlertVisible(tab: Tab, words: string): Promise<boolean> {
   const notice = tab.page.getByRole('alert').filter({ hasText: words })
   const box = (await notice.count()) === 0 ? null : await notice.first().boundingBox()
   return box !== null && box.y >= 0 && box.y + box.height <= tab.page.viewportSize()!.height
 }
 
-test('without room the page says so where one writes, the others have every edit, and with room again so has this browser', () =>
+test('with a full quota the page shows a warning, edits still reach the other browser, and all are stored once there is space', () =>
   environment.play(async (scenario) => {
     const [ana, ben] = (await scenario.cluster(['A', 'B'], 'Camping')) as [Tab, Tab]
     await ana.add('Tent')
@@ -31,21 +31,21 @@ test('without room the page says so where one writes, the others have every edit
     const { usage } = await session.send('Storage.getUsageAndQuota', { origin })
     await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: usage + 100_000 })
     let count = 1
-    // Chromium goes on for up to half a minute by the quota that it knew.
-    const isSaid = async (): Promise<boolean> => {
-      if (await isInSight(ana, 'This browser has no room left')) return true
+    // Chromium keeps using its cached quota for up to half a minute.
+    const addUntilWarned = async (): Promise<boolean> => {
+      if (await isAlertVisible(ana, 'This browser has no room left')) return true
       await ana.add(`${LONG}${count++}`)
       return false
     }
-    await scenario.until('the page says that there is no room', isSaid, 60_000)
+    await scenario.until('the quota warning is shown', addUntilWarned, 60_000)
     await ana.add('Milk')
-    await scenario.until('the other has it', async () => (await ben.items()).at(-1)?.text === 'Milk')
+    await scenario.until('Ben has Milk', async () => (await ben.items()).at(-1)?.text === 'Milk')
 
     await ana.reload()
     await ana.page.getByText('This copy came from the others').waitFor()
-    await scenario.until('it is whole', async () => (await ana.shown()).length === count + 1)
+    await scenario.until('the reloaded tab shows all items', async () => (await ana.shown()).length === count + 1)
     await ana.add('Eggs')
-    await scenario.until('the other has that, too', async () => (await ben.items()).at(-1)?.text === 'Eggs')
+    await scenario.until('Ben has Eggs', async () => (await ben.items()).at(-1)?.text === 'Eggs')
 
     await session.send('Storage.overrideQuotaForOrigin', { origin })
     await ana.reload()
@@ -56,11 +56,11 @@ test('without room the page says so where one writes, the others have every edit
     expect(await ana.page.getByRole('alert').filter({ hasText: 'no room' }).count()).toBe(0)
   }))
 
-test('a database that cannot be reached for a while is told of, and takes what waited once it is back', () =>
+test('while IndexedDB is unreachable the page shows a warning, and pending edits are stored when it returns', () =>
   environment.play(async (scenario) => {
     const tab = await scenario.found('C', 'C', 'Camping')
     await tab.page.evaluate(() => {
-      // As Safari does in the background.
+      // Simulates Safari losing its IndexedDB connection in the background.
       const lose = (prototype: object, method: string): (() => void) => {
         const own = Object.getOwnPropertyDescriptor(prototype, method)!
         const lost = (): never => {
@@ -73,16 +73,16 @@ test('a database that cannot be reached for a while is told of, and takes what w
       addEventListener('back', () => back.forEach((restore) => restore()))
     })
     await tab.add('Tent')
-    await scenario.until('the page says so', () => isInSight(tab, 'This browser stores nothing right now'))
+    await scenario.until('the storage warning is shown', () => isAlertVisible(tab, 'This browser stores nothing right now'))
     expect((await tab.shown()).map(({ standing }) => standing)).toEqual(['pending'])
     await tab.page.evaluate(() => dispatchEvent(new Event('back')))
     await scenario.agree()
-    await scenario.until('and no more', async () => !(await isInSight(tab, 'This browser stores nothing right now')))
+    await scenario.until('the storage warning is gone', async () => !(await isAlertVisible(tab, 'This browser stores nothing right now')))
     await tab.reload()
-    await scenario.until('it was stored', async () => (await tab.items())[0]?.text === 'Tent')
+    await scenario.until('the item was stored', async () => (await tab.items())[0]?.text === 'Tent')
   }))
 
-test.skipIf(findFirefox() === null)('a private window of Firefox says that it forgets the list', async () => {
+test.skipIf(findFirefox() === null)('a private Firefox window warns that it will forget the list', async () => {
   const { url } = await environment.site()
   firefox = await startFirefox({ 'browser.privatebrowsing.autostart': true })
   const page: Page = await firefox.newPage()

@@ -1,4 +1,4 @@
-/** How the page copes with a real browser's storage: filled by the released build, or with connections closed under the page. */
+/** Real browser storage: force-closed connections, a deleted registry, data from a released build, and the request for persistence. */
 import type { BrowserContext } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'
@@ -6,7 +6,7 @@ import { released, type Released } from '../support/released.ts'
 import { serveSite } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
-// Only a complete browser has the developer pages.
+// Only the full browser has chrome://indexeddb-internals.
 const environment = new TestEnvironment(serveSite, () => startChromium({ whole: true }))
 afterAll(() => environment.close())
 
@@ -20,7 +20,7 @@ async function closeConnections(context: BrowserContext): Promise<void> {
   await page.close()
 }
 
-test('a browser that closes its databases under the page loses nothing, and the same node goes on', async () => {
+test('when the browser force-closes IndexedDB connections, no edit is lost and the node keeps its id', async () => {
   await environment.play(async (scenario) => {
     const tab = await scenario.found('A', 'A', 'Camping')
     const { id } = (await tab.status())!
@@ -38,14 +38,14 @@ test('a browser that closes its databases under the page loses nothing, and the 
   })
 })
 
-test('a registry that is gone comes back from the buckets, and the front page shows the list', async () => {
+test('a deleted registry is rebuilt from the storage buckets, and the front page shows the list again', async () => {
   await environment.play(async (scenario) => {
     const tab = await scenario.found('B', 'B', 'Picnic')
     const { id } = (await tab.status())!
     const { link } = tab
     await tab.add('Blanket')
     await scenario.agree()
-    scenario.expectTrouble(/404/) // That page has no icon.
+    scenario.expectTrouble(/404/) // The browser requests a favicon for /healthz, which gives a 404.
     await tab.page.goto(`${scenario.url}healthz`)
     await tab.page.evaluate(
       () =>
@@ -63,12 +63,12 @@ test('a registry that is gone comes back from the buckets, and the front page sh
   })
 })
 
-test('a list that the released build stored opens with all its items, and its node goes on', async () => {
+test('a list stored by the released build opens with its items, its node id and its pending edits', async () => {
   const stored = released()
   await environment.play(async (scenario) => {
     const tab = await scenario.open('A', 'A')
     await scenario.until('the page made its database', () => tab.page.evaluate(async () => (await indexedDB.databases()).length > 0))
-    // Passed as text, because its type is too deep for the driver's types.
+    // Passed as JSON, because the type is too deep for Playwright's serialization types.
     await tab.page.evaluate(async (text) => {
       const { origin, journals } = JSON.parse(text) as Pick<Released, 'origin' | 'journals'>
       const buckets = (navigator as unknown as { storageBuckets: { open(name: string): Promise<{ indexedDB: IDBFactory }> } })
@@ -109,7 +109,7 @@ test('a list that the released build stored opens with all its items, and its no
   })
 })
 
-test('the browser is asked to keep a list when it is shared, and not before', async () => {
+test('persistent storage is requested when the user first presses Share, and not before', async () => {
   await environment.play(async (scenario) => {
     const tab = await scenario.open('A', 'A')
     await tab.page.addInitScript(() => {

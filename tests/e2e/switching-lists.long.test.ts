@@ -1,4 +1,4 @@
-/** Text that is being typed when the tab leaves its list goes to that list, once, and never to the next one. */
+/** Text that is being typed when a tab navigates away is submitted once to its own list, never to the next one. */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
@@ -6,7 +6,7 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-/** Ann's tab was in the list Work and is now in Home, which Ben has open, too. */
+/** Sets up two lists: Ann's tab has visited Work and now shows Home, which Ben also has open. */
 async function twoLists(scenario: Scenario): Promise<{ ann: Tab; ben: Tab; work: string; home: string }> {
   const ann = await scenario.found('ann', 'Ann', 'Work')
   const work = ann.link
@@ -30,7 +30,7 @@ async function typeInto(tab: Tab, item: string, keys: readonly string[], text: s
   await tab.page.keyboard.type(text)
 }
 
-test('V7: a new row, an edit and a new name go to their own list when the tab opens another one', () =>
+test('V7: an unfinished new row, edit or list name is submitted to its own list when the tab opens another list', () =>
   environment.play(async (scenario) => {
     const { ann, ben, work, home } = await twoLists(scenario)
     await typeInto(ann, 'Milk', ['Home', 'Enter'], 'Present for Eve')
@@ -53,7 +53,7 @@ test('V7: a new row, an edit and a new name go to their own list when the tab op
     expect(await scenario.agree([ann])).toEqual(['Report by Friday'])
   }))
 
-test('V7: an edit reaches the others when the tab goes to the front page, and the field for new items keeps its text', () =>
+test('V7: an unfinished edit is submitted when the tab goes to the front page, and the add field keeps its draft', () =>
   environment.play(async (scenario) => {
     const { ann, ben, work, home } = await twoLists(scenario)
     const box = ann.page.getByRole('textbox', { name: 'Add an item' })

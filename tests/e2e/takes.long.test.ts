@@ -1,4 +1,4 @@
-/** People who take the same item at the same moment, in real browsers. */
+/** Concurrent takes of the same item in real browsers. */
 import { afterAll, expect, test } from 'vitest'
 import { RecordedTakes } from '../support/recorded-takes.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -7,7 +7,7 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-test('C19: of three tabs that take 25 items at once, one has each, and all that they saw is linearizable', () =>
+test('C19: when three tabs race to take 25 items, the recorded history is linearizable', () =>
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['A', 'A', 'B'], 'Who brings what')
     await tabs[0]!.addAll(Array.from({ length: 25 }, (_, n) => `Thing ${n + 1}`))
@@ -28,11 +28,11 @@ test('C19: of three tabs that take 25 items at once, one has each, and all that 
     expect(recorded.history(items).check()).toBeNull()
     const first = recorded.takes.filter(({ command }) => command.type === 'take' && command.taken && command.from === null)
     expect(first).toHaveLength(3 * items.length)
-    // If nobody had been too late, the tabs would not have met.
+    // Many takes must have failed, or the tabs did not really race.
     expect(first.filter(({ result }) => !result.ok).length).toBeGreaterThan(items.length / 2)
   }))
 
-test('three people press at once: one has it, and the others read who was first', () =>
+test('when three users take an item at once, one gets it and the others see who was first', () =>
   environment.play(async (scenario) => {
     const tabs = (await scenario.cluster(['A', 'B', 'C'], 'Camping')) as [Tab, Tab, Tab]
     await tabs[0].add('Tent')

@@ -1,4 +1,4 @@
-/** Lists and links as people send them: from the clipboard to agreed items, and back. */
+/** Pasting lists and share links in the untidy forms in which they arrive from chats and notes. */
 import { readFile } from 'node:fs/promises'
 import { afterAll, describe, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
@@ -15,8 +15,8 @@ const paste = (tab: Tab, text: string) =>
   }, text)
 const agreed = async (tab: Tab) => (await tab.items()).map(({ text, done }) => `${done ? '✓' : ''}${text}`)
 
-describe('a list as people send it', () => {
-  test('arrives clean and ticked, goes with one Undo, and its saved copy is the same list', () =>
+describe('pasting a list', () => {
+  test('a pasted list loses its bullets, keeps its check marks, is undone in one step, and survives export and re-import', () =>
     environment.play(async (scenario) => {
       const tab = await scenario.found('A', 'A1', 'Picnic')
       await tab.add('[x] typed by hand')
@@ -41,8 +41,8 @@ describe('a list as people send it', () => {
     }))
 })
 
-describe('a link as people send it', () => {
-  test('opens from an address and from the sheet, and leaves the clean one', () =>
+describe('opening an untidy share link', () => {
+  test('a share link with surrounding text opens from the address bar or the paste sheet, and the address is cleaned up', () =>
     environment.play(async (scenario) => {
       const tab = await scenario.found('A', 'A1', 'Picnic')
       const { link } = tab

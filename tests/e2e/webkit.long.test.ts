@@ -1,4 +1,4 @@
-/** The page alone in WebKit: opening, typing, storing, reload, and messages about features that this engine lacks. */
+/** A single tab in WebKit: opening, typing, storing, reloading, and notices about features that this engine lacks. */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
@@ -29,7 +29,7 @@ const WRITE = `
 const ITEMS = `return window.flotilla === undefined ? null : flotilla.items().map(({ text, done }) => text + (done ? ' done' : ''))`
 
 test.skipIf(!hasWebKit())(
-  'WebKit makes a list, keeps it over a reload as the same node, and says that it cannot reach others',
+  'WebKit creates a list, reopens it as the same node after a reload, and shows a notice if it has no WebRTC',
   async () => {
     const page = webkit!
     const soon = { timeout: 60_000, interval: 200 }
@@ -46,7 +46,7 @@ test.skipIf(!hasWebKit())(
     const id = await page.run('return flotilla.status().id')
 
     await page.reload()
-    // The page shows the items that it knows to be agreed, and the rest once it leads again.
+    // After a reload the page shows the items that it knows to be agreed, and the rest once it is leader again.
     await vi.waitUntil(async () => JSON.stringify(await page.run(ITEMS)) === JSON.stringify(['Tent done', '牛乳']), soon)
     expect(await page.run('return flotilla.status().id')).toBe(id)
     if (await page.run('return typeof RTCPeerConnection === "undefined"')) {
@@ -55,17 +55,17 @@ test.skipIf(!hasWebKit())(
   },
 )
 
-/** Notes how many stylesheets the page had when something was drawn first. */
-const NOTE_SHEETS = `new MutationObserver(() => {
+/** A script that records how many stylesheets were loaded at the first render. */
+const RECORD_STYLESHEETS = `new MutationObserver(() => {
   if (document.querySelector('#page > *') !== null) window.sheets ??= document.styleSheets.length
 }).observe(document, { subtree: true, childList: true })`
 
-test.skipIf(!hasWebKit())('nothing is drawn without its stylesheets, which arrive after the scripts have run', async () => {
+test.skipIf(!hasWebKit())('WebKit renders nothing before the stylesheets load, even if they arrive after the scripts have run', async () => {
   let begin = (): void => {}
   const begun = new Promise<void>((resolve) => (begin = resolve))
   const slow = createServer(async ({ url }, response) => {
-    if (url === '/note-sheets.js') return response.setHeader('content-type', 'text/javascript').end(NOTE_SHEETS)
-    // The page starts this worker as its script runs.
+    if (url === '/note-sheets.js') return response.setHeader('content-type', 'text/javascript').end(RECORD_STYLESHEETS)
+    // The request for this worker shows that the page's script has run.
     if (url!.includes('clock-worker')) begin()
     if (url!.endsWith('.css')) await begun
     const answer = await fetch(new URL(url!, site!.url))

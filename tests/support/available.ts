@@ -1,6 +1,6 @@
 /**
- * Scenes of a list that is there when its people are not. `tests/e2e` plays them on one computer, `tests/machines` between separate ones.
- * The name of each browser begins with its machine, `a` to `d`.
+ * Availability scenarios: a list stays usable while its members are offline. `tests/e2e` runs them on one computer, `tests/machines` on
+ * separate ones. The first letter of a browser's name, `a` to `d`, selects its computer.
  */
 import { expect } from 'vitest'
 import { untilAgreed } from './force-new-cluster.ts'
@@ -12,16 +12,16 @@ import type { SiteApart } from './site.ts'
 import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
-interface AvailableScene {
+interface AvailabilityScenario {
   readonly title: string
-  /** The server must keep lists. */
+  /** Scenarios that use a keeper need a `site` with the keeper enabled. */
   play(this: void, scenario: Scenario, site: SiteApart): Promise<void>
 }
 
-const standings = async (tab: Tab) => (await tab.shown()).map(({ text, standing }) => `${text} ${standing}`)
+const itemStatuses = async (tab: Tab) => (await tab.shown()).map(({ text, standing }) => `${text} ${standing}`)
 
-export const leftBehind: AvailableScene = {
-  title: 'I9: two of three browsers are killed; a newcomer gets the list, writes, and has both offline; later its edits are agreed once',
+export const leftBehind: AvailabilityScenario = {
+  title: 'I9: with two of three browsers killed, a newcomer gets the list, keeps it and its edits offline, and they are later agreed once',
   async play(scenario, site) {
     const { environment } = scenario
     scenario.expectTrouble(AWAY)
@@ -44,8 +44,8 @@ export const leftBehind: AvailableScene = {
     await site.kill()
 
     const again = await scenario.open('d stored', 'd5', link)
-    await scenario.until('all of it is there', async () => (await again.shown()).length === 4)
-    expect(await standings(again)).toEqual(['Tent agreed', 'Stove agreed', 'Rope pending', 'Lamp pending'])
+    await scenario.until('all four items are shown', async () => (await again.shown()).length === 4)
+    expect(await itemStatuses(again)).toEqual(['Tent agreed', 'Stove agreed', 'Rope pending', 'Lamp pending'])
 
     await site.restart()
     const back = []
@@ -57,12 +57,12 @@ export const leftBehind: AvailableScene = {
   },
 }
 
-export const twoAges: AvailableScene = {
+export const twoAges: AvailabilityScenario = {
   title:
-    'I9: while nobody leads, a page of protocol 6 and one of today show each other the list, and both have it once the older one reloads',
+    'I9: without a leader, a protocol 6 page and a current page share the list read-only, and can edit once the older one reloads',
   async play(scenario) {
     const { environment } = scenario
-    // If the page came from no network, Chromium asks for its identity, and the tab begins with polling.
+    // For a page that a route served, Chromium's local network access check blocks the WebSocket, and the tab starts with polling.
     scenario.expectTrouble(/LOCAL_NETWORK_ACCESS_CHECKS/)
     const { context } = await environment.machine('a older')
     await releasedPage(context, 'c2ae9ae')
@@ -72,12 +72,12 @@ export const twoAges: AvailableScene = {
     await scenario.agree()
     for (const name of ['b lost', 'c lost']) await killMachine(await environment.machine(name))
 
-    const readsAlong = async (tab: Tab): Promise<void> => {
+    const expectReadOnly = async (tab: Tab): Promise<void> => {
       await tab.slip('You can read along').waitFor()
       expect([await tab.row('Tent').count(), await tab.page.getByRole('textbox', { name: 'Add an item' }).count()]).toEqual([1, 0])
     }
     const newcomer = await scenario.open('d', 'Today', left.link)
-    await readsAlong(newcomer)
+    await expectReadOnly(newcomer)
     await context.unrouteAll()
     await left.reload()
     await newcomer.add('Rope')
@@ -85,18 +85,18 @@ export const twoAges: AvailableScene = {
     const other = await environment.machine('b older')
     await releasedPage(other.context, 'c2ae9ae')
     const older = await scenario.open('b older', 'Older', left.link)
-    await readsAlong(older)
+    await expectReadOnly(older)
     await other.context.unrouteAll()
     await older.reload()
     await older.add('Lamp')
-    // The page draws it in its next frame.
+    // The row is rendered in the next frame.
     await older.row('Lamp').waitFor()
-    expect(await standings(older)).toEqual(['Tent agreed', 'Lamp pending'])
+    expect(await itemStatuses(older)).toEqual(['Tent agreed', 'Lamp pending'])
   },
 }
 
-export const nobodyThere: AvailableScene = {
-  title: 'K10: one press, everybody closes, a new browser opens the link and writes; the same after the server was started again',
+export const nobodyThere: AvailabilityScenario = {
+  title: 'K10: with a keeper, a new browser opens and edits the list after all tabs have closed, also after a server restart',
   async play(scenario, site) {
     const first = await scenario.found('a', 'a1', 'Cabin')
     await first.add('Tent')
@@ -116,13 +116,14 @@ export const nobodyThere: AvailableScene = {
   },
 }
 
-export const pockets: AvailableScene = {
-  title: 'A17: two phones freeze a minute apart, and a third browser writes at once',
+export const pockets: AvailabilityScenario = {
+  title: 'A17: with a keeper, a third browser can edit at once after two voting phones freeze a minute apart',
   async play(scenario) {
     const tabs = await scenario.cluster(['a', 'b', 'c'], 'Pockets')
     await keepIt(tabs[0]!)
     await untilServerLeads(scenario, tabs[2]!)
-    // The two that vote beside the server freeze. A server that still counted on them could agree on nothing. They vote while they are used.
+    // Freeze the two browsers that vote beside the keeper: if they stayed voters, nothing could commit. Browsers vote while they are in
+    // use, so edit first.
     for (const tab of tabs) await tab.add(`by ${tab.name}`)
     await scenario.agree(tabs)
     let third: Tab | undefined
@@ -146,8 +147,8 @@ export const pockets: AvailableScene = {
   },
 }
 
-export const serverKilled: AvailableScene = {
-  title: 'A17: the server is killed while two pages edit; they go on, and it leads one list when it is back',
+export const serverKilled: AvailabilityScenario = {
+  title: 'A17: two tabs keep editing while the server is down, and the keeper leads again after its restart',
   async play(scenario, site) {
     scenario.expectTrouble(AWAY)
     const tabs = await scenario.cluster(['a', 'b'], 'Storm')

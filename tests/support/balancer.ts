@@ -1,4 +1,4 @@
-/** One address in front of several servers, as a balancer has it. It spreads connections, not requests. */
+/** A TCP load balancer in front of several servers. It distributes connections, not requests. */
 import { once } from 'node:events'
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
 
@@ -9,10 +9,10 @@ export interface Balancer {
   readonly close: () => void
 }
 
-/** So many tabs have more addresses than one, or they meet the limit of an address. Only Linux has all of 127.0.0.0/8. */
-const comingFrom = (nth: number): object => (process.platform === 'linux' ? { localAddress: `127.0.0.${2 + (nth % 100)}` } : {})
+/** Varies the source address, so that many tabs do not hit the server's per-address limit. Only Linux routes all of 127.0.0.0/8. */
+const sourceAddress = (nth: number): object => (process.platform === 'linux' ? { localAddress: `127.0.0.${2 + (nth % 100)}` } : {})
 
-/** Leads each connection to one of the servers that answer. They listen at 127.0.0.1. */
+/** Forwards each connection, round robin, to a server that accepts it. The servers listen on 127.0.0.1. */
 export async function balance(ports: readonly number[]): Promise<Balancer> {
   let next = 0
   const open = new Set<Socket>()
@@ -21,7 +21,7 @@ export async function balance(ports: readonly number[]): Promise<Balancer> {
     socket.on('error', () => {})
     const attempt = (left: number): void => {
       next += 1
-      const server = connect({ port: ports[next % ports.length]!, host: '127.0.0.1', ...comingFrom(next) })
+      const server = connect({ port: ports[next % ports.length]!, host: '127.0.0.1', ...sourceAddress(next) })
       server.once('error', () => (left > 0 ? attempt(left - 1) : socket.destroy()))
       server.once('connect', () => void socket.pipe(server).pipe(socket))
       server.once('close', () => socket.destroy())

@@ -21,7 +21,7 @@ export const CHROMIUM_ARGS = [
 
 /** CHROMIUM_PATH, or the system's Chromium, or the one that Playwright downloaded. Null if there is none. */
 export function findChromium(): string | null {
-  return firstOf([
+  return firstExisting([
     process.env['CHROMIUM_PATH'],
     '/usr/bin/chromium',
     '/usr/bin/chromium-browser',
@@ -30,42 +30,42 @@ export function findChromium(): string | null {
   ])
 }
 
-/** A Chromium for use without a window: CHROMIUM_SHELL_PATH, or the system's, or any other Chromium. */
+/** The path of a headless Chromium: CHROMIUM_SHELL_PATH, the system's headless shell, or else any Chromium. */
 function findShell(): string | null {
-  return firstOf([process.env['CHROMIUM_SHELL_PATH'], '/usr/bin/chromium-headless-shell']) ?? findChromium()
+  return firstExisting([process.env['CHROMIUM_SHELL_PATH'], '/usr/bin/chromium-headless-shell']) ?? findChromium()
 }
 
 /** FIREFOX_PATH or the system's Firefox. Null if there is none. */
 export function findFirefox(): string | null {
-  return firstOf([process.env['FIREFOX_PATH'], '/usr/bin/firefox-esr', '/usr/bin/firefox'])
+  return firstExisting([process.env['FIREFOX_PATH'], '/usr/bin/firefox-esr', '/usr/bin/firefox'])
 }
 
 export interface Machine {
   readonly context: BrowserContext
-  /** The folder of the profile. Pass it to start the same machine again. */
+  /** The profile folder. Pass it to `startChromium` to restart the same machine. */
   readonly profile: string
-  /** Ends the browser. The profile stays until `discard`. */
+  /** Closes the browser. The profile stays until `discard`. */
   close(): Promise<void>
-  /** Ends the browser and deletes its profile. */
+  /** Closes the browser and deletes its profile. */
   discard(): Promise<void>
 }
 
 export interface ChromiumOptions {
-  /** Use a full browser, not the smaller one without windows. */
+  /** Use the full browser instead of the headless shell. */
   readonly whole?: boolean
   readonly profile?: string
   readonly args?: readonly string[]
-  /** A command in which the browser runs, for example one that enters a network namespace. */
+  /** A command prefix for the browser, for example one that enters a network namespace. */
   readonly within?: readonly string[]
-  /** The page may store its files, to open without a network. */
+  /** Allow service workers, so that the page can open offline. */
   readonly storesPage?: boolean
 }
 
-/** A Chromium with a profile on disk, as tests of durability need it. */
+/** Starts a Chromium with a profile on disk, as durability tests need. */
 export async function startChromium(options: ChromiumOptions = {}): Promise<Machine> {
-  const path = present(options.whole === true ? findChromium() : findShell())
+  const path = requireChromium(options.whole === true ? findChromium() : findShell())
   const profile = options.profile ?? (await mkdtemp(join(tmpdir(), 'flotilla-chromium-')))
-  const executablePath = options.within === undefined ? path : await wrapped([...options.within, path], profile)
+  const executablePath = options.within === undefined ? path : await writeWrapperScript([...options.within, path], profile)
   const context = await chromium.launchPersistentContext(profile, {
     executablePath,
     headless: true,
@@ -76,8 +76,8 @@ export async function startChromium(options: ChromiumOptions = {}): Promise<Mach
   return { context, profile, close, discard: () => close().then(() => rm(profile, { recursive: true, force: true, maxRetries: 5 })) }
 }
 
-/** Playwright can start only a single program, so this writes a script that starts the command. */
-async function wrapped(command: readonly string[], profile: string): Promise<string> {
+/** Playwright accepts only a single executable, so this writes a wrapper script for the command. */
+async function writeWrapperScript(command: readonly string[], profile: string): Promise<string> {
   const script = join(profile, 'start.sh')
   await writeFile(script, `#!/bin/sh\nexec ${command.join(' ')} "$@"\n`, { mode: 0o755 })
   return script
@@ -85,10 +85,10 @@ async function wrapped(command: readonly string[], profile: string): Promise<str
 
 /** A Chromium that stores nothing on disk. */
 export function launchChromium(): Promise<Browser> {
-  return chromium.launch({ executablePath: present(findShell()), args: [...CHROMIUM_ARGS] })
+  return chromium.launch({ executablePath: requireChromium(findShell()), args: [...CHROMIUM_ARGS] })
 }
 
-function present(path: string | null): string {
+function requireChromium(path: string | null): string {
   if (path === null) throw new Error('No Chromium: install it, or say where it is in CHROMIUM_PATH.')
   return path
 }
@@ -97,11 +97,11 @@ function present(path: string | null): string {
 export async function startFirefox(preferences: Readonly<Record<string, boolean>> = {}): Promise<FirefoxBrowser> {
   const executablePath = findFirefox()
   if (executablePath === null) throw new Error('No Firefox: install it, or say where it is in FIREFOX_PATH.')
-  // Few test files need it, and it takes long to load.
+  // Imported lazily: Puppeteer loads slowly, and few test files need it.
   const { launch } = await import('puppeteer-core')
   return launch({ browser: 'firefox', executablePath, headless: true, extraPrefsFirefox: preferences })
 }
 
-function firstOf(paths: readonly (string | undefined)[]): string | null {
+function firstExisting(paths: readonly (string | undefined)[]): string | null {
   return paths.find((path) => path !== undefined && path !== '' && existsSync(path)) ?? null
 }

@@ -1,6 +1,6 @@
 /**
- * Nodes as lines of text, in the way the paper draws them. `S1 leader t4  1 | 2 4` leads term 4 and has entries of terms 1, 2 and 4, of
- * which the first is committed.
+ * A text notation for nodes, modelled on the figures of the Raft paper. `S1 leader t4  1 | 2 4` leads term 4 and has entries of terms 1, 2
+ * and 4, of which the first is committed.
  */
 import { newProgress } from '../../shared/raft/election.ts'
 import { start, NO_READS, NO_REST, type RaftNode, type Role, type Settings } from '../../shared/raft/node.ts'
@@ -36,9 +36,9 @@ export interface Drawn {
 }
 
 export function parse(line: string): Drawn {
-  const found = /^(\S+)\s+(follower|candidate|leader|down)\s+t(\d+)\s*(.*)$/.exec(line.trim())
-  if (found === null) throw new Error(`not a node: ${line}`)
-  const [, id, role, term, log] = found as unknown as [string, NodeId, string, string, string]
+  const match = /^(\S+)\s+(follower|candidate|leader|down)\s+t(\d+)\s*(.*)$/.exec(line.trim())
+  if (match === null) throw new Error(`not a node: ${line}`)
+  const [, id, role, term, log] = match as unknown as [string, NodeId, string, string, string]
   const marks = log.split(/\s+/).filter((mark) => mark !== '')
   const bar = marks.indexOf('|')
   return { id, role, term: Number(term), terms: marks.filter((mark) => mark !== '|').map(Number), commitIndex: Math.max(bar, 0) }
@@ -51,7 +51,7 @@ export function drawnEntry(index: Index, term: Term): Entry {
   return { index, term, time: 0, body: { type: 'command', command: { header, bytes } } }
 }
 
-/** Creates a node from a line of text. Its whole log is durable and its clock shows 0. `voters` is its configuration. */
+/** Creates a node from a diagram line. Its whole log is durable and its clock is at 0. `voters` is its configuration. */
 export function draw(line: string, voters: readonly NodeId[] = [], settings: Settings = SETTINGS): RaftNode {
   const { id, role, term, terms, commitIndex } = parse(line)
   const entries = terms.map((of, at) => drawnEntry(at + 1, of))
@@ -61,7 +61,7 @@ export function draw(line: string, voters: readonly NodeId[] = [], settings: Set
   return { ...node, configurations, role: drawnRole(role, node, voters) }
 }
 
-/** One line for each node, such as `A leader    t2  1 2 |`, with aligned roles. For a node that is down, it shows what the disk has. */
+/** Formats one line per node, such as `A leader    t2  1 2 |`, with aligned roles. A node that is down shows its stored state. */
 export function pictureOf(nodes: readonly { readonly node: RaftNode; readonly isDown: boolean }[]): string {
   const drawn = nodes.map(({ node, isDown }) => ({ node, role: isDown ? 'down' : node.role.name }))
   const idWidth = Math.max(...drawn.map(({ node }) => node.id.length))

@@ -1,4 +1,4 @@
-/** Messages to node A, written by hand. Fields that do not matter for the test have defaults. */
+/** Builders for Raft messages to node A, with defaults for the fields that a test does not care about. */
 import type { AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply } from '../../shared/raft/messages.ts'
 
 export function appendEntries(more: Partial<AppendEntries> = {}): AppendEntries {

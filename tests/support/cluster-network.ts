@@ -1,4 +1,4 @@
-/** The messages between nodes: one queue, delivered when the scene says so. */
+/** The network of a scripted cluster: one queue of messages, delivered only when the test asks. */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 
@@ -10,7 +10,7 @@ export interface Filter {
 }
 
 export class Network {
-  /** Messages under way, oldest first. */
+  /** Messages in flight, oldest first. */
   queue: Message[] = []
   /** All messages that were ever sent. */
   readonly sent: Message[] = []
@@ -22,21 +22,18 @@ export class Network {
   }
 
   matching(filter: Filter): readonly Message[] {
-    return this.queue.filter((message) => isLike(message, filter))
+    return this.queue.filter((message) => matchesFilter(message, filter))
   }
 
   drop(filter: Filter): void {
-    this.queue = this.queue.filter((message) => !isLike(message, filter))
+    this.queue = this.queue.filter((message) => !matchesFilter(message, filter))
   }
 
   take(at: number): Message {
     return this.queue.splice(at, 1)[0]!
   }
 
-  /**
-   * From now on, messages pass only within a group. Messages under way between groups are lost. Without groups, everybody reaches
-   * everybody.
-   */
+  /** Partitions the network into groups and drops the messages in flight between groups. An empty array heals the partition. */
   cut(groups: readonly (readonly NodeId[])[]): void {
     this.#groups = groups
     this.queue = this.queue.filter((message) => this.#isReachable(message))
@@ -47,7 +44,7 @@ export class Network {
   }
 }
 
-function isLike(message: Message, { from, to, type, preVote }: Filter): boolean {
+function matchesFilter(message: Message, { from, to, type, preVote }: Filter): boolean {
   return (
     (from === undefined || message.from === from) &&
     (to === undefined || message.to === to) &&

@@ -1,4 +1,6 @@
-/** One node of a scene: a bare server whose state machine is a list of texts, and what its clients were told. */
+/**
+ * One node of a scripted cluster: a core-only server whose state machine is a list of texts, plus the results of its proposals and reads.
+ */
 import { farewells } from '../../shared/raft/farewell.ts'
 import type { Farewell, ReadId } from '../../shared/raft/messages.ts'
 import type { RaftNode, Settings } from '../../shared/raft/node.ts'
@@ -13,20 +15,20 @@ export type SceneServer = BareServer<AppliedTexts>
 
 export interface Life {
   readonly server: SceneServer
-  /** The configuration before the log begins. Null for a node that is no member. */
+  /** The configuration before the log begins. Null for a non-member. */
   readonly initial: Configuration | null
-  /** What the disk has, as a node. It is shown while the server is down. */
+  /** The node as restored from its disk. Stands in for the core while the server is down. */
   stored: RaftNode
   isSlow: boolean
   refused: RefusedProposal[]
-  /** Own reads: the index that must be applied, or null if nobody could serve them. */
+  /** Results of this node's reads: the index that must be applied, or null if the read could not be served. */
   reads: Map<ReadId, Index | null>
 }
 
 export interface Options {
   readonly learners?: readonly NodeId[]
   readonly settings?: Partial<Settings>
-  /** Nodes that are running but are no members and know of nobody. */
+  /** Running nodes that are not members and have no configuration. */
   readonly strangers?: readonly NodeId[]
   readonly seed?: number
 }
@@ -36,23 +38,23 @@ export interface Leaving {
   readonly with?: readonly NodeId[]
   /** The largest frame that is sent. */
   readonly bytes?: number
-  /** The save under way still reaches the disk. */
+  /** The save in flight still reaches the disk. */
   readonly landed?: boolean
 }
 
 /** A new node with nothing stored. `initial` is its configuration before the log begins. */
 export function lifeOf(id: NodeId, settings: Settings, initial: Configuration | null, moment: Moment): Life {
-  return livedBy(withInitial(start(id, NOTHING_DURABLE, settings, moment), initial), initial)
+  return wrapNode(withInitial(start(id, NOTHING_DURABLE, settings, moment), initial), initial)
 }
 
-/** Everything that is drawn is also durable. */
+/** Creates a node from a diagram line. Its whole log is durable. */
 export function drawnLife(line: string, voters: readonly NodeId[]): Life {
-  const client = livedBy(draw(line, voters), configuration(voters))
-  if (parse(line).role === 'down') client.server.crash()
-  return client
+  const scripted = wrapNode(draw(line, voters), configuration(voters))
+  if (parse(line).role === 'down') scripted.server.crash()
+  return scripted
 }
 
-/** A running server that has all of this node on its disk. */
+/** A running server whose disk holds the full state of `node`. */
 export function serverOf(node: RaftNode): SceneServer {
   const { id, currentTerm: term, votedFor, log, commitIndex, role } = node
   const first = { number: 0, term, votedFor, commitIndex, from: 1, entries: log.slice(1), compaction: null }
@@ -64,27 +66,27 @@ export function serverOf(node: RaftNode): SceneServer {
 
 export const nodeOf = ({ server, stored }: Life): RaftNode => server.core ?? stored
 
-/** `landed`: the write under way reaches the disk. */
-export function crash(client: Life, landed: boolean, moment: Moment): void {
-  const { server, stored, initial } = client
+/** With `landed`, the write in flight still reaches the disk. */
+export function crash(scripted: Life, landed: boolean, moment: Moment): void {
+  const { server, stored, initial } = scripted
   if (landed && server.writing !== null) server.store(server.writing)
   server.crash()
-  client.stored = withInitial(start(server.id, server.durable, stored.settings, moment), initial)
+  scripted.stored = withInitial(start(server.id, server.durable, stored.settings, moment), initial)
 }
 
-export function restart(client: Life, moment: Moment): void {
-  client.server.core = withInitial(client.server.start(client.stored.settings, moment), client.initial)
-  client.refused = []
-  client.reads = new Map()
+export function restart(scripted: Life, moment: Moment): void {
+  scripted.server.core = withInitial(scripted.server.start(scripted.stored.settings, moment), scripted.initial)
+  scripted.refused = []
+  scripted.reads = new Map()
 }
 
-/** The farewells of a tab's nodes when it closes, as far as they fit into frames of this many characters. */
-export function farewellsOf(lives: readonly Life[], moment: Moment, bytes: number): readonly Farewell[] {
-  const leavers = lives.map(({ server }) => ({ node: server.id, incarnation: server.starts }))
-  return lives.flatMap((client) => farewells(nodeOf(client), leavers, moment, (farewell) => JSON.stringify(farewell).length <= bytes))
+/** The farewells that a closing tab's nodes send, limited to frames of `bytes` JSON characters. */
+export function farewellsOf(nodes: readonly Life[], moment: Moment, bytes: number): readonly Farewell[] {
+  const leavers = nodes.map(({ server }) => ({ node: server.id, incarnation: server.starts }))
+  return nodes.flatMap((scripted) => farewells(nodeOf(scripted), leavers, moment, (farewell) => JSON.stringify(farewell).length <= bytes))
 }
 
-/** If the election timeout has passed by now, pretend that a longer one had been drawn. */
+/** If the node's election timeout has expired, extends it as if a longer one had been drawn. */
 export function postpone({ server }: Life, now: Millis): void {
   const { core } = server
   if (core === null || core.role.name === 'leader' || core.role.deadline > now) return
@@ -96,9 +98,9 @@ const LATER_MS = 100
 const DECODER = new TextDecoder()
 
 class AppliedTexts {
-  /** The texts of all applied commands, applied singly or in a snapshot. */
+  /** The texts of all applied commands, including those from a snapshot. */
   readonly texts: string[]
-  /** Those that were applied singly. */
+  /** The entries that were applied one by one, not through a snapshot. */
   readonly entries: Entry[] = []
 
   constructor(snapshot: Snapshot | null) {
@@ -115,7 +117,7 @@ class AppliedTexts {
   }
 }
 
-function livedBy(node: RaftNode, initial: Configuration | null): Life {
+function wrapNode(node: RaftNode, initial: Configuration | null): Life {
   return { server: serverOf(node), initial, stored: node, isSlow: false, refused: [], reads: new Map() }
 }
 

@@ -1,4 +1,6 @@
-/** A random walk: a seed selects each next event among all that are possible. The laws are checked after every step. */
+/**
+ * A random walk over a scripted cluster: a seed picks each next event among all possible ones. The invariants are checked after every step.
+ */
 import { configurationOf } from '../../shared/raft/node.ts'
 import { PACE_MAX } from '../../shared/raft/adaptive-timeout.ts'
 import { membersOf } from '../../shared/raft/quorum.ts'
@@ -11,12 +13,12 @@ export interface Walk {
   readonly learners?: readonly NodeId[]
   readonly steps: number
   readonly preVote?: boolean
-  /** Members are added and removed too. */
+  /** Also add and remove members. */
   readonly changes?: boolean
   readonly farewells?: boolean
 }
 
-type Act = readonly [weight: number, act: (cluster: Cluster, id: NodeId, count: number) => unknown]
+type WeightedAction = readonly [weight: number, act: (cluster: Cluster, id: NodeId, count: number) => unknown]
 
 export function walk(seed: number, { voters, learners = [], steps, preVote = true, changes = false, farewells = false }: Walk): Cluster {
   const prng = prngOf(seed)
@@ -24,19 +26,19 @@ export function walk(seed: number, { voters, learners = [], steps, preVote = tru
   const any = <T>(of: readonly T[]): T => of[below(of.length)]!
   const cluster = Cluster.with(voters, { learners, settings: { preVote }, seed })
   cluster.slow(...cluster.ids)
-  const acts = [...ACTS, ...(changes ? CHANGES(any) : []), ...(farewells ? FAREWELLS : [])]
-  const total = acts.reduce((sum, [weight]) => sum + weight, 0)
+  const actions = [...ACTIONS, ...(changes ? CHANGES(any) : []), ...(farewells ? FAREWELLS : [])]
+  const total = actions.reduce((sum, [weight]) => sum + weight, 0)
   for (let count = 0; count < steps; count++) {
     if (prng() < 0.75 && cluster.network.queue.length > 0) {
-      const fate = prng()
-      if (fate < 0.05) cluster.receive(any(cluster.network.queue))
-      else if (fate < 0.1) cluster.network.take(below(cluster.network.queue.length))
-      // Deliver mostly in order. Otherwise nothing would ever be agreed.
+      const roll = prng()
+      if (roll < 0.05) cluster.receive(any(cluster.network.queue))
+      else if (roll < 0.1) cluster.network.take(below(cluster.network.queue.length))
+      // Deliver mostly in order, or nothing would ever commit.
       else cluster.receive(cluster.network.take(prng() < 0.85 ? 0 : below(cluster.network.queue.length)))
       continue
     }
     let left = prng() * total
-    const [, act] = acts.find(([weight]) => (left -= weight) < 0) ?? acts[0]!
+    const [, act] = actions.find(([weight]) => (left -= weight) < 0) ?? actions[0]!
     act(cluster, any(cluster.ids), count)
   }
   return cluster
@@ -46,13 +48,14 @@ export function walk(seed: number, { voters, learners = [], steps, preVote = tru
 export function calm(cluster: Cluster): Cluster {
   cluster.heal().fast(...cluster.ids)
   for (const id of cluster.ids) if (cluster.isDown(id)) cluster.restart(id)
-  // Four times the slowest pace, which is two election timeouts: the clock may have jumped during a measurement.
+  // The longest adaptive election timeout is twice PACE_MAX. Wait for two of them, because a clock jump may have inflated a latency
+  // measurement.
   return cluster.pass(4 * PACE_MAX)
 }
 
 const isLeader = (cluster: Cluster, id: NodeId): boolean => !cluster.isDown(id) && cluster.node(id).role.name === 'leader'
 
-const ACTS: readonly Act[] = [
+const ACTIONS: readonly WeightedAction[] = [
   [3, (cluster, id) => !cluster.isDown(id) && !isLeader(cluster, id) && cluster.timeout(id)],
   [10, (cluster, id) => isLeader(cluster, id) && cluster.heartbeat(id)],
   [10, (cluster, id) => !cluster.isDown(id) && cluster.propose(id, `at ${Math.round(cluster.now)}`)],
@@ -74,10 +77,10 @@ const ACTS: readonly Act[] = [
   [6, (cluster) => cluster.heal()],
 ]
 
-const FAREWELLS: readonly Act[] = [[2, (cluster, id) => !cluster.isDown(id) && cluster.leave(id)]]
+const FAREWELLS: readonly WeightedAction[] = [[2, (cluster, id) => !cluster.isDown(id) && cluster.leave(id)]]
 
-/** A leader removes a voter, adds one, or hands over. */
-const CHANGES = (any: <T>(of: readonly T[]) => T): readonly Act[] => [
+/** Actions in which a leader changes the configuration by one member, or transfers leadership. */
+const CHANGES = (any: <T>(of: readonly T[]) => T): readonly WeightedAction[] => [
   [
     10,
     (cluster, id) => {

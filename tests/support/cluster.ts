@@ -1,6 +1,6 @@
 /**
- * A cluster of cores that a scene controls. The clock stands still, messages wait in one queue until they are delivered, and the saves of
- * slow disks end when the scene says so. The laws of Figure 3 are checked after every step.
+ * A cluster of Raft cores that a test drives step by step. The clock stands still, messages wait in one queue until they are delivered, and
+ * saves on slow disks finish when the test says so. The invariants of the paper's Figure 3 are checked after every step.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import { configurationIndex, type RaftNode } from '../../shared/raft/node.ts'
@@ -9,7 +9,7 @@ import type { Input } from '../../shared/raft/step.ts'
 import type { RefusedProposal } from '../../shared/raft/step-context.ts'
 import type { Command, Entry, Index, Millis, Moment, NodeId } from '../../shared/raft/types.ts'
 import { Invariants } from './cluster-invariants.ts'
-import * as lives from './cluster-node.ts'
+import * as nodes from './cluster-node.ts'
 import type { Leaving, Life, Options, SceneServer } from './cluster-node.ts'
 import { Network } from './cluster-network.ts'
 import type { Filter } from './cluster-network.ts'
@@ -27,7 +27,7 @@ export class Cluster {
   readonly network = new Network()
   /** All saves that were ever issued. */
   readonly saves: { readonly id: NodeId; readonly save: Save }[] = []
-  readonly #lives = new Map<NodeId, Life>()
+  readonly #nodes = new Map<NodeId, Life>()
   readonly #invariants = new Invariants()
   readonly #seqs = new Map<NodeId, number>()
   readonly #prng: () => number
@@ -45,25 +45,25 @@ export class Cluster {
     const cluster = new Cluster(seed)
     const initial = configuration(voters, learners)
     for (const id of [...voters, ...learners, ...strangers]) {
-      const told = strangers.includes(id) ? null : initial
-      cluster.#lives.set(id, lives.lifeOf(id, { ...SETTINGS, ...settings }, told, cluster.#moment()))
+      const known = strangers.includes(id) ? null : initial
+      cluster.#nodes.set(id, nodes.lifeOf(id, { ...SETTINGS, ...settings }, known, cluster.#moment()))
     }
     return cluster
   }
 
-  /** Each line is a voter. */
+  /** Creates a cluster from diagram lines (see cluster-diagram.ts). Each line is a voter. */
   static draw(...drawn: readonly string[]): Cluster {
     const cluster = new Cluster(1)
     const voters = drawn.map((line) => parse(line).id)
-    for (const client of drawn.map((line) => lives.drawnLife(line, voters))) {
-      cluster.#lives.set(client.server.id, client)
-      cluster.#invariants.seen(client.stored)
+    for (const scripted of drawn.map((line) => nodes.drawnLife(line, voters))) {
+      cluster.#nodes.set(scripted.server.id, scripted)
+      cluster.#invariants.seen(scripted.stored)
     }
     return cluster
   }
 
   get ids(): readonly NodeId[] {
-    return [...this.#lives.keys()]
+    return [...this.#nodes.keys()]
   }
 
   get picture(): string {
@@ -72,19 +72,19 @@ export class Cluster {
 
   /** The leader of the newest term. Null if there is none. */
   get leader(): NodeId | null {
-    const leaders = this.#living().filter(({ role }) => role.name === 'leader')
+    const leaders = this.#running().filter(({ role }) => role.name === 'leader')
     return leaders.toSorted((a, b) => b.currentTerm - a.currentTerm)[0]?.id ?? null
   }
 
   node(id: NodeId): RaftNode {
-    return lives.nodeOf(this.#client(id))
+    return nodes.nodeOf(this.#scripted(id))
   }
 
   isDown(id: NodeId): boolean {
     return this.#server(id).core === null
   }
 
-  /** The save under way on a slow disk. */
+  /** The save in flight on a slow disk. */
   saving(id: NodeId): Save | null {
     return this.#server(id).writing?.save ?? null
   }
@@ -103,12 +103,12 @@ export class Cluster {
   }
 
   refused(id: NodeId): readonly RefusedProposal[] {
-    return this.#client(id).refused
+    return this.#scripted(id).refused
   }
 
-  /** Own reads that were answered or refused: the index that had to be applied, or null if nobody could serve them. */
+  /** The node's finished reads: the index that had to be applied, or null if the read could not be served. */
   reads(id: NodeId): ReadonlyMap<number, Index | null> {
-    return this.#client(id).reads
+    return this.#scripted(id).reads
   }
 
   messages(filter: Filter = {}): readonly Message[] {
@@ -116,7 +116,7 @@ export class Cluster {
   }
 
   act(id: NodeId, ...inputs: readonly Input[]): this {
-    const { server, refused, reads, isSlow } = this.#client(id)
+    const { server, refused, reads, isSlow } = this.#scripted(id)
     const { core: before, writing } = server
     if (before === null) throw new Error(`${id} is down`)
     const { output, leaving } = server.step(inputs, this.#moment())
@@ -129,17 +129,17 @@ export class Cluster {
     this.#send(leaving)
     const node = this.node(id)
     this.#invariants.read(id, inputs, output.answer)
-    this.#invariants.stepped(before, node, server.starts, this.#living(), (of) => this.#lives.get(of)?.server.durable ?? NOTHING_DURABLE)
+    this.#invariants.stepped(before, node, server.starts, this.#running(), (of) => this.#nodes.get(of)?.server.durable ?? NOTHING_DURABLE)
     if (server.writing !== null && !isSlow) return this.saved(id)
     return node.lastApplied < node.handedOut ? this.act(id, { type: 'applied', index: node.handedOut }) : this
   }
 
-  /** The election timeout of this node expires on time. All others are treated as if they had drawn longer ones. */
+  /** Fires this node's election timeout. Other nodes whose timeouts would have expired are treated as if they had drawn longer ones. */
   timeout(id: NodeId): this {
     const { role } = this.node(id)
     if (role.name === 'leader') throw new Error(`${id} leads`)
     this.now = Math.max(this.now, role.deadline)
-    for (const client of this.#lives.values()) if (client.server.id !== id) lives.postpone(client, this.now)
+    for (const scripted of this.#nodes.values()) if (scripted.server.id !== id) nodes.postpone(scripted, this.now)
     return this.act(id, { type: 'wake' })
   }
 
@@ -168,7 +168,7 @@ export class Cluster {
     return this.act(from, { type: 'transfer', to })
   }
 
-  /** Advances the clock without waking anybody. */
+  /** Advances the clock without firing timers. */
   advance(ms: Millis): this {
     this.now += ms
     return this
@@ -179,7 +179,7 @@ export class Cluster {
     const end = this.now + ms
     this.settle()
     for (let count = 0; ; count++) {
-      if (count > WAKES_MAX) throw new Error('somebody wants to be woken all the time')
+      if (count > WAKES_MAX) throw new Error('too many timer events: a node keeps asking to be woken')
       const running = this.ids.map((id) => this.#server(id)).filter(({ core }) => core !== null)
       const next = running.toSorted((a, b) => a.wake - b.wake)[0]
       if (next === undefined || next.wake > end) break
@@ -190,7 +190,7 @@ export class Cluster {
     return this
   }
 
-  /** Delivers messages until none are under way. If nodes are named, only messages among these are delivered, and all others are lost. */
+  /** Delivers messages until none are in flight. If nodes are given, messages to or from any other node are dropped. */
   settle(...among: readonly NodeId[]): this {
     for (let count = 0; this.network.queue.length > 0; count++) {
       if (count > DELIVERIES_MAX) throw new Error('the cluster never settles')
@@ -201,13 +201,13 @@ export class Cluster {
     return this
   }
 
-  /** Delivers the messages that are under way now, once each, in the order of sending. */
+  /** Delivers the matching messages that are in flight now, once each, in the order they were sent. */
   deliver(filter: Filter = {}): this {
     const chosen = this.messages(filter)
     return chosen.reduce((cluster, message) => cluster.receive(message), this.drop(filter))
   }
 
-  /** Delivers a copy of each message. The original stays under way. */
+  /** Delivers a duplicate of each matching message. The original stays in flight. */
   repeat(filter: Filter = {}): this {
     return this.messages(filter).reduce((cluster, message) => cluster.receive(message), this)
   }
@@ -217,12 +217,12 @@ export class Cluster {
     return this
   }
 
-  /** Delivers this message whatever the state of the network. A node that is down does not receive it. */
+  /** Delivers this message regardless of partitions. A node that is down does not receive it. */
   receive(message: Message): this {
-    return this.#lives.get(message.to)?.server.core ? this.act(message.to, { type: 'message', message }) : this
+    return this.#nodes.get(message.to)?.server.core ? this.act(message.to, { type: 'message', message }) : this
   }
 
-  /** From now on, messages pass only within a group. Messages under way between groups are lost. */
+  /** Partitions the network into groups and drops the messages in flight between groups. */
   cut(...groups: readonly (readonly NodeId[])[]): this {
     this.network.cut(groups)
     return this
@@ -233,19 +233,19 @@ export class Cluster {
     return this
   }
 
-  /** The saves of these nodes end only when `saved` is called. */
+  /** Makes these nodes' saves finish only when `saved` is called. */
   slow(...ids: readonly NodeId[]): this {
-    for (const id of ids) this.#client(id).isSlow = true
+    for (const id of ids) this.#scripted(id).isSlow = true
     return this
   }
 
   fast(...ids: readonly NodeId[]): this {
-    for (const id of ids) this.#client(id).isSlow = false
+    for (const id of ids) this.#scripted(id).isSlow = false
     for (const id of ids) if (this.saving(id) !== null) this.saved(id)
     return this
   }
 
-  /** The save in flight is durable. All messages that waited for it leave, also those of an older term, which the host would drop. */
+  /** Finishes the save in flight and sends all messages that waited for it, including those of an older term, which the host would drop. */
   saved(id: NodeId): this {
     const save = this.saving(id)
     if (save === null) throw new Error(`${id} saves nothing`)
@@ -253,22 +253,22 @@ export class Cluster {
     return this.act(id, { type: 'saved', number: save.number })
   }
 
-  /** Stops the node, which loses what was not saved. With `landed`, the save under way has reached the disk, but the node was not told. */
+  /** Stops the node, which loses unsaved state. With `landed`, the save in flight reached the disk but was never acknowledged. */
   crash(id: NodeId, { landed = false } = {}): this {
-    lives.crash(this.#client(id), landed, this.#moment())
+    nodes.crash(this.#scripted(id), landed, this.#moment())
     return this
   }
 
-  /** Closes the node's tab. It says farewell, saves nothing, and does not step again before a restart. */
+  /** Closes the node's tab: the node sends its farewell, saves nothing, and takes no step until a restart. */
   leave(id: NodeId, { with: mates = [], bytes = Infinity, landed = false }: Leaving = {}): this {
-    const all = [id, ...mates].map((node) => this.#client(node))
-    for (const farewell of lives.farewellsOf(all, this.#moment(), bytes)) this.network.send(farewell)
+    const all = [id, ...mates].map((node) => this.#scripted(node))
+    for (const farewell of nodes.farewellsOf(all, this.#moment(), bytes)) this.network.send(farewell)
     for (const { server } of all) this.crash(server.id, { landed })
     return this
   }
 
   restart(id: NodeId): this {
-    lives.restart(this.#client(id), this.#moment())
+    nodes.restart(this.#scripted(id), this.#moment())
     return this
   }
 
@@ -283,17 +283,17 @@ export class Cluster {
     return { now: this.now, random: this.#prng() }
   }
 
-  #living(): readonly RaftNode[] {
-    return [...this.#lives.values()].map(({ server }) => server.core).filter((core) => core !== null)
+  #running(): readonly RaftNode[] {
+    return [...this.#nodes.values()].map(({ server }) => server.core).filter((core) => core !== null)
   }
 
   #server(id: NodeId): SceneServer {
-    return this.#client(id).server
+    return this.#scripted(id).server
   }
 
-  #client(id: NodeId): Life {
-    const client = this.#lives.get(id)
-    if (client === undefined) throw new Error(`nobody is called ${id}`)
-    return client
+  #scripted(id: NodeId): Life {
+    const scripted = this.#nodes.get(id)
+    if (scripted === undefined) throw new Error(`unknown node ${id}`)
+    return scripted
   }
 }

@@ -1,4 +1,4 @@
-/** The page of tests/contract without the application, opened in tabs. */
+/** Serves the page of tests/contract, without the application, and opens it in tabs. */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { BrowserContext, Page } from 'playwright-core'
@@ -26,7 +26,7 @@ export function originOf(bare: BarePage, name: string): string {
   return bare.url.replace('localhost', `${name}.localhost`)
 }
 
-/** Starts the same machine twice. The first run is ended by SIGKILL. */
+/** Runs `before`, kills the browser with SIGKILL, restarts it with the same profile and runs `after`. */
 export async function acrossKill(before: (machine: Machine) => Promise<void>, after: (machine: Machine) => Promise<void>): Promise<void> {
   let machine = await startChromium()
   try {
@@ -35,12 +35,12 @@ export async function acrossKill(before: (machine: Machine) => Promise<void>, af
     machine = await startChromium({ profile: machine.profile })
     await after(machine)
   } finally {
-    await machine.close().catch(() => {}) // It may be dead already.
+    await machine.close().catch(() => {}) // The browser may be dead already.
     await rm(machine.profile, { recursive: true, force: true, maxRetries: 5 })
   }
 }
 
-/** The scenes that failed. */
-export const broken = (scenes: readonly Played[]): readonly Played[] => scenes.filter(({ error }) => error !== null)
+/** The contract scenarios that failed. */
+export const broken = (results: readonly Played[]): readonly Played[] => results.filter(({ error }) => error !== null)
 
 const ready = (page: Page): Promise<unknown> => page.waitForFunction(() => 'contract' in window)

@@ -1,6 +1,6 @@
-/** Session descriptions for connections in memory. */
+/** Fake SDP session descriptions for in-memory connections. */
 
-/** Looks like a real description. The ufrag has the name of the connection's end. */
+/** A plausible SDP description whose ICE ufrag holds the number of the connection's endpoint. */
 export const describe = (end: number): string =>
   [
     'v=0',

@@ -1,4 +1,4 @@
-/** Direct links between tabs of this process. They meet over the real signaling server, as in browsers. Frames then pass in memory. */
+/** Direct connections between tabs in this process. Signaling uses the real server, as in browsers, and frames then pass in memory. */
 import { DIRECT_CAPACITY, type Channel, type ChannelEvents, type ChannelSignal, type OpenChannel } from '../../shared/mesh/types.ts'
 import { describe, endOf } from './descriptions.ts'
 
@@ -12,28 +12,28 @@ class LinkEnd implements Channel {
   readonly #events: ChannelEvents
   readonly #number = (opened += 1)
   #other: LinkEnd | null = null
-  #isOver = false
+  #isClosed = false
 
   constructor(initiator: boolean, events: ChannelEvents) {
     this.#events = events
     ends.set(this.#number, this)
-    if (initiator) this.#later(() => events.signal({ type: 'offer', sdp: describe(this.#number) }))
+    if (initiator) this.#defer(() => events.signal({ type: 'offer', sdp: describe(this.#number) }))
   }
 
   signal(signal: ChannelSignal): void {
     if (signal.type === 'candidate') return
     const other = ends.get(endOf(signal.sdp))
     if (other === undefined) return
-    if (signal.type === 'offer') return this.#later(() => this.#events.signal({ type: 'answer', sdp: describe(this.#number) }))
+    if (signal.type === 'offer') return this.#defer(() => this.#events.signal({ type: 'answer', sdp: describe(this.#number) }))
     this.#join(other)
     other.#join(this)
   }
 
   send(frame: Uint8Array): boolean {
     const other = this.#other
-    if (this.#isOver || other === null) return false
+    if (this.#isClosed || other === null) return false
     const copy = frame.slice()
-    other.#later(() => other.#events.frame(copy))
+    other.#defer(() => other.#events.frame(copy))
     return true
   }
 
@@ -49,7 +49,7 @@ class LinkEnd implements Channel {
     const other = this.#other
     this.#end()
     if (other === null) return
-    other.#later(() => {
+    other.#defer(() => {
       other.#end()
       other.#events.closed()
     })
@@ -61,18 +61,18 @@ class LinkEnd implements Channel {
 
   #join(other: LinkEnd): void {
     this.#other = other
-    this.#later(() => this.#events.opened())
+    this.#defer(() => this.#events.opened())
   }
 
   #end(): void {
-    this.#isOver = true
+    this.#isClosed = true
     this.#other = null
     ends.delete(this.#number)
   }
 
-  #later(action: () => void): void {
+  #defer(action: () => void): void {
     setImmediate(() => {
-      if (!this.#isOver) action()
+      if (!this.#isClosed) action()
     })
   }
 }

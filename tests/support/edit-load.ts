@@ -1,9 +1,9 @@
-/** Tabs that send edits without a pause, while others close or crash. */
+/** A continuous edit load, for tests in which tabs close or crash. */
 import { expect } from 'vitest'
 import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
-/** Every edit that a tab saw as agreed is in the list, and none is there twice. */
+/** Asserts that every edit that a tab saw as agreed is in the list, and that no item appears twice. */
 export function expectNothingLost(texts: readonly string[], tabs: readonly Tab[]): void {
   expect(new Set(texts).size).toBe(texts.length)
   const agreed = tabs.flatMap((tab) => tab.agreed)
@@ -16,7 +16,7 @@ export async function pouring(scenario: Scenario, tabs: readonly Tab[]): Promise
   await goOn(scenario, tabs)
 }
 
-/** Each of these tabs sees further agreed edits. */
+/** Waits until each of these tabs has five more of its edits agreed. */
 export async function goOn(scenario: Scenario, tabs: readonly Tab[]): Promise<void> {
   const before = tabs.map((tab) => tab.agreed.length)
   await scenario.until(`edits of ${tabs.map((tab) => tab.name).join()} are agreed`, () =>

@@ -1,6 +1,6 @@
 /**
  * The environment of end-to-end tests: the signaling server with the built page, and machines (browsers with a profile on disk). All
- * scenes of a file share them. Each scene opens its own tabs and closes them.
+ * scenarios of a test file share them. Each scenario opens and closes its own tabs.
  */
 import { mkdirSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
@@ -17,12 +17,12 @@ import type { ShownItem, WatchedTab } from './watched-tab.ts'
 
 /** Long enough for a busy machine. */
 const DEADLINE_MS = 60_000
-const LOOK_EVERY_MS = 200
-// The deadlines within a scene should expire first, because they say what was waited for.
+const POLL_MS = 200
+// A scenario's own deadlines should expire first, because their errors say what was awaited.
 vi.setConfig({ testTimeout: 4 * DEADLINE_MS })
-const PICTURES = join(import.meta.dirname, '../../artefacts/failures')
+const SCREENSHOTS = join(import.meta.dirname, '../../artefacts/failures')
 
-/** Only a stage whose machines are not started again may ignore the options. */
+/** May ignore `options` only if the tests never restart a machine: `restart` passes the profile in them. */
 type StartMachine = (name: string, options: ChromiumOptions) => Promise<Machine>
 
 export class TestEnvironment {
@@ -41,7 +41,7 @@ export class TestEnvironment {
     return this.#site
   }
 
-  /** Each name is another browser with its own profile. The options count when it starts. */
+  /** Returns the browser with this name, starting it with its own profile if needed. `options` apply only at the start. */
   async machine(name: string, options: ChromiumOptions = {}): Promise<Machine> {
     const running = this.#machines.get(name)
     if (running !== undefined) return running
@@ -50,14 +50,14 @@ export class TestEnvironment {
     return machine
   }
 
-  /** Starts this machine again with the same profile, after its browser has ended. */
+  /** Restarts this machine with the same profile, after its browser has exited. */
   async restart(name: string): Promise<Machine> {
     const machine = await this.#start(name, { profile: this.#machines.get(name)!.profile })
     this.#machines.set(name, machine)
     return machine
   }
 
-  /** Runs one scene and checks two things that must hold in every scene: no errors in any page, and no requests to other servers. */
+  /** Runs one scenario, then asserts that no page logged an unexpected error or contacted another server. */
   async play(work: (scenario: Scenario) => Promise<void>): Promise<void> {
     const { url } = await this.site()
     const scenario = new Scenario(this, url)
@@ -74,7 +74,7 @@ export class TestEnvironment {
 
   async close(): Promise<void> {
     for (const machine of this.#machines.values()) {
-      await machine.close().catch(() => {}) // It may have been killed.
+      await machine.close().catch(() => {}) // The browser may have been killed.
       await rm(machine.profile, { recursive: true, force: true, maxRetries: 10 })
     }
     await (await this.#site)?.close()
@@ -85,38 +85,38 @@ export class Scenario {
   readonly environment: TestEnvironment
   readonly url: string
   readonly #tabs: WatchedTab[] = []
-  readonly #pictures: string
-  /** The allowed addresses of the scene's pages: one server, perhaps under several names. */
-  readonly #homes: Set<string>
-  #expected: RegExp | null = null
+  readonly #screenshots: string
+  /** The hosts that this scenario's pages may contact: one server, perhaps under several names. */
+  readonly #allowedHosts: Set<string>
+  #allowedErrors: RegExp | null = null
 
   constructor(environment: TestEnvironment, url: string) {
     this.environment = environment
     this.url = url
-    this.#homes = new Set([new URL(url).host])
-    this.#pictures = join(PICTURES, (expect.getState().currentTestName ?? 'scene').replaceAll(/[^a-z0-9]+/gi, '-').slice(0, 80))
+    this.#allowedHosts = new Set([new URL(url).host])
+    this.#screenshots = join(SCREENSHOTS, (expect.getState().currentTestName ?? 'scene').replaceAll(/[^a-z0-9]+/gi, '-').slice(0, 80))
   }
 
-  /** All open tabs of this scene. */
+  /** All open tabs of this scenario. */
   get tabs(): readonly WatchedTab[] {
     return this.#tabs.filter((tab) => !tab.isGone)
   }
 
   /** Opens a new tab at this address, by default the front page. */
   async open(machine: string, name: string, link: string = this.url): Promise<Tab> {
-    this.#homes.add(new URL(link).host)
+    this.#allowedHosts.add(new URL(link).host)
     const { context } = await this.environment.machine(machine)
     const tab = this.take(new Tab(name, await context.newPage()))
     await tab.page.goto(link)
     return tab
   }
 
-  /** Allows another address of the same server, which a page opens by itself. */
+  /** Allows requests to another address of the same server, for pages that navigate there themselves. */
   alsoAt(link: string): void {
-    this.#homes.add(new URL(link).host)
+    this.#allowedHosts.add(new URL(link).host)
   }
 
-  /** Adds a page that was opened by another page to the scene. */
+  /** Adds a page that another page opened to the scenario. */
   adopt(page: Page, name: string): Tab {
     return this.take(new Tab(name, page))
   }
@@ -149,25 +149,25 @@ export class Scenario {
   /** Waits until each tab hosts a member, all know the same leader, and the right tabs vote (A14). */
   async seated(tabs: readonly WatchedTab[]): Promise<void> {
     const machines = new Set(tabs.map(({ machine }) => machine)).size
-    const seats = machines === 1 ? Math.min(tabs.length, LIMITS.votersMax) : machines
-    await this.until(`${seats} voters of ${tabs.length} tabs with a leader`, async () => {
+    const voterCount = machines === 1 ? Math.min(tabs.length, LIMITS.votersMax) : machines
+    await this.until(`${voterCount} voters of ${tabs.length} tabs with a leader`, async () => {
       const all = await this.statuses(tabs)
       const leaders = new Set(all.map(({ leader }) => leader))
       const areMembers = all.every(({ id, members }) => members.some(({ node }) => node === id) && members.length === tabs.length)
-      return leaders.size === 1 && !leaders.has(null) && areMembers && all.every(({ voters }) => voters.length === seats)
+      return leaders.size === 1 && !leaders.has(null) && areMembers && all.every(({ voters }) => voters.length === voterCount)
     })
   }
 
-  /** For tabs that have a list open. */
+  /** The status of each tab. Throws if a tab has no list open. */
   async statuses(tabs: readonly WatchedTab[]): Promise<readonly Status[]> {
     const all = await Promise.all(tabs.map((tab) => tab.status()))
     return all.map((status, i) => status ?? fail(`${tabs[i]!.name} has no list open`))
   }
 
-  /** The tab that leads now. Leadership may change at any time, so a test must not depend on it. */
+  /** Waits for a leader that all tabs know, and returns its tab. Leadership may change at any time afterwards. */
   async leader<T extends WatchedTab>(tabs: readonly T[]): Promise<T> {
     let leading: T | undefined
-    await this.until('somebody leads', async () => {
+    await this.until('a leader is known to all tabs', async () => {
       const all = await this.statuses(tabs)
       leading = tabs.find((_, i) => all[i]!.role === 'leader' && all.every(({ leader }) => leader === all[i]!.id))
       return leading !== undefined
@@ -175,20 +175,20 @@ export class Scenario {
     return leading!
   }
 
-  /** Repeats the check until it is true. */
+  /** Polls `holds` until it returns true. `what` describes the condition in the timeout error. */
   async until(what: string, holds: () => Promise<boolean>, deadline = DEADLINE_MS): Promise<void> {
     const end = performance.now() + deadline
-    let trouble = ''
+    let lastError = ''
     while (performance.now() < end) {
       try {
         if (await holds()) return
-        trouble = ''
+        lastError = ''
       } catch (error) {
-        trouble = `\nlooking failed: ${String(error)}` // A page that is being loaded cannot be checked.
+        lastError = `\nthe check threw: ${String(error)}` // Checks throw while a page is loading.
       }
-      await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS))
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS))
     }
-    throw new Error(`Not within ${deadline / 1_000} s: ${what}${trouble}`)
+    throw new Error(`Not within ${deadline / 1_000} s: ${what}${lastError}`)
   }
 
   /** Waits until no tab has pending edits and all show the same items in the same order. Returns their texts. */
@@ -200,44 +200,44 @@ export class Scenario {
       const expected = JSON.stringify(items.map(({ text, done }): ShownItem => ({ text, done, standing: 'agreed' })))
       if ((await Promise.all(tabs.map((tab) => tab.shown()))).some((shown) => JSON.stringify(shown) !== expected)) return false
       agreed = items
-      // An item that was typed right after another one is submitted only when that one is drawn.
+      // Check again: an item typed right after another is submitted only once the earlier one is rendered.
       return JSON.stringify(await agreedBy(tabs)) === JSON.stringify(items)
     })
     return agreed.map(({ text }) => text)
   }
 
-  /** Expects an error that this scene causes itself, such as a missing server. */
-  expectTrouble(words: RegExp): void {
-    this.#expected = words
+  /** Allows page errors that this scenario causes on purpose, for example by killing the server. */
+  expectTrouble(pattern: RegExp): void {
+    this.#allowedErrors = pattern
   }
 
   expectNoTrouble(): void {
     const problems = this.#tabs.flatMap((tab) => tab.problems.map((problem) => `${tab.name}: ${problem}`))
-    expect(problems.filter((problem) => this.#expected?.test(problem) !== true)).toEqual([])
+    expect(problems.filter((problem) => this.#allowedErrors?.test(problem) !== true)).toEqual([])
   }
 
   expectNobodyOutside(): void {
-    const asked = this.#tabs.flatMap((tab) => (tab instanceof Tab ? tab.requests : []))
-    const outside = asked.filter((url) => !this.#homes.has(new URL(url).host) && !/^(?:data|blob):/.test(url))
-    expect(asked.length).toBeGreaterThan(0)
+    const requested = this.#tabs.flatMap((tab) => (tab instanceof Tab ? tab.requests : []))
+    const outside = requested.filter((url) => !this.#allowedHosts.has(new URL(url).host) && !/^(?:data|blob):/.test(url))
+    expect(requested.length).toBeGreaterThan(0)
     expect(outside).toEqual([])
   }
 
   async end(): Promise<void> {
-    await Promise.all(this.tabs.map((tab) => tab.close().catch(() => {}))) // Its browser may have ended.
+    await Promise.all(this.tabs.map((tab) => tab.close().catch(() => {}))) // The tab's browser may have exited.
   }
 
   /** The status of every tab, with a screenshot. */
   async describe(): Promise<string> {
-    mkdirSync(this.#pictures, { recursive: true })
-    const said = await Promise.all(this.#tabs.map((tab) => tab.describe(`${join(this.#pictures, tab.name)}.png`)))
-    return said.join('\n')
+    mkdirSync(this.#screenshots, { recursive: true })
+    const reports = await Promise.all(this.#tabs.map((tab) => tab.describe(`${join(this.#screenshots, tab.name)}.png`)))
+    return reports.join('\n')
   }
 }
 
-/** The items, if no tab has pending edits and all have the same. */
+/** The items, if no tab has pending edits and all tabs have the same items. Otherwise null. */
 async function agreedBy(tabs: readonly WatchedTab[]): Promise<readonly ConsoleItem[] | null> {
-  // Checked first. An edit that becomes agreed between the two checks would otherwise be missed by both.
+  // Check pending edits first. An edit that is agreed between the two checks would otherwise be missed by both.
   if ((await Promise.all(tabs.map((tab) => tab.pendingCount()))).some((count) => count > 0)) return null
   const [first, ...rest] = await Promise.all(tabs.map((tab) => tab.items()))
   return rest.every((items) => JSON.stringify(items) === JSON.stringify(first)) ? first! : null

@@ -1,6 +1,6 @@
 /**
- * Channels and a signaling server in memory, so that tests can run the real mesh in virtual time, with silence, late timers, old signals
- * and lost connections.
+ * In-memory channels and signaling, so that tests can run the real mesh in virtual time with silent peers, late timers, stale signals and
+ * lost connections.
  */
 import { CROWD_RULES } from '../../shared/mesh/topology.ts'
 import { Mesh } from '../../shared/mesh/mesh.ts'
@@ -33,10 +33,10 @@ export class MemoryAir {
   /** Set if all tabs are in the same browser. */
   browser: MemoryBrowser | null = null
   crowd = CROWD_RULES
-  /** How the signaling server handles a signal. */
+  /** How the signaling server forwards a signal. Tests may replace it. */
   carry = (from: AirTab, to: string, bytes: Uint8Array): void => this.deliver(from.tab, to, bytes)
-  /** `a b`: b does not receive anything from a. */
-  readonly #deaf = new Set<string>()
+  /** Blocked directions. `a b` means that a receives nothing from b. */
+  readonly #blocked = new Set<string>()
 
   constructor(clock: MemoryClock) {
     this.#clock = clock
@@ -46,37 +46,37 @@ export class MemoryAir {
     return this.place(tab, secrecy).record()
   }
 
-  /** A tab whose mesh will get another listener. */
+  /** Adds a tab without a recorder, for a test that attaches its own listener to the mesh. */
   place(tab: string, secrecy?: Secrecy): AirTab {
     const placed = new AirTab(tab, this, this.#clock, secrecy)
     this.tabs.set(tab, placed)
     return placed
   }
 
-  /** The signaling server passes on signals but no frames. */
+  /** Makes the signaling server forward signals but drop relayed frames. */
   signalsOnly(): void {
     this.carry = (from, to, bytes) => (framesIn(bytes) === null ? this.deliver(from.tab, to, bytes) : undefined)
   }
 
-  /** The network between these two drops everything. */
+  /** Drops all traffic between these two tabs, in both directions. */
   part(one: string, other: string): void {
     this.deafen(one, other)
     this.deafen(other, one)
   }
 
   deafen(tab: string, from: string): void {
-    this.#deaf.add(`${tab} ${from}`)
+    this.#blocked.add(`${tab} ${from}`)
   }
 
   heal(): void {
-    this.#deaf.clear()
+    this.#blocked.clear()
   }
 
   hears(tab: string, from: string): boolean {
-    return !this.#deaf.has(`${tab} ${from}`)
+    return !this.#blocked.has(`${tab} ${from}`)
   }
 
-  /** A page that uses this tab id, but receives signals only through `receive`. */
+  /** An impostor that uses this tab id. It is not registered, so it gets signals only through `receive`. */
   intrude(tab: string, secrecy?: Secrecy): AirTab {
     return new AirTab(tab, this, this.#clock, secrecy).record()
   }
@@ -91,55 +91,55 @@ export class MemoryAir {
   }
 }
 
-/** What tabs of the current build know. A tab without it talks unencrypted to everybody, as older builds do. */
+/** Signal encryption and admission, as in the current build. A tab without it signals unencrypted to every peer, as older builds do. */
 export interface Secrecy {
   readonly signalKey: Uint8Array
   readonly admits: (hello: Uint8Array) => boolean
 }
 
-/** One tab: its mesh, with access to everything below it. */
+/** One tab: its mesh, plus access to the fake connections and signaling beneath it. */
 export class AirTab {
   readonly tab: string
   readonly mesh: Mesh
   readonly ends: MemoryEnd[] = []
-  /** The signals that it has sent, in order. */
+  /** The signals that this tab has sent, in order. */
   readonly signals: { readonly to: string; readonly bytes: Uint8Array }[] = []
-  readonly #air: MemoryAir
+  readonly #network: MemoryAir
   readonly #clock: MemoryClock
   recorder: Recorder | null = null
   #events: IntroducerEvents | null = null
   isThere = false
   #stalledUntil: Millis = 0
 
-  constructor(tab: string, air: MemoryAir, clock: MemoryClock, secrecy?: Secrecy) {
+  constructor(tab: string, network: MemoryAir, clock: MemoryClock, secrecy?: Secrecy) {
     this.tab = tab
-    this.#air = air
+    this.#network = network
     this.#clock = clock
     const introduce: Introduce = (events) => {
       this.#events = events
-      air.later(() => air.hasSignaling && this.arrive())
+      network.later(() => network.hasSignaling && this.arrive())
       return { signal: (to, bytes) => this.#signal(to, bytes), retryNow: () => {}, close: () => this.leave() }
     }
     const knows = (other: string): boolean => secrecy === undefined || isProven(secrecy.signalKey, other)
     this.mesh = new Mesh({
       seal: new Seal(secrecy?.signalKey ?? new Uint8Array(32), tab),
-      openNear: air.browser === null ? null : (events) => air.browser!.open(tab, events),
+      openNear: network.browser === null ? null : (events) => network.browser!.open(tab, events),
       tab,
       clock: this.#ownClock(),
       openChannel: ({ initiator }, events) => {
-        const end = new MemoryEnd(air, initiator, events, this)
-        air.ends.push(end)
+        const end = new MemoryEnd(network, initiator, events, this)
+        network.ends.push(end)
         this.ends.push(end)
         return end
       },
       isProven: knows,
       admits: secrecy?.admits ?? (() => false),
-      crowd: air.crowd,
+      crowd: network.crowd,
       introduce: secrecy === undefined ? introduce : sealedBy(new Seal(secrecy.signalKey, tab), knows, introduce),
     })
   }
 
-  /** Adds a listener, without which the mesh does not connect to anybody. */
+  /** Attaches a recorder as the listener and sets a hello. Without a listener the mesh does not connect. */
   record(): this {
     this.recorder = new Recorder(this.mesh)
     this.mesh.setHello(new TextEncoder().encode(`hello of ${this.tab}`))
@@ -154,7 +154,7 @@ export class AirTab {
     })
   }
 
-  /** The page does nothing for this time. Then its overdue timer runs before the waiting frames, as in browsers. */
+  /** Blocks the page for `ms`. Afterwards its overdue timers run before the queued frames, as in browsers. */
   stall(ms: Millis): void {
     this.#stalledUntil = this.#clock.now() + ms
   }
@@ -178,34 +178,34 @@ export class AirTab {
   }
 
   arrive(): void {
-    const others = [...this.#air.tabs.values()].filter((other) => other !== this && other.isThere)
+    const others = [...this.#network.tabs.values()].filter((other) => other !== this && other.isThere)
     this.isThere = true
     this.#events!.up({ tabs: others.map(({ tab }) => tab), ice: [] } satisfies Joined)
-    for (const other of others) this.#air.later(() => other.isThere && other.#events!.joined(this.tab))
+    for (const other of others) this.#network.later(() => other.isThere && other.#events!.joined(this.tab))
   }
 
   leave(): void {
     if (!this.isThere) return
     this.isThere = false
-    for (const other of this.#air.tabs.values()) if (other !== this && other.isThere) other.#events!.left(this.tab)
+    for (const other of this.#network.tabs.values()) if (other !== this && other.isThere) other.#events!.left(this.tab)
     this.#events!.down()
   }
 
-  /** Delivers a signal from anybody. */
+  /** Delivers a signal with any sender id. */
   receive(from: string, bytes: Uint8Array): void {
     this.#events!.signal(from, bytes)
   }
 
   #signal(to: string, bytes: Uint8Array): void {
     this.signals.push({ to, bytes })
-    if (this.isThere) this.#air.carry(this, to, bytes)
+    if (this.isThere) this.#network.carry(this, to, bytes)
   }
 }
 
 /** One end of a connection. */
 export class MemoryEnd implements Channel {
   readonly capacity = DIRECT_CAPACITY
-  readonly #air: MemoryAir
+  readonly #network: MemoryAir
   readonly #events: ChannelEvents
   readonly #tab: AirTab
   readonly #number: number
@@ -215,18 +215,18 @@ export class MemoryEnd implements Channel {
   isDead = false
   hasIce = true
   sent = 0
-  /** The frames that it received. */
+  /** The frames that this end received. */
   readonly heard: Uint8Array[] = []
   sentBytes = 0
-  /** The number of buffered bytes that it reports. */
+  /** The number of buffered bytes that this end reports. */
   load = 0
 
-  constructor(air: MemoryAir, initiator: boolean, events: ChannelEvents, tab: AirTab) {
+  constructor(network: MemoryAir, initiator: boolean, events: ChannelEvents, tab: AirTab) {
     this.#tab = tab
-    this.#air = air
+    this.#network = network
     this.#events = events
-    this.#number = air.ends.length
-    if (initiator) air.later(() => !this.isOver && events.signal({ type: 'offer', sdp: describe(this.#number) }))
+    this.#number = network.ends.length
+    if (initiator) network.later(() => !this.isOver && events.signal({ type: 'offer', sdp: describe(this.#number) }))
   }
 
   send(frame: Uint8Array): boolean {
@@ -235,13 +235,13 @@ export class MemoryEnd implements Channel {
     this.sentBytes += frame.byteLength
     const copy = frame.slice()
     const other = this.#other
-    if (!this.#air.hears(other.#tab.tab, this.#tab.tab)) return true
+    if (!this.#network.hears(other.#tab.tab, this.#tab.tab)) return true
     const arrive = () => {
       if (this.isDead || other.isDead || other.isOver) return
       other.heard.push(copy)
       other.#events.frame(copy)
     }
-    this.#air.later(() => other.#tab.arrival(arrive))
+    this.#network.later(() => other.#tab.arrival(arrive))
     return true
   }
 
@@ -261,10 +261,10 @@ export class MemoryEnd implements Channel {
 
   signal(signal: ChannelSignal): void {
     if (signal.type === 'candidate' || this.isOver) return
-    const other = this.#air.ends[endOf(signal.sdp)]
+    const other = this.#network.ends[endOf(signal.sdp)]
     if (other === undefined) return
-    if (signal.type === 'offer') this.#air.later(() => !this.isOver && this.#events.signal({ type: 'answer', sdp: describe(this.#number) }))
-    else if (this.#canMeet(other)) this.#join(other)
+    if (signal.type === 'offer') this.#network.later(() => !this.isOver && this.#events.signal({ type: 'answer', sdp: describe(this.#number) }))
+    else if (this.#canConnect(other)) this.#join(other)
   }
 
   isConnected(): boolean {
@@ -275,7 +275,7 @@ export class MemoryEnd implements Channel {
     if (this.isOver) return
     this.isOver = true
     const other = this.#other
-    if (other !== null && !this.isDead) this.#air.later(() => other.close())
+    if (other !== null && !this.isDead) this.#network.later(() => other.close())
   }
 
   readonly finish = (): void => this.destroy()
@@ -287,14 +287,14 @@ export class MemoryEnd implements Channel {
     this.#events.closed()
   }
 
-  #canMeet(other: MemoryEnd): boolean {
+  #canConnect(other: MemoryEnd): boolean {
     const [here, there] = [this.#tab.tab, other.#tab.tab]
-    return !this.#air.isBlocked && this.#air.hears(here, there) && this.#air.hears(there, here)
+    return !this.#network.isBlocked && this.#network.hears(here, there) && this.#network.hears(there, here)
   }
 
   #join(other: MemoryEnd): void {
     this.#other = other
     other.#other = this
-    for (const end of [this, other]) this.#air.later(() => !end.isOver && end.#events.opened())
+    for (const end of [this, other]) this.#network.later(() => !end.isOver && end.#events.opened())
   }
 }

@@ -1,4 +1,4 @@
-/** fast-check with a fixed seed, so that a property holds or fails in every run alike. `SEED=7 npm test` tries other values. */
+/** fast-check with a fixed seed, so that property tests are deterministic. `SEED=7 npm test` tries other values. */
 import fc from 'fast-check'
 
 fc.configureGlobal({ seed: Number(process.env['SEED'] ?? 42) })

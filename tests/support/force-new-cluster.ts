@@ -1,8 +1,8 @@
-/** Goes on without a device that is gone, as a person does. */
+/** Forces a new cluster through the page's "Go on without…" button, and waits for edits to be agreed. */
 import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
-/** The button of the fleet shows the question from the first moment on. */
+/** The cluster panel offers the button at once, so this opens the panel if the page does not show the button yet. */
 export async function goOn(tab: Tab): Promise<void> {
   const question = tab.page.getByRole('button', { name: /^Go on without/ })
   if (!(await question.first().isVisible())) await tab.cluster.click()
@@ -11,7 +11,7 @@ export async function goOn(tab: Tab): Promise<void> {
   await sheet.getByRole('button', { name: 'Go on', exact: true }).click()
 }
 
-/** All edits of this tab are agreed, and these items are there. */
+/** Waits until this tab has no pending edits and these items are agreed. */
 export async function untilAgreed(scenario: Scenario, tab: Tab, ...texts: readonly string[]): Promise<void> {
   await scenario.until(`${texts.join(', ')} are agreed in ${tab.name}`, async () => {
     const agreed = (await tab.items()).map(({ text }) => text)

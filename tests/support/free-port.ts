@@ -1,4 +1,4 @@
-/** For programs that do not accept port 0. */
+/** Finds a free TCP port, for programs that do not accept port 0. */
 import { once } from 'node:events'
 import { createServer, type AddressInfo } from 'node:net'
 

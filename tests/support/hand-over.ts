@@ -1,12 +1,12 @@
 /** Drops a text or files on a page, or pastes them outside any field. */
 import type { Page } from 'playwright-core'
 
-/** With a file name, the text is handed over as that file. */
+/** With a `fileName`, the text is dropped or pasted as a file of that name. */
 export function handOver(page: Page, kind: 'drop' | 'paste', text: string, fileName = ''): Promise<void> {
   return fileName === '' ? handOverAll(page, kind, text, {}) : handOverAll(page, kind, '', { [fileName]: text })
 }
 
-/** `files`: their texts or bytes by their names. */
+/** `files` maps file names to their text or bytes. */
 export function handOverAll(
   page: Page,
   kind: 'drop' | 'paste',

@@ -1,8 +1,8 @@
-/** A list that the server keeps, as people ask for it. */
+/** Enables the keeper for a list through the Share sheet, and waits for the keeper to lead. */
 import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
-/** Resolves when the sheet says this. */
+/** Presses Keep in the Share sheet, and resolves when the sheet shows `answer`. */
 export async function keepIt(tab: Tab, answer = 'This server keeps the list, too'): Promise<void> {
   await tab.page.getByRole('button', { name: 'Share' }).click()
   const sheet = tab.page.getByRole('dialog', { name: 'Share' })

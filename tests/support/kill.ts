@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process'
 import type { Machine } from './browser.ts'
 
 /**
- * Sends SIGKILL to every process of this machine's browser. Resolves when all are gone, with the time of the first signal in ms since
- * 1970. The profile can be started again.
+ * Sends SIGKILL to every process of this machine's browser. Resolves once the browser is gone, with the time of the first signal in ms
+ * since the epoch. The profile can be reused.
  */
 export async function killMachine({ context, profile }: Machine): Promise<number> {
   const gone = new Promise<void>((resolve) => context.once('close', () => resolve()))
@@ -13,7 +13,7 @@ export async function killMachine({ context, profile }: Machine): Promise<number
   return at
 }
 
-/** As a phone does it to a browser in a pocket: it runs no more and says nothing, until `thawMachine`. */
+/** Suspends the browser with SIGSTOP until `thawMachine`, as a phone suspends a background browser. */
 export function freezeMachine({ profile }: Machine): void {
   signalTo(profile, 'SIGSTOP')
 }
@@ -32,7 +32,7 @@ function signalTo(profile: string, signal: NodeJS.Signals): number {
     try {
       process.kill(Number.parseInt(line, 10), signal)
     } catch {
-      // It ended together with the browser.
+      // The process has already exited with the browser.
     }
   }
   return at

@@ -1,4 +1,4 @@
-/** A clock that advances only when told to. */
+/** A fake Clock that advances only when the test asks. */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 
 interface Wake {
@@ -34,7 +34,7 @@ export class MemoryClock implements Clock {
     }
   }
 
-  /** mulberry32. */
+  /** A seeded PRNG (mulberry32). */
   random(): number {
     this.#seed = (this.#seed + 0x6d2b79f5) | 0
     let bits = Math.imul(this.#seed ^ (this.#seed >>> 15), this.#seed | 1)
@@ -42,7 +42,7 @@ export class MemoryClock implements Clock {
     return ((bits ^ (bits >>> 14)) >>> 0) / 2 ** 32
   }
 
-  /** Advances from one timer to the next. All promises settle in between. */
+  /** Advances the clock by `ms`, firing timers in order and letting promises settle after each. */
   async pass(ms: Millis): Promise<void> {
     const end = this.#now + ms
     for (let next = this.#next(end); next !== undefined; next = this.#next(end)) {

@@ -1,4 +1,4 @@
-/** The channel between the tabs of one browser, in memory. */
+/** An in-memory LocalChannel: the channel between the tabs of one browser. */
 import type { LocalChannel, NearEvents } from '../../shared/mesh/types.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 
@@ -15,18 +15,18 @@ export class MemoryBrowser {
     return {
       call: (to) => {
         for (const other of to === null ? this.#tabs.keys() : [to]) {
-          if (other !== tab) this.#tell(other, (heard) => (heard.here(tab), this.#tell(tab, (answered) => answered.here(other))))
+          if (other !== tab) this.#deliver(other, (receiver) => (receiver.here(tab), this.#deliver(tab, (caller) => caller.here(other))))
         }
       },
-      send: (to, piece) => this.#tell(to, (heard) => heard.arrived(tab, piece)),
+      send: (to, fragment) => this.#deliver(to, (receiver) => receiver.arrived(tab, fragment)),
       close: () => this.#tabs.delete(tab),
     }
   }
 
-  #tell(tab: string, tell: (events: NearEvents) => void): void {
+  #deliver(tab: string, notify: (events: NearEvents) => void): void {
     this.#clock.wake(this.#clock.now() + 1, () => {
       const events = this.#tabs.get(tab)
-      if (events !== undefined) tell(events)
+      if (events !== undefined) notify(events)
     })
   }
 }

@@ -1,4 +1,4 @@
-/** Real pages that have only a mesh (mesh-page), in one Chromium, and the signaling server that introduces them. */
+/** Real pages that run only a mesh (see mesh-page), in one Chromium, with a signaling server. */
 import { randomBytes } from 'node:crypto'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -44,7 +44,7 @@ export async function openMeshSite(): Promise<MeshSite> {
   return { dist, server, machine, close }
 }
 
-/** The methods that both drivers have. */
+/** The page methods that Playwright and Puppeteer share. */
 export interface DrivenPage {
   evaluate<A, R>(work: (argument: A) => R | Promise<R>, argument: A): Promise<R>
 }
@@ -98,7 +98,7 @@ export class PageEnvironment implements TransportEnvironment {
     return tabOn(page, id, this.secret)
   }
 
-  /** Opens a tab that greets the others. */
+  /** Opens a tab and sets its hello, so that it connects to the others. */
   async greeting(port?: number): Promise<PageTab> {
     const tab = await this.open(port)
     await tab.call('setHello', bytesOf('hello'))
@@ -119,12 +119,12 @@ export class PageEnvironment implements TransportEnvironment {
   }
 }
 
-/** Waits for an event of a tab for which `fits` is true. */
-export async function until(tab: PageTab, fits: (event: TransportEvent) => boolean): Promise<void> {
+/** Waits until the tab has recorded an event that matches. */
+export async function until(tab: PageTab, matches: (event: TransportEvent) => boolean): Promise<void> {
   let seen = 0
   for (;;) {
     const events = await tab.events(seen)
-    if (events.some(fits)) return
+    if (events.some(matches)) return
     seen += events.length
   }
 }

@@ -1,4 +1,4 @@
-/** A tab without a page, in this process: real life, real signaling, storage in memory. */
+/** A tab without a page, in this process: a real client and real signaling, with storage in memory. */
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { meshInNode } from '../../shared/adapters/headless-mesh.ts'
 import { introducedAt } from '../../shared/adapters/signaling-client.ts'
@@ -18,10 +18,10 @@ import type { CommandResult } from '../../shared/list/commands.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import type { SignalingRefusal } from '../../shared/signaling.ts'
 
-interface Habits {
-  /** Without direct links, everything passes the server. */
+interface NodeBrowserOptions {
+  /** Without direct connections, all traffic uses the server relay. */
   readonly openChannel?: OpenChannel
-  /** By default somebody uses each tab for as long as it is open, however slow this computer is. */
+  /** Time until a tab goes idle. The default is never, so that tests do not depend on this computer's speed. */
   readonly restAfter?: number | undefined
 }
 
@@ -31,35 +31,35 @@ export class NodeBrowser {
   readonly #stored = portsInMemory(this.clock)
   readonly #machine = new MemoryMachine(this.clock)
   readonly #address: string
-  readonly #habits: Habits
+  readonly #options: NodeBrowserOptions
 
-  constructor(port: number, habits: Habits = { restAfter: Infinity }) {
+  constructor(port: number, habits: NodeBrowserOptions = { restAfter: Infinity }) {
     this.#address = `http://localhost:${port}/`
-    this.#habits = habits
+    this.#options = habits
   }
 
   ports(): SupervisorPorts {
     return { ...this.#stored, locks: this.#machine.open() }
   }
 
-  /** Returns the secret of a new list. */
+  /** Creates a list with these items and returns its secret. */
   async found(...items: readonly string[]): Promise<string> {
-    const founded = await createList(
+    const created = await createList(
       this.ports(),
       'Camping',
       false,
       items.map((text) => ({ text, done: false })),
     )
-    if (!founded.ok) throw new Error(founded.error.type)
-    return founded.value
+    if (!created.ok) throw new Error(created.error.type)
+    return created.value
   }
 
   async open(secret: string): Promise<NodeTab> {
     const { clock } = this
-    const { openChannel = neverOpens, restAfter } = this.#habits
+    const { openChannel = neverOpens, restAfter } = this.#options
     const introduceBy = introducedAt(this.#address, clock)
     const changes = new Set<() => void>()
-    const sight = { isSeen: true }
+    const visibility = { isSeen: true }
     const opened = await openLink(
       {
         secret,
@@ -71,11 +71,11 @@ export class NodeBrowser {
         replication: REPLICA,
         build: 'test',
         device: 'phone',
-        isSeen: () => sight.isSeen,
+        isSeen: () => visibility.isSeen,
       },
       (options) => ListClient.open({ ...options, restAfter }, () => changes.forEach((changed) => changed())),
     )
-    return new NodeTab(opened, secret, changes, sight)
+    return new NodeTab(opened, secret, changes, visibility)
   }
 }
 
@@ -84,14 +84,14 @@ export class NodeTab {
   readonly #mesh: Mesh
   readonly #secret: string
   readonly #changes: Set<() => void>
-  readonly #sight: { isSeen: boolean }
+  readonly #visibility: { isSeen: boolean }
 
-  constructor({ client, mesh }: OpenLink<Mesh, ListClient>, secret: string, changes: Set<() => void>, sight: { isSeen: boolean }) {
+  constructor({ client, mesh }: OpenLink<Mesh, ListClient>, secret: string, changes: Set<() => void>, visibility: { isSeen: boolean }) {
     this.client = client
     this.#mesh = mesh
     this.#secret = secret
     this.#changes = changes
-    this.#sight = sight
+    this.#visibility = visibility
   }
 
   /** See `Mesh.counts`. */
@@ -99,37 +99,37 @@ export class NodeTab {
     return this.#mesh.counts
   }
 
-  /** Its items, as the page would show them. */
+  /** The texts of the agreed items. */
   get items(): readonly string[] {
     return this.client.replica.agreed.view().items.map(({ text }) => text)
   }
 
-  /** Resolves once it is agreed. */
+  /** Adds an item, and resolves once the command is agreed. */
   add(text: string): Promise<CommandResult> {
     return this.client.submit(bytesOf({ type: 'add', after: null, text }, this.client.replica.level))
   }
 
-  /** Resolves when this holds. Asked after each change. */
-  until(isSo: (tab: this) => boolean): Promise<void> {
+  /** Resolves when the condition holds. It is checked now and after each change. */
+  until(condition: (tab: this) => boolean): Promise<void> {
     return new Promise((resolve) => {
-      const look = (): void => {
-        if (!isSo(this)) return
-        this.#changes.delete(look)
+      const check = (): void => {
+        if (!condition(this)) return
+        this.#changes.delete(check)
         resolve()
       }
-      this.#changes.add(look)
-      look()
+      this.#changes.add(check)
+      check()
     })
   }
 
-  /** Asks the server to keep the list, or to forget it. Returns why it does not. */
+  /** Asks the keeper to keep or forget the list. Returns the server's refusal, or null on success. */
   async keep(on: boolean, secret = this.#secret): Promise<SignalingRefusal | null> {
     await this.until(({ client }) => client.status.signaling === 'up')
     return this.#mesh.keep({ secret, on })
   }
 
   hide(): void {
-    this.#sight.isSeen = false
+    this.#visibility.isSeen = false
     this.client.host.announce()
   }
 

@@ -1,17 +1,17 @@
-/** A stage whose server can go away and come back, with browsers that store the page. */
+/** A test environment whose server can be stopped and restarted, with browsers that cache the page in a service worker. */
 import { startServer } from '../../server/server.ts'
 import { startChromium } from './browser.ts'
 import { builtPage } from './site.ts'
 import { TestEnvironment } from './environment.ts'
 import type { Tab } from './tab.ts'
 
-interface OfflineStage {
+interface OfflineEnvironment {
   readonly environment: TestEnvironment
-  /** The server is gone until this is called again with a build. */
+  /** Starts the server on the same port with the build in `dist`, or stops it if `dist` is null. */
   serve(this: void, dist: string | null): Promise<void>
 }
 
-export function offlineStage(): OfflineStage {
+export function offlineStage(): OfflineEnvironment {
   let server: Awaited<ReturnType<typeof startServer>>
   const environment = new TestEnvironment(
     async () => {
@@ -28,7 +28,7 @@ export function offlineStage(): OfflineStage {
   return { environment, serve }
 }
 
-/** What browsers log while the server is gone. */
+/** The errors that browsers log while the server is down. */
 export const AWAY = /ERR_CONNECTION|Failed to load resource|WebSocket (?:connection|is already in CLOSING)|fetching the script/
 
 export const stored = (tab: Tab) => tab.page.waitForFunction(() => navigator.serviceWorker.controller !== null)

@@ -1,6 +1,6 @@
 /**
- * A Chromium without the changes that a driver makes. Hidden tabs are really hidden and throttled, and the back-forward cache is on. In a
- * launched one, every page counts as visible and no page is cached.
+ * A Chromium without Playwright's launch defaults: hidden tabs are really hidden and throttled, and the back-forward cache is on. In a
+ * Chromium that Playwright launches, every page counts as visible and none is cached.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -30,7 +30,7 @@ export async function startPlainChromium(): Promise<Machine> {
   }
 }
 
-/** Whether the page is hidden, and how long a wait of 50 ms really takes with its own timers: the shortest of three, in ms. */
+/** The page's visibility state, and how long a 50 ms setTimeout really takes: the shortest of three, in ms. */
 export function throttling(page: Page): Promise<{ readonly state: string; readonly gap: number }> {
   return page.evaluate(async () => {
     const gaps: number[] = []

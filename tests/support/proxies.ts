@@ -1,4 +1,4 @@
-/** nginx and Caddy before a server on the same machine, configured as docs/running.md and server/deploy say. */
+/** Runs nginx or Caddy in front of a local server, with the configuration from docs/running.md and server/deploy. */
 import { spawn } from 'node:child_process'
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -8,17 +8,17 @@ import { findProgram } from './programs.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 
-interface Front {
-  /** What people open. */
+interface ProxyOptions {
+  /** The public URL that users open. */
   readonly url: URL
   /** Where the server listens. */
   readonly port: number
-  /** A command in which the proxy runs. */
+  /** A command prefix for the proxy, for example one that enters a network namespace. */
   readonly within?: readonly string[]
 }
 
-/** Returns a function that ends the proxy. */
-export type StartProxy = (front: Front) => Promise<() => Promise<void>>
+/** Starts a reverse proxy, and returns a function that stops it. */
+export type StartProxy = (front: ProxyOptions) => Promise<() => Promise<void>>
 
 export const startNginx: StartProxy = async ({ url, port, within }) => {
   const home = newHome()
@@ -39,14 +39,14 @@ export const startNginx: StartProxy = async ({ url, port, within }) => {
   )
 }
 
-/** For https, its certificate comes from an authority of its own. */
+/** For https, Caddy issues the certificate from its own local certificate authority. */
 export const startCaddy: StartProxy = async ({ url, port, within }) => {
   const home = newHome()
   const site = readFileSync(join(ROOT, 'server/deploy/Caddyfile'), 'utf8').replace('flotilla:3000', `127.0.0.1:${port}`)
   const file = join(home, 'Caddyfile')
   writeFileSync(file, `{\nadmin off\nlocal_certs\n}\n${site}`)
   const isHttps = url.protocol === 'https:'
-  // Without other programs it cannot make this computer trust its authority.
+  // With an empty PATH, Caddy cannot run the tools that would add its authority to this computer's trust store.
   const settings = [
     `DOMAIN=${isHttps ? url.hostname : url.origin}`,
     `PATH=${home}`,
@@ -63,11 +63,11 @@ export const startCaddy: StartProxy = async ({ url, port, within }) => {
 
 function newHome(): string {
   const home = mkdtempSync(join(tmpdir(), 'flotilla-proxy-'))
-  chmodSync(home, 0o755) // Started by root, nginx works as another user.
+  chmodSync(home, 0o755) // When root starts nginx, its workers run as another user.
   return home
 }
 
-/** Resolves when the proxy says that it is ready. */
+/** Starts the proxy, and resolves with a stop function once its stderr matches `ready`. */
 function run([program, ...args]: readonly string[], home: string, ready: RegExp): Promise<() => Promise<void>> {
   const child = spawn(program!, args, { stdio: ['ignore', 'ignore', 'pipe'] })
   const exit = new Promise<void>((resolve) => child.once('exit', () => resolve()))
@@ -77,11 +77,11 @@ function run([program, ...args]: readonly string[], home: string, ready: RegExp)
     rmSync(home, { recursive: true })
   }
   return new Promise((resolve, reject) => {
-    let said = ''
+    let stderr = ''
     child.stderr.on('data', (chunk) => {
-      said += String(chunk)
-      if (ready.test(said)) resolve(end)
+      stderr += String(chunk)
+      if (ready.test(stderr)) resolve(end)
     })
-    void exit.then(() => reject(new Error(`the proxy ended: ${said}`)))
+    void exit.then(() => reject(new Error(`the proxy ended: ${stderr}`)))
   })
 }

@@ -1,8 +1,8 @@
-/** What may stand at an address in place of our server: a proxy, or another program. */
+/** Small HTTP servers that stand in for a reverse proxy, or for another program on the server's port. */
 import { createServer, request, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 
-/** Port 0 is any free one. */
+/** Starts an HTTP server on localhost. Port 0 picks a free port. */
 export async function listen(answer: RequestListener, port = 0): Promise<{ readonly port: number; readonly close: () => Promise<void> }> {
   const http = createServer(answer)
   await new Promise<void>((resolve) => http.listen(port, 'localhost', resolve))
@@ -11,18 +11,18 @@ export async function listen(answer: RequestListener, port = 0): Promise<{ reado
       http.close(() => resolve())
       http.closeAllConnections()
     })
-  // It would be a string only for a pipe.
+  // `address()` returns a string only for a pipe.
   return { port: (http.address() as AddressInfo).port, close }
 }
 
-/** Passes requests to a server on this computer. Takes `folder` off their paths, with the slash after it. */
+/** Forwards requests to a local server, stripping the prefix `folder` from their paths. */
 export function proxyOf(port: number, folder = ''): RequestListener {
-  return (asked, response) => {
-    const path = `/${asked.url!.slice(folder.length).replace(/^\//, '')}`
-    const there = request({ host: 'localhost', port, method: asked.method, path, headers: asked.headers }, (got) => {
-      response.writeHead(got.statusCode!, got.headers)
-      got.pipe(response)
+  return (incoming, response) => {
+    const path = `/${incoming.url!.slice(folder.length).replace(/^\//, '')}`
+    const upstream = request({ host: 'localhost', port, method: incoming.method, path, headers: incoming.headers }, (upstreamResponse) => {
+      response.writeHead(upstreamResponse.statusCode!, upstreamResponse.headers)
+      upstreamResponse.pipe(response)
     })
-    asked.pipe(there.on('error', () => response.destroy()))
+    incoming.pipe(upstream.on('error', () => response.destroy()))
   }
 }

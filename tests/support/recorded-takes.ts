@@ -1,4 +1,4 @@
-/** Tabs that take items, give them back, take them over and read them, all at once, and the history that they see. */
+/** Has tabs concurrently take, give back, take over and read items, and records the history for a linearizability check. */
 import type { ConsoleItem, Flotilla } from '../../client/tab/console.ts'
 import type { Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { History, seenOf } from '../../shared/sim/client-history.ts'
@@ -7,7 +7,7 @@ import type { Tab } from './tab.ts'
 declare const flotilla: Flotilla
 declare global {
   interface Window {
-    /** Counts the moments of all tabs on one scale. */
+    /** Returns the next value of a logical clock that all tabs share. */
     moment?: () => Promise<number>
   }
 }
@@ -21,7 +21,7 @@ interface Recorded extends Call {
   readonly command: Command
   readonly result: CommandResult
 }
-interface Look extends Call {
+interface RecordedRead extends Call {
   readonly item: ItemId
   readonly seen: ConsoleItem | null
 }
@@ -29,24 +29,24 @@ type Event = readonly [moment: number, happens: () => void]
 
 export class RecordedTakes {
   readonly takes: Recorded[] = []
-  readonly looks: Look[] = []
+  readonly looks: RecordedRead[] = []
   #moment = 0
 
-  /** The moments are counted here, so an operation took effect between the two that its tab asked for. */
+  /** Gives the tabs a shared logical clock. An operation takes effect between the clock values that its tab reads before and after it. */
   async watch(tabs: readonly Tab[]): Promise<void> {
     await Promise.all(tabs.map(({ page }) => page.exposeFunction('moment', () => ++this.#moment)))
   }
 
-  /** This tab goes through the items in order. It takes each, and then gives it back, or takes it over, or leaves it. */
+  /** The tab takes and reads each item in order. Depending on `seed`, it then gives the item back, takes it over, or leaves it. */
   async run({ page }: Tab, items: readonly ItemId[], seed: number): Promise<void> {
     const [takes, looks] = await page.evaluate(
       async ([items, seed]) => {
-        const [takes, looks]: [Recorded[], Look[]] = [[], []]
+        const [takes, looks]: [Recorded[], RecordedRead[]] = [[], []]
         const take = async (item: string, taken: boolean, from: string | null): Promise<Recorded> => {
           const called = await window.moment!()
-          const told = taken ? flotilla.take(item, from) : flotilla.giveBack(item, from!)
+          const pending = taken ? flotilla.take(item, from) : flotilla.giveBack(item, from!)
           const { session, seq } = flotilla.pending().at(-1)!
-          const result = (await told) as CommandResult
+          const result = (await pending) as CommandResult
           const recorded = {
             id: `${session}.${seq}`,
             command: { type: 'take', id: item, taken, from } as const,
@@ -74,14 +74,14 @@ export class RecordedTakes {
     this.looks.push(...looks)
   }
 
-  /** `added`: the items, and the texts with which they were added before. */
+  /** Builds the history. `added` are the items as they were before the recording began. */
   history(added: readonly ConsoleItem[]): History {
     const history = new History()
     for (const { id, text, revision } of added) {
       history.asked(id, { type: 'add', after: null, text })
       history.told(id, { ok: true, id, revision, overwrote: false })
     }
-    const calls = new Map<Look, number>()
+    const calls = new Map<RecordedRead, number>()
     const events: Event[] = [
       ...this.takes.flatMap(({ id, command, result, called, returned }): Event[] => [
         [called, () => history.asked(id, command)],

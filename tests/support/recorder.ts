@@ -22,14 +22,14 @@ export class Recorder {
       up: (tab, hello) => this.#add({ type: 'up', tab, hello: toBase64(hello) }),
       hello: (tab, hello) => this.#add({ type: 'hello', tab, hello: toBase64(hello) }),
       down: (tab) => this.#add({ type: 'down', tab }),
-      message: (tab, message) => this.#add({ type: 'message', tab, message: toWords(message) }),
+      message: (tab, message) => this.#add({ type: 'message', tab, message: encodeMessage(message) }),
       refused: (tab, reason) => this.#add({ type: 'refused', tab, reason }),
       signaling: (state) => this.#add({ type: 'signaling', state }),
       left: (tab) => this.#add({ type: 'left', tab }),
     })
   }
 
-  /** The events after the first `after`. Waits until there are any. */
+  /** Returns the events from index `after` on, waiting until there is at least one. */
   async events(after: number): Promise<readonly TransportEvent[]> {
     while (this.#events.length <= after) await new Promise<void>((resolve) => this.#waiting.push(resolve))
     return this.#events.slice(after)
@@ -46,9 +46,9 @@ export class Recorder {
       case 'setHello':
         return transport.setHello(fromBase64(args[0] as string))
       case 'send':
-        return transport.send(args[0] as string, fromWords(args[1] as string), args[2] === true)
+        return transport.send(args[0] as string, decodeMessage(args[1] as string), args[2] === true)
       case 'farewell':
-        return transport.farewell((args[0] as readonly [string, string][]).map(([tab, message]) => ({ tab, message: fromWords(message) })))
+        return transport.farewell((args[0] as readonly [string, string][]).map(([tab, message]) => ({ tab, message: decodeMessage(message) })))
       case 'refuse':
         return transport.refuse(args[0] as string, args[1] as string)
       case 'cut':
@@ -72,21 +72,24 @@ export class Recorder {
 
 const PATTERN = /^pattern:(\d+)$/
 
-/** `pattern:<length>` for a long message from `fromWords`, `changed:<length>` for any other long one. */
-function toWords(bytes: Uint8Array): string {
+/**
+ * Encodes a short message as base64. A long one becomes `pattern:<length>` if it is the test pattern of `decodeMessage`, or else
+ * `changed:<length>`.
+ */
+function encodeMessage(bytes: Uint8Array): string {
   if (bytes.byteLength < 10_000) return toBase64(bytes)
   return `${bytes.every((byte, at) => byte === at % 251) ? 'pattern' : 'changed'}:${bytes.byteLength}`
 }
 
-function fromWords(words: string): Uint8Array {
-  const length = PATTERN.exec(words)?.[1]
-  if (length === undefined) return fromBase64(words)
+function decodeMessage(encoded: string): Uint8Array {
+  const length = PATTERN.exec(encoded)?.[1]
+  if (length === undefined) return fromBase64(encoded)
   const bytes = new Uint8Array(Number(length))
   for (let at = 0; at < bytes.length; at += 1) bytes[at] = at % 251
   return bytes
 }
 
-/** In pieces, because the number of arguments is limited. */
+/** Converts in chunks, because the number of arguments to `String.fromCharCode` is limited. */
 export function toBase64(bytes: Uint8Array): string {
   let text = ''
   for (let at = 0; at < bytes.byteLength; at += 4096) text += String.fromCharCode(...bytes.subarray(at, at + 4096))

@@ -1,4 +1,4 @@
-/** A Redis of its own for a test, from Debian's package. It can be started again on its port. */
+/** Starts a private Redis for a test, from Debian's package. Pass its port to restart it there. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
@@ -7,8 +7,8 @@ import { freePort } from './free-port.ts'
 const PROGRAM = '/usr/bin/redis-server'
 export const hasRedis = existsSync(PROGRAM)
 
-export async function startRedis(again?: number): Promise<{ readonly url: string; readonly port: number; stop(): Promise<void> }> {
-  const port = again ?? (await freePort())
+export async function startRedis(samePort?: number): Promise<{ readonly url: string; readonly port: number; stop(): Promise<void> }> {
+  const port = samePort ?? (await freePort())
   const child = spawn(PROGRAM, ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })

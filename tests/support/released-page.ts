@@ -1,4 +1,4 @@
-/** Serves the page of a released build from today's signaling server. */
+/** Serves the page of a released build in place of the current one, through Playwright routes. Signaling still uses the current server. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
@@ -13,14 +13,14 @@ const FILES: { readonly [build in Build]: string } = {
 }
 const TYPES: Readonly<Record<string, string>> = { html: 'text/html', js: 'text/javascript', css: 'text/css' }
 
-/** Until `unrouteAll` is called. A reload after that loads today's page. */
+/** Serves the released page until `context.unrouteAll` is called. A reload after that loads the current page. */
 export async function releasedPage(context: BrowserContext, build: Build = 'd1d1027'): Promise<void> {
   const packed = gunzipSync(readFileSync(join(import.meta.dirname, `${FILES[build]}.json.gz`)))
   const files = new Map(Object.entries(JSON.parse(packed.toString()) as Readonly<Record<string, string>>))
   const isPage = (url: URL): boolean => !url.pathname.startsWith('/socket.io/') && url.pathname !== '/addresses'
   await context.route(isPage, (route) => {
     const path = new URL(route.request().url()).pathname.slice(1) || 'index.html'
-    // Chromium with windows would ask for the manifest, which is not among the files.
+    // A full Chromium would request the manifest, which is not among the recorded files.
     const body = files.get(path)?.replace('<link rel="manifest" href="./manifest.webmanifest" />', '')
     return body === undefined ? route.abort() : route.fulfill({ body, contentType: TYPES[path.split('.').at(-1)!]! })
   })

@@ -22,11 +22,14 @@ export interface Released {
     readonly pending: readonly Readonly<Record<string, unknown>>[]
   }
   readonly origin: Readonly<Record<'settings' | 'lists' | 'nodes' | 'commands' | 'settled', StoredRows>>
-  /** By node. */
+  /** The journal records, by node id. */
   readonly journals: Readonly<Record<string, StoredRows>>
 }
 
-/** By commit. The first one is 0.1.0 (protocol 3), the second begins lists at level 3, the third is of protocol 6 and level 4, and the fourth of protocol 7. */
+/**
+ * The released builds, by commit. The first is 0.1.0 (protocol 3), the second creates lists at level 3, the third has protocol 6 and level
+ * 4, and the fourth protocol 7.
+ */
 export const BUILDS = ['d1d1027', 'd7a43f6', 'c2ae9ae', '17beb1e'] as const
 export type Build = (typeof BUILDS)[number]
 

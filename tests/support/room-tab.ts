@@ -1,4 +1,4 @@
-/** A page that is not ours, with a room in it. */
+/** Test pages that use `openRoom` as a third-party app would. */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Page } from 'playwright-core'
@@ -7,7 +7,7 @@ import { startChromium, type Machine } from './browser.ts'
 import { killMachine } from './kill.ts'
 import { builtPage } from './site.ts'
 
-/** What the pages of the tests do with `openRoom`. Each version is the source of its options. */
+/** The test app's `openRoom` options, as source text. Tests derive variants by string replacement. */
 export const SEATS = `{
   start: { seats: {}, count: 0 },
   me: { name: new URLSearchParams(location.search).get('name') },
@@ -47,7 +47,7 @@ export class RoomTab {
     this.page = page
   }
 
-  /** The answer, or the message of the error. */
+  /** Runs a room command. Returns its result, or the error message if it rejects. */
   do(command: string, argument: unknown = null): Promise<unknown> {
     return this.page.evaluate(
       ([name, given]) => room.do[name as string]!(given).catch((error: Error) => error.message),
@@ -64,9 +64,9 @@ export class RoomTab {
   }
 }
 
-/** An app's own server with signaling in it, and browsers with pages of the app. */
+/** An app's own HTTP server with signaling attached, and the browsers that open the app. */
 export class RoomStage {
-  /** Where the pages get the library. By default from their own server. */
+  /** The URL from which the pages import the library. By default their own server. */
   library = '/flotilla/room.js'
   readonly #machines = new Map<string, Machine>()
   /** The options of each app that was opened. */
@@ -100,13 +100,13 @@ export class RoomStage {
   }
 
   async close(): Promise<void> {
-    for (const machine of this.#machines.values()) await machine.discard().catch(() => {}) // It may have been killed.
+    for (const machine of this.#machines.values()) await machine.discard().catch(() => {}) // The browser may have been killed.
     await this.#signaling?.close()
     this.#http.closeAllConnections()
     this.#http.close()
   }
 
-  /** With a slash at the end. */
+  /** The server's URL, with a trailing slash. */
   get address(): Promise<string> {
     return this.#address
   }
@@ -128,10 +128,10 @@ export class RoomStage {
   }
 }
 
-/** Repeats the look until it is so. */
-export async function until(what: string, isSo: () => Promise<boolean>): Promise<void> {
+/** Polls the condition until it holds, for up to a minute. */
+export async function until(what: string, condition: () => Promise<boolean>): Promise<void> {
   const end = performance.now() + 60_000
-  while (!(await isSo())) {
+  while (!(await condition())) {
     if (performance.now() > end) throw new Error(`not within a minute: ${what}`)
     await new Promise((resolve) => setTimeout(resolve, 100))
   }

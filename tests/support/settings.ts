@@ -1,4 +1,4 @@
-/** Settings for tests of the code around a node: the same times as in the page, and limits that no test reaches. */
+/** Raft settings for tests: the page's timeouts, with size limits that ordinary tests do not reach. */
 import type { Durable, Settings } from '../../shared/raft/node.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 

@@ -8,7 +8,10 @@ import { promisify } from 'node:util'
 import { startServer } from '../../server/server.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
-/** `PACKED` names the command of an installed package, `node_modules/flotilla/scripts/flotilla.mjs`. Servers apart then run that one. */
+/**
+ * `PACKED` is the CLI of an installed package, `node_modules/flotilla/scripts/flotilla.mjs`. If it is set, server processes run that
+ * instead of the sources.
+ */
 const PACKED = process.env['PACKED'] ?? ''
 
 export interface Site {
@@ -19,13 +22,13 @@ export interface Site {
 
 /** A server in a separate process, as `npm start` runs it, so that it can be killed. */
 export interface SiteApart extends Site {
-  /** SIGKILL: the sockets are not closed properly. */
+  /** Kills the server with SIGKILL, so its sockets are not closed gracefully. */
   kill(): Promise<void>
-  /** Starts it again on the same port. `how`: SIGTERM lets it end by itself. */
+  /** Stops the server if it is running and starts it on the same port. SIGTERM allows a graceful shutdown. */
   restart(how?: 'SIGTERM' | 'SIGKILL'): Promise<void>
 }
 
-/** Serves the page in DIST if that is set. Otherwise builds it if its sources changed. */
+/** Starts an in-process server. It serves the page in DIST if that is set, and otherwise builds the page if its sources changed. */
 export async function serveSite(): Promise<Site> {
   const server = await startServer({ port: 0, stun: 0, dist: await builtPage() })
   return { url: `http://localhost:${server.port}/`, close: () => server.close() }
@@ -34,11 +37,11 @@ export async function serveSite(): Promise<Site> {
 interface Place {
   readonly host: string
   readonly port: number
-  /** A command in which the server runs. */
+  /** A command prefix for the server, for example one that enters a network namespace. */
   readonly within: readonly string[]
 }
 
-/** `settings` are those of docs/running.md. */
+/** Starts the server in a child process. `settings` are the environment variables of docs/running.md. */
 export async function serveSiteApart(
   settings: Readonly<Record<string, string>> = {},
   { host, port: wanted, within }: Place = { host: 'localhost', port: 0, within: [] },
@@ -63,7 +66,7 @@ export async function serveSiteApart(
   }
 }
 
-/** The same with a folder for the lists that it is asked to keep. */
+/** Starts a server process with the keeper enabled, in a temporary data folder. */
 export async function serveKeeper(settings: Readonly<Record<string, string>> = {}, place?: Place): Promise<SiteApart> {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
   const site = await serveSiteApart({ KEEP: join(folder, 'lists'), ...settings }, place)
@@ -76,14 +79,17 @@ export async function serveKeeper(settings: Readonly<Record<string, string>> = {
   }
 }
 
-/** A folder with an empty page, for servers whose page nobody opens. */
+/** A folder with an empty index.html, for tests that never open the page. */
 export function emptyPage(): string {
   const folder = mkdtempSync(join(tmpdir(), 'page-'))
   writeFileSync(join(folder, 'index.html'), '')
   return folder
 }
 
-/** `within` is a command in which the server runs. `settings` are those of docs/running.md. */
+/**
+ * Spawns the server and resolves once it listens. `within` is a command prefix, and `settings` are the environment variables of
+ * docs/running.md.
+ */
 export async function startApart(
   dist: string,
   port: number,
@@ -91,8 +97,8 @@ export async function startApart(
   within: readonly string[] = [],
   settings: Readonly<Record<string, string>> = {},
 ): Promise<{ readonly child: ChildProcess; readonly port: number }> {
-  const ours = PACKED === '' ? (['--import', 'tsx', 'server/main.ts'] as const) : ([PACKED] as const)
-  const [program, ...rest] = [...within, process.execPath, ...ours]
+  const serverArgs = PACKED === '' ? (['--import', 'tsx', 'server/main.ts'] as const) : ([PACKED] as const)
+  const [program, ...rest] = [...within, process.execPath, ...serverArgs]
   const child = spawn(program, rest, {
     cwd: ROOT,
     env: { ...process.env, PORT: String(port), HOST: host, HTTPS_PORT: 'off', KEEP: 'off', DIST: PACKED === '' ? dist : '', ...settings },
@@ -100,13 +106,13 @@ export async function startApart(
   })
   // Not `for await`: leaving such a loop closes the pipe, but the server continues to write.
   return new Promise((resolve, reject) => {
-    let said = ''
+    let stdout = ''
     child.stdout.on('data', (chunk) => {
-      said += String(chunk)
-      const address = /Flotilla is at http:\/\/[^:]+:(\d+)\//.exec(said)
+      stdout += String(chunk)
+      const address = /Flotilla is at http:\/\/[^:]+:(\d+)\//.exec(stdout)
       if (address !== null) resolve({ child, port: Number(address[1]) })
     })
-    child.once('exit', () => reject(new Error(`the server ended before it listened: ${said}`)))
+    child.once('exit', () => reject(new Error(`the server ended before it listened: ${stdout}`)))
   })
 }
 

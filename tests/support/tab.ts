@@ -1,4 +1,4 @@
-/** A tab of a real Chromium, used as a person would, by the texts and labels on the page. */
+/** A tab of a real Chromium, driven like a user would, through the texts and labels on the page. */
 import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { WatchedTab } from './watched-tab.ts'
 
@@ -26,7 +26,7 @@ export class Tab extends WatchedTab {
     return this.context
   }
 
-  // On the front page.
+  // Creates a list from the front page.
 
   async found(name: string): Promise<void> {
     const field = this.page.getByRole('textbox', { name: 'Name a new list' })
@@ -34,7 +34,7 @@ export class Tab extends WatchedTab {
     await field.press('Enter')
   }
 
-  // On a list.
+  // Adds an item to the open list.
 
   async add(text: string): Promise<void> {
     const box = this.page.getByRole('textbox', { name: 'Add an item' })
@@ -86,12 +86,11 @@ export class Tab extends WatchedTab {
     return this.page.getByRole('button', { name: /^Cluster:/ })
   }
 
-  /** The current notice. */
-  slip(words: string | RegExp): Locator {
-    return this.page.getByRole('status').filter({ hasText: words })
+  /** The notice that contains this text. */
+  slip(text: string | RegExp): Locator {
+    return this.page.getByRole('status').filter({ hasText: text })
   }
 
-  // Reloads the tab.
 
   async reload(): Promise<void> {
     await this.page.reload()

@@ -1,9 +1,9 @@
 import { Narrator, type Sentence } from '../../client/visualizer/playback/narrator.ts'
 import type { Recording } from '../../shared/trace/types.ts'
 
-/** All sentences of a recording, in the order of time. */
+/** Narrates a whole recording, and returns the sentences in chronological order. */
 export function tellAll({ crew, from, events }: Recording): readonly Sentence[] {
-  const teller = new Narrator(crew, from)
-  for (const event of events) teller.hear(event)
-  return teller.sentences
+  const narrator = new Narrator(crew, from)
+  for (const event of events) narrator.hear(event)
+  return narrator.sentences
 }

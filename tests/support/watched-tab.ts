@@ -5,17 +5,17 @@ import type { Status } from '../../shared/host/status.ts'
 declare const flotilla: Flotilla
 declare global {
   interface Window {
-    /** Set to end `pour`. */
+    /** Set `isOver` to stop the edit load. */
     poured?: { isOver: boolean }
-    /** Tells the test that this tab knows an edit to be agreed. */
+    /** Reports to the test that an edit of this tab is agreed. */
     agreed?: (text: string) => Promise<void>
   }
 }
 
-/** The functions that both drivers have. */
+/** The page methods that Playwright and Puppeteer share. */
 export interface DrivenPage {
   evaluate<A, R>(work: (argument: A) => R | Promise<R>, argument: A): Promise<R>
-  exposeFunction(name: string, told: (text: string) => void): Promise<unknown>
+  exposeFunction(name: string, callback: (text: string) => void): Promise<unknown>
   screenshot(options: { readonly path: `${string}.png` }): Promise<unknown>
   url(): string
 }
@@ -26,28 +26,28 @@ export interface ShownItem {
   readonly standing: string
 }
 
-/** The number of edits that are under way at the same time while a tab pours. */
+/** The number of edits in flight at once during the edit load. */
 const LANES = 3
 
 export abstract class WatchedTab {
   readonly name: string
   /** The error messages of the page. */
   readonly problems: string[] = []
-  /** The texts of poured edits that this tab knows to be agreed. */
+  /** The texts of the edit load that this tab knows to be agreed. */
   readonly agreed: string[] = []
   readonly #page: DrivenPage
   #isGone = false
-  #canTell = false
+  #isCallbackExposed = false
 
   constructor(name: string, page: DrivenPage) {
     this.name = name
     this.#page = page
   }
 
-  /** Types an item as a person does. Resolves before it is agreed. */
+  /** Types an item into the page. Resolves before the item is agreed. */
   abstract add(text: string): Promise<void>
 
-  /** Closes the tab as a person does, with pagehide. */
+  /** Closes the tab normally, so that pagehide fires. */
   abstract close(): Promise<void>
 
   /** The same value for all tabs of one browser. */
@@ -99,10 +99,10 @@ export abstract class WatchedTab {
     if (refused.length > 0) throw new Error(`${this.name}: refused ${JSON.stringify(refused)}`)
   }
 
-  /** Submits edits `prefix 1`, `prefix 2` and so on until it is stopped, with some always under way. `agreed` has those that are agreed. */
+  /** Submits edits `prefix 1`, `prefix 2` and so on until `stopLoad`, with several in flight. Agreed ones are collected in `agreed`. */
   async pour(prefix: string): Promise<void> {
-    if (!this.#canTell) await this.#page.exposeFunction('agreed', (text) => void this.agreed.push(text))
-    this.#canTell = true
+    if (!this.#isCallbackExposed) await this.#page.exposeFunction('agreed', (text) => void this.agreed.push(text))
+    this.#isCallbackExposed = true
     await this.#page.evaluate(
       ([prefix, lanes]) => {
         const poured = { isOver: false }
@@ -112,7 +112,7 @@ export abstract class WatchedTab {
           while (!poured.isOver) {
             const text = `${prefix} ${(count += 1)}`
             if ((await flotilla.add(text)).ok) await window.agreed!(text)
-            await new Promise((resolve) => setTimeout(resolve, 20)) // Limits the length of the lists, so that they can be compared.
+            await new Promise((resolve) => setTimeout(resolve, 20)) // The pause keeps the lists short enough to compare.
           }
         }
         for (let i = 0; i < lanes; i += 1) void lane()
@@ -127,13 +127,13 @@ export abstract class WatchedTab {
     }, null)
   }
 
-  /** Cuts only the direct links. */
+  /** Cuts only the direct connections to those tabs. Relayed paths remain. */
   async part(others: readonly WatchedTab[]): Promise<void> {
     const ids = await Promise.all(others.map(async (other) => (await other.status())!.tab))
     await this.#page.evaluate((ids) => flotilla.part(ids), ids)
   }
 
-  /** Cuts all links between this tab and those tabs. */
+  /** Cuts every path between this tab and those tabs. */
   async cut(others: readonly WatchedTab[]): Promise<void> {
     const ids = await Promise.all(others.map(async (other) => (await other.status())!.tab))
     await this.#page.evaluate((ids) => flotilla.cut(ids), ids)
@@ -146,13 +146,13 @@ export abstract class WatchedTab {
   /** The status of the tab and a screenshot, for a failing test. */
   async describe(picture: `${string}.png`): Promise<string> {
     if (this.#isGone) return `${this.name}: gone`
-    const look = async (): Promise<string> => {
+    const inspect = async (): Promise<string> => {
       const [status, items] = [await this.status(), await this.items()]
       await this.#page.screenshot({ path: picture })
       return `${JSON.stringify(status)}\n  ${items.length} items, ${await this.pendingCount()} pending; picture: ${picture}`
     }
     const limit = new Promise<string>((resolve) => setTimeout(resolve, 5_000, 'it does not answer'))
-    const said = await Promise.race([look().catch((error: unknown) => String(error)), limit])
-    return [`${this.name}: ${said}`, ...this.problems.map((problem) => `  ${problem}`)].join('\n')
+    const report = await Promise.race([inspect().catch((error: unknown) => String(error)), limit])
+    return [`${this.name}: ${report}`, ...this.problems.map((problem) => `  ${problem}`)].join('\n')
   }
 }

@@ -1,4 +1,4 @@
-/** A real WebKit, a relative of Safari: Debian's, on a virtual screen, driven by WebDriver. It runs scripts but accepts no key presses. */
+/** Debian's WebKitGTK, as a stand-in for Safari, on Xvfb and driven by WebDriver. It runs scripts but accepts no key presses. */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
@@ -22,7 +22,7 @@ export class WebKit {
   }
 
   static async start(): Promise<WebKit> {
-    // The X server reports the number of a free screen.
+    // Xvfb picks a free display and writes its number to file descriptor 3.
     const screen = spawn(SCREEN, ['-displayfd', '3', '-screen', '0', '1200x900x24'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] })
     const [number] = (await once(screen.stdio[3]!, 'data')) as [Buffer]
     const port = await freePort()
@@ -38,7 +38,7 @@ export class WebKit {
     const url = `http://127.0.0.1:${port}/session`
     const binary = BROWSERS.find((path) => existsSync(path))
     const wanted = { 'webkitgtk:browserOptions': { binary, args: ['--automation'] } }
-    const { sessionId } = (await whenThere(() => call('POST', url, { capabilities: { alwaysMatch: wanted } }))) as { sessionId: string }
+    const { sessionId } = (await retryUntilListening(() => call('POST', url, { capabilities: { alwaysMatch: wanted } }))) as { sessionId: string }
     return new WebKit(screen, driver, `${url}/${sessionId}`)
   }
 
@@ -56,7 +56,7 @@ export class WebKit {
   }
 
   async close(): Promise<void> {
-    await call('DELETE', this.#session).catch(() => {}) // It may have ended by itself.
+    await call('DELETE', this.#session).catch(() => {}) // The browser may have exited already.
     this.#driver.kill()
     this.#screen.kill()
   }
@@ -69,12 +69,12 @@ async function call(method: string, url: string, body?: object): Promise<unknown
   return value
 }
 
-/** The driver needs a moment until it accepts connections. */
-async function whenThere<T>(ask: () => Promise<T>): Promise<T> {
+/** Retries until the driver accepts connections, for up to 20 seconds. */
+async function retryUntilListening<T>(request: () => Promise<T>): Promise<T> {
   const end = performance.now() + 20_000
   for (;;) {
     try {
-      return await ask()
+      return await request()
     } catch (error) {
       if (!(error instanceof TypeError) || performance.now() > end) throw error
       await new Promise((resolve) => setTimeout(resolve, 100))

@@ -1,4 +1,4 @@
-/** Every state of the page, and every sheet and menu, against the rules of WCAG 2.2 AA that a program can check. */
+/** Checks every state, sheet and menu of the page with axe, against the automatable rules of WCAG 2.2 AA. */
 import { createRequire } from 'node:module'
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
@@ -15,12 +15,12 @@ const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
 const openPage = galleryPages()
 
-/** Each violated rule with the first element. Empty if there is none. */
+/** Each violated rule, with the first offending element. */
 async function violations(page: Page): Promise<readonly string[]> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.addScriptTag({ path: AXE })
   return page.evaluate(async (tags) => {
     const { axe } = window as unknown as { axe: Axe }
-    // Colours that are changing have no contrast of their own.
+    // Wait for animations, because contrast cannot be measured during a colour transition.
     await Promise.all(document.getAnimations().map((animation) => animation.finished.catch(() => {})))
     const found = await axe.run(document, { runOnly: { type: 'tag', values: tags }, resultTypes: ['violations'] })
     return found.violations.map(({ id, nodes }) => `${id}: ${nodes[0]!.html.slice(0, 200)}`)
@@ -28,10 +28,10 @@ async function violations(page: Page): Promise<readonly string[]> {
 }
 
 describe.each([
-  ['light, on a desk', 'light', false],
-  ['dark, on a phone', 'dark', true],
+  ['light theme on a desktop', 'light', false],
+  ['dark theme on a phone', 'dark', true],
 ] as const)('%s', (_, colorScheme, phone) => {
-  test('every state', { timeout: 300_000 }, async () => {
+  test('every gallery state has no axe violations', { timeout: 300_000 }, async () => {
     const page = await openPage('state=list', phone)
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
     const names = await page.evaluate(() => Object.keys(window.screens))
@@ -46,7 +46,7 @@ describe.each([
   })
 
   test.each(['Deleted items…', 'Import…', 'Save a copy', 'You are', 'Keyboard', 'Forget this list…'])(
-    'the sheet of “%s”',
+    'the list menu and the sheet “%s” have no axe violations',
     { timeout: 60_000 },
     async (entry) => {
       const page = await openPage('state=list', phone)
@@ -63,10 +63,10 @@ describe.each([
     },
   )
 
-  test('the sheets of the front page, which return the focus', { timeout: 60_000 }, async () => {
+  test('the sheets of the front page have no axe violations, and return the focus when closed', { timeout: 60_000 }, async () => {
     const page = await openPage('state=front', phone)
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    const look = async (opener: Locator, entry: string | null, sheet: string): Promise<void> => {
+    const checkSheet = async (opener: Locator, entry: string | null, sheet: string): Promise<void> => {
       await opener.focus()
       await page.keyboard.press('Enter')
       if (entry !== null) await page.getByRole('menuitem', { name: entry }).press('Enter')
@@ -76,12 +76,12 @@ describe.each([
       await page.getByRole('dialog').waitFor({ state: 'detached' })
       expect(await opener.evaluate((button) => button === document.activeElement)).toBe(true)
     }
-    await look(page.getByRole('button', { name: 'Actions for Flat chores' }), 'Save a copy…', 'Save a copy')
-    await look(page.getByRole('button', { name: 'Settings' }), 'Import…', 'Import')
-    await look(page.getByRole('button', { name: 'Save a copy of everything' }), null, 'Save a copy of everything')
+    await checkSheet(page.getByRole('button', { name: 'Actions for Flat chores' }), 'Save a copy…', 'Save a copy')
+    await checkSheet(page.getByRole('button', { name: 'Settings' }), 'Import…', 'Import')
+    await checkSheet(page.getByRole('button', { name: 'Save a copy of everything' }), null, 'Save a copy of everything')
   })
 
-  test('Share, the history of an item, and an item that is being edited', { timeout: 60_000 }, async () => {
+  test('the Share sheet, the History sheet and an item being edited have no axe violations', { timeout: 60_000 }, async () => {
     const page = await openPage('state=list', phone)
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
     await page.getByRole('button', { name: 'Share' }).click()

@@ -1,11 +1,11 @@
-/** What stands beside the rows and their boxes: one remark a row, and people's words beside the checkbox in every language. */
+/** Layout around the rows: at most one remark per row, the stacking of the add field, text alignment in any script, and focus keys. */
 import { expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 const TEST_MS = 60_000
 
-test('beside a row stands one remark at most, also under the pointer', { timeout: TEST_MS }, async () => {
+test('a row shows at most one remark, even while hovered', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=alone')
   const twice: string[] = []
   let remarks = 0
@@ -26,7 +26,7 @@ test('beside a row stands one remark at most, also under the pointer', { timeout
   expect(remarks).toBeGreaterThan(20)
 })
 
-test('the box for new items covers nothing of the cluster beside the list', { timeout: TEST_MS }, async () => {
+test('the add field does not cover the cluster panel beside the list', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=cluster')
   await page.setViewportSize({ width: 1_280, height: 600 })
   const seen = await page.evaluate(() => {
@@ -37,7 +37,7 @@ test('the box for new items covers nothing of the cluster beside the list', { ti
   expect(seen).toBe('ASIDE')
 })
 
-test('the box for new items covers the remarks of the rows below it', { timeout: TEST_MS }, async () => {
+test('the add field covers the remarks of rows that scroll behind it', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=taken')
   await page.setViewportSize({ width: 1_280, height: 500 })
   const covered = await page.evaluate(async () => {
@@ -52,7 +52,7 @@ test('the box for new items covers the remarks of the rows below it', { timeout:
   expect(covered).toEqual({ isBehind: true, seen: false })
 })
 
-test.each(['en-US', 'ar-EG'])('an item begins beside its checkbox, whatever its script, in %s', { timeout: TEST_MS }, async (locale) => {
+test.each(['en-US', 'ar-EG'])("an item's text starts next to its checkbox in any script, with locale %s", { timeout: TEST_MS }, async (locale) => {
   const page = await openPage('state=list', false, locale)
   await page.evaluate(() => {
     const texts = ['קנה חלב', 'Milk', 'حليب']
@@ -72,7 +72,7 @@ test.each(['en-US', 'ar-EG'])('an item begins beside its checkbox, whatever its 
   expect((await gaps()).filter((gap) => gap > 24)).toEqual([])
 })
 
-test('from the box, Escape leads to the row above it; C leads to the cluster, and back', { timeout: TEST_MS }, async () => {
+test('Escape in the add field focuses the last row, and C moves the focus to the cluster panel and back', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=list')
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? null)
   const last = await page.locator('[data-item] input').last().getAttribute('aria-label')

@@ -1,4 +1,4 @@
-/** Others make fifty edits a second. What somebody types, composes or points at stays theirs. */
+/** Fifty remote edits a second must not disturb what the user types, composes or points at. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Item } from '../../client/view.ts'
@@ -13,13 +13,13 @@ const openPage = galleryPages()
 
 declare global {
   interface Window {
-    /** How many edits the others have made. */
+    /** The number of remote edits so far. */
     edits: number
   }
 }
 
-/** Adds, edits, ticks, moves and deletes items all the time. The one with this text is at most moved. */
-function letOthersEdit(page: Page, spared: string, mayMove = true): Promise<void> {
+/** Keeps adding, editing, ticking, moving and deleting items. The item with the text `spared` is only moved, and only if `mayMove`. */
+function startRemoteEdits(page: Page, spared: string, mayMove = true): Promise<void> {
   return page.evaluate(
     ({ spared, mayMove, every }) => {
       let seed = 7
@@ -53,14 +53,14 @@ const field = (page: Page) =>
     return { value, selectionStart }
   })
 
-describe('while others make fifty edits a second', { timeout: TEST_MS }, () => {
+describe('under fifty remote edits a second', { timeout: TEST_MS }, () => {
   test.each(['the add box', 'an item', 'an open line', 'the name'] as const)(
-    'each letter typed in %s arrives, and the caret stays',
+    'typing in %s loses no letter and keeps the caret during rapid remote edits',
     async (where) => {
       const page = await openPage('state=list')
       await FIELDS[where](page)
       const { value } = await field(page)
-      await letOthersEdit(page, 'Playing cards')
+      await startRemoteEdits(page, 'Playing cards')
       await page.keyboard.type(WORDS, { delay: EVERY_MS })
       const text = value + WORDS
       expect(await field(page)).toEqual({ value: text, selectionStart: text.length })
@@ -70,11 +70,11 @@ describe('while others make fifty edits a second', { timeout: TEST_MS }, () => {
     },
   )
 
-  test('a word is composed to its end', async () => {
+  test('rapid remote edits do not interrupt an IME composition', async () => {
     const page = await openPage('state=list')
     await FIELDS['an item'](page)
     const { value } = await field(page)
-    await letOthersEdit(page, 'Playing cards')
+    await startRemoteEdits(page, 'Playing cards')
     const cdp = await page.context().newCDPSession(page)
     await page.evaluate(() => {
       document.addEventListener(
@@ -91,12 +91,12 @@ describe('while others make fifty edits a second', { timeout: TEST_MS }, () => {
     expect((await field(page)).value).toBe(`${value}日本`)
   })
 
-  test('the row under the pointer stays there', async () => {
+  test('the row under the pointer stays in place during rapid remote edits', async () => {
     const page = await openPage('many=200')
     await page.evaluate(() => window.scrollTo({ top: 3_000, behavior: 'instant' }))
     await page.mouse.move(500, 400)
     const text = await page.evaluate(() => document.elementFromPoint(500, 400)!.closest<HTMLElement>('[data-item]')!.innerText.trim())
-    await letOthersEdit(page, text, false)
+    await startRemoteEdits(page, text, false)
     const seen = await page.evaluate(async () => {
       const under = new Set<string | undefined>()
       while (window.edits < 100) {

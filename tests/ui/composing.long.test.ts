@@ -1,6 +1,6 @@
 /**
- * Words that are composed by an input method, with the events of every browser engine. They stay whole, and the key that ends them does
- * nothing else.
+ * IME composition, with the event orders of different browser engines. A composed word stays whole, and the key that ends it has no other
+ * effect.
  */
 import type { CDPSession, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
@@ -34,11 +34,11 @@ const ALL_FIELDS = {
   },
 }
 
-describe('what is composed', { timeout: TEST_MS }, () => {
+describe('IME composition', { timeout: TEST_MS }, () => {
   const fields = Object.entries(ALL_FIELDS)
 
   test.each(fields.flatMap(([name, enter]) => ['Enter', 'Escape'].map((key) => ({ name, enter, key }))))(
-    'in $name the $key that ends a word, which Safari tells of after it, does nothing else',
+    'in $name, the $key keydown that Safari fires after compositionend has no effect',
     async ({ enter, key }) => {
       await open('state=list')
       await enter(page)
@@ -58,7 +58,7 @@ describe('what is composed', { timeout: TEST_MS }, () => {
     },
   )
 
-  test('the next Enter adds it, once', async () => {
+  test('Enter after a finished IME composition adds the item once', async () => {
     await open('state=empty')
     await box().focus()
     const cdp = await page.context().newCDPSession(page)
@@ -70,7 +70,7 @@ describe('what is composed', { timeout: TEST_MS }, () => {
     expect(await box().inputValue()).toBe('')
   })
 
-  test.each(['an item', 'an open line'] as const)('in %s it stays open whatever others do, and arrives once', async (where) => {
+  test.each(['an item', 'an open line'] as const)('an IME composition in %s survives remote moves and edits, and its text is inserted once', async (where) => {
     await open('many=100')
     await page.getByText('Item number 9', { exact: true }).click()
     await page.keyboard.press('End')
@@ -101,7 +101,7 @@ describe('what is composed', { timeout: TEST_MS }, () => {
     expect(await page.evaluate(() => (window as unknown as { ended: number }).ended)).toBe(0)
     await cdp.send('Input.insertText', { text: '日本' })
     expect(await typedIn()).toBe(where === 'an item' ? 'Item number 9日本' : '日本')
-    // After that, the order becomes the one that all others see.
+    // Once the composition has ended, the rows take the list's real order.
     const orders = () =>
       page.evaluate(() => {
         const { screen } = window.fake

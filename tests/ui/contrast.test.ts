@@ -1,4 +1,4 @@
-/** The worst contrast of each colour, computed (WCAG 2) from the stylesheet itself. Text needs 4.5. */
+/** The worst WCAG 2 contrast ratio of each colour, computed from the stylesheet. Text needs 4.5. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { HUES } from '../../client/flags.ts'
@@ -13,7 +13,7 @@ const THEMES = [
   ['light', 0],
   ['dark', 1],
 ] as const satisfies readonly (readonly [string, Theme])[]
-const TEXT_GROUNDS = ['paper', 'raised', 'hover', 'water', 'accent-tint', 'pending-tint', 'trouble-tint']
+const TEXT_BACKGROUNDS = ['paper', 'raised', 'hover', 'water', 'accent-tint', 'pending-tint', 'trouble-tint']
 
 function luminance(colour: string, theme: Theme): number {
   const hex = colours.get(colour)?.[theme]
@@ -25,13 +25,13 @@ function luminance(colour: string, theme: Theme): number {
   return 0.2126 * r! + 0.7152 * g! + 0.0722 * b!
 }
 
-function contrast(colour: string, ground: string, theme: Theme): number {
-  const [dim, bright] = [luminance(colour, theme), luminance(ground, theme)].sort((a, b) => a - b)
+function contrast(colour: string, background: string, theme: Theme): number {
+  const [dim, bright] = [luminance(colour, theme), luminance(background, theme)].sort((a, b) => a - b)
   return (bright! + 0.05) / (dim! + 0.05)
 }
 
-function worst(colour: string, grounds: readonly string[], theme: Theme): number {
-  return Math.min(...grounds.map((ground) => contrast(colour, ground, theme)))
+function worst(colour: string, backgrounds: readonly string[], theme: Theme): number {
+  return Math.min(...backgrounds.map((background) => contrast(colour, background, theme)))
 }
 
 describe.each(THEMES)('UI 4 contrast, %s', (_, theme) => {
@@ -46,20 +46,20 @@ describe.each(THEMES)('UI 4 contrast, %s', (_, theme) => {
     follower: [5.7, 6.0],
   }
 
-  test.each(Object.entries(CLAIMS))('--%s is as legible on every ground of text as claimed', (colour, claim) => {
-    expect(worst(colour, TEXT_GROUNDS, theme)).toBeGreaterThanOrEqual(claim[theme] - 0.05)
+  test.each(Object.entries(CLAIMS))('--%s has at least its documented contrast on every text background', (colour, claim) => {
+    expect(worst(colour, TEXT_BACKGROUNDS, theme)).toBeGreaterThanOrEqual(claim[theme] - 0.05)
   })
 
-  test('words on the accent, and ink-2 on deep water', () => {
+  test('on-accent on accent, and ink-2 on water-deep, have enough contrast', () => {
     expect(contrast('on-accent', 'accent', theme)).toBeGreaterThanOrEqual([6.7, 8.3][theme]! - 0.05)
     expect(contrast('ink-2', 'water-deep', theme)).toBeGreaterThanOrEqual(5.4)
   })
 
-  test.each(HUES)('the flag %s on paper and water', (hue) => {
+  test.each(HUES)('the flag colour %s has enough contrast on the paper and water backgrounds', (hue) => {
     expect(worst(hue, ['paper', 'water'], theme)).toBeGreaterThanOrEqual([4.8, 7.1][theme]! - 0.05)
   })
 
-  test('the edge of a checkbox and of a field', () => {
+  test('the border of checkboxes and fields has a contrast of at least 3.15', () => {
     expect(worst('edge', ['paper', 'raised'], theme)).toBeGreaterThanOrEqual(3.15)
   })
 })

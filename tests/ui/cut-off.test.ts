@@ -1,4 +1,4 @@
-/** On a practice list, a cut parts tabs whose links stay up. Each side then counts whom it really hears. */
+/** On a practice list, a simulated partition leaves the peer links up. The header must count only the tabs on its own side. */
 import { expect, test } from 'vitest'
 import { fleetOf, statusIn } from '../../client/state/cluster-view.ts'
 import { People } from '../../client/state/people.ts'
@@ -8,7 +8,7 @@ const NODES = ['a', 'b', 'c', 'd', 'e']
 const hello = (node: string) => ({ person: { id: node, name: node }, votes: true, hosted: [{ node }], machine: node, cluster: 'one' })
 const quiet = { sending: false, choosing: false }
 
-/** What the header of tab `a` says while nothing comes from these tabs. */
+/** The header text of tab `a` while the tabs in `cut` are partitioned from it. */
 function header(cut: readonly string[], voters = NODES): string {
   const peers = NODES.slice(1)
   const host = {
@@ -37,10 +37,10 @@ function header(cut: readonly string[], voters = NODES): string {
   return fleetWords(fleetOf(open, statusIn(open), new People(), { id: 'a', name: 'a' }), quiet).join('')
 }
 
-test('the header counts the tabs of both sides, and those in touch', () => {
+test('during a simulated partition, the header counts only the tabs on its own side as in touch', () => {
   expect(header([])).toBe('5 tabs, all in touch')
   expect(header(['d', 'e'])).toBe('3 of 5 tabs in touch')
-  // The larger side goes on, and soon does without the votes of the others.
+  // The majority continues, and soon removes the other tabs from the voters.
   expect(header(['d', 'e'], ['a', 'b', 'c'])).toBe('3 of 5 tabs in touch')
   expect(header(['c', 'd', 'e'])).toBe('2 of 5 tabs in touch')
 })

@@ -1,4 +1,4 @@
-/** People's words are shown in their own direction, whatever the page's is, and are not translated. */
+/** User-written text keeps its own direction regardless of the page's, and is excluded from browser translation. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Item } from '../../client/view.ts'
@@ -19,7 +19,7 @@ async function withHebrew(): Promise<Page> {
   return page
 }
 
-/** The side on which the words begin, and how far from the checkbox that is, in px. */
+/** The side, left or right, to which the text of each matching element is aligned. */
 const sides = (page: Page, selector: string) =>
   page.locator(selector).evaluateAll((all) =>
     all.map((element) => {
@@ -30,8 +30,8 @@ const sides = (page: Page, selector: string) =>
     }),
   )
 
-describe('UI 4 each text in its own direction', { timeout: 60_000 }, () => {
-  test('rows and name begin at the side of the page, beside their checkboxes, in print too', async () => {
+describe('UI 4 text direction', { timeout: 60_000 }, () => {
+  test("right-to-left items and list names align with the page's start edge, on screen and in print", async () => {
     const page = await withHebrew()
     const boxes = () =>
       page.locator('[data-item] .check').evaluateAll((all) => new Set(all.map((box) => box.getBoundingClientRect().left)).size)
@@ -47,7 +47,7 @@ describe('UI 4 each text in its own direction', { timeout: 60_000 }, () => {
     expect(await name.locator('[dir=auto]').evaluate((name) => getComputedStyle(name).direction)).toBe('rtl')
   })
 
-  test('a field takes the direction of what is typed', async () => {
+  test('a text field takes the direction of the text typed into it', async () => {
     const page = await withHebrew()
     await page.getByRole('checkbox', { name: HEBREW }).press('Enter')
     const directionOf = (label: string) => page.getByRole('textbox', { name: label }).evaluate((field) => getComputedStyle(field).direction)
@@ -62,7 +62,7 @@ describe('UI 4 each text in its own direction', { timeout: 60_000 }, () => {
     }
   })
 
-  test('within a sentence of ours they stand apart, and are not translated', async () => {
+  test("an item's text quoted in a toast is bidi-isolated and marked as not translatable", async () => {
     const page = await withHebrew()
     await page.getByRole('checkbox', { name: HEBREW }).press('Delete')
     const note = page.locator('.toast span')
@@ -70,7 +70,7 @@ describe('UI 4 each text in its own direction', { timeout: 60_000 }, () => {
     expect(await note.innerText()).toBe(`Deleted “${HEBREW}”`)
     const theirs = note.locator('bdi[translate=no]')
     expect(await theirs.innerText()).toBe(HEBREW)
-    // The closing mark stands to the right of all of it.
+    // The closing quotation mark is to the right of the whole quoted text.
     const right = await theirs.evaluate((words) => [
       words.getBoundingClientRect().right,
       words.parentElement!.getBoundingClientRect().right,
@@ -78,7 +78,7 @@ describe('UI 4 each text in its own direction', { timeout: 60_000 }, () => {
     expect(right[0]).toBeLessThan(right[1]!)
   })
 
-  test('nothing that people wrote is left to the translator, their names included', async () => {
+  test('item texts, list names and user names are excluded from browser translation in every state', async () => {
     const page = await withHebrew()
     expect(await leftToTranslators(page, [HEBREW, 'Water filter', 'Sunscreen', 'רשימת קניות'])).toEqual([])
     for (const state of await page.evaluate(() => Object.keys(window.screens))) {
@@ -90,7 +90,7 @@ describe('UI 4 each text in its own direction', { timeout: 60_000 }, () => {
     }
   })
 
-  test('a name keeps its own direction in each sentence, and what stands beside it stays there', async () => {
+  test('a right-to-left user name does not reorder the sentence around it', async () => {
     const page = await openPage('state=refused')
     const name = 'דני (7)'
     await page.evaluate((name) => {

@@ -7,16 +7,16 @@ const item = (id: string, text: string, revision = 1): Item => ({ id, text, revi
 const typed = (text: string): Editing => ({ what: 'item', id: 'a', from: 'Milk', revision: 1, text, caret: text.length })
 const SHOWN = [item('a', 'Milk'), item('b', 'Tea'), item('c', 'Jam')]
 
-test('typed text stays when somebody else changes or deletes the item, and so does the revision that its writer saw', () => {
+test('typed text and its base revision are unchanged when another user edits or deletes the item', () => {
   expect(followed(typed('Milk, 2 l'), SHOWN, [item('a', 'Oat milk', 2)])).toEqual(typed('Milk, 2 l'))
   expect(followed(typed('Milk, 2 l'), SHOWN, [])).toEqual(typed('Milk, 2 l'))
 })
 
-test('a field in which nothing is typed yet shows the new text', () => {
+test('an open field with no typed changes follows a remote edit', () => {
   expect(followed(typed('Milk'), SHOWN, [item('a', 'Oat milk', 2)])).toMatchObject({ text: 'Oat milk', from: 'Oat milk', revision: 2 })
 })
 
-test('own words that were sent meanwhile become the text on which the edit builds', () => {
+test('text that the user has already submitted becomes the new base of the open edit', () => {
   const editing = { ...typed('Milk, 2 l'), sent: 'Milk, 2' }
   expect(followed(editing, SHOWN, [item('a', 'Milk, 2', 2)])).toMatchObject({ text: 'Milk, 2 l', from: 'Milk, 2', revision: 2 })
 })

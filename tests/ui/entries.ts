@@ -2,7 +2,7 @@
 
 export type Entry = string | ((...given: unknown[]) => unknown)
 
-/** "items.move" and so on, with what stands there. The formats of numbers and dates are left out. */
+/** Flattens a dictionary into paths such as "items.move" and their entries. Number and date formats are left out. */
 export function entriesOf(part: object, path = ''): ReadonlyMap<string, Entry> {
   const entries = Object.entries(part).filter(([key]) => key !== 'format')
   return new Map(
@@ -12,7 +12,7 @@ export function entriesOf(part: object, path = ''): ReadonlyMap<string, Entry> {
   )
 }
 
-/** The entry with marks in the place of names and numbers. */
+/** The entry's text, with placeholders for its arguments. */
 export function filled(entry: Entry): string {
   return typeof entry === 'string' ? entry : [entry('⟨0⟩', '⟨1⟩', '⟨2⟩', '⟨3⟩', '⟨4⟩', '⟨5⟩')].flat().join('')
 }

@@ -1,4 +1,4 @@
-/** Everyday work in a real browser, over a list in memory: all done items at once, web links in a text. */
+/** Common list interactions in the gallery: bulk actions on done items, the add field, web links, printing and dragging. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { ListScreen, Screen } from '../../client/view.ts'
@@ -7,8 +7,8 @@ import { galleryPages, stopTime } from './gallery-pages.ts'
 const openPage = galleryPages()
 const texts = (page: Page) => page.locator('[data-item] .text').allInnerTexts()
 
-describe('everyday work', { timeout: 60_000 }, () => {
-  test('done items are unticked and deleted from below the list and from the menu, hidden ones too', async () => {
+describe('common list interactions', { timeout: 60_000 }, () => {
+  test('all done items, including hidden ones, can be deleted from below the list and unticked from the menu', async () => {
     const page = await openPage('state=list')
     await page.getByRole('button', { name: 'Hide 4 done' }).click()
     await page.getByRole('button', { name: 'Delete 4 done' }).click()
@@ -21,7 +21,7 @@ describe('everyday work', { timeout: 60_000 }, () => {
     expect(await page.getByRole('button', { name: /done$/ }).count()).toBe(0)
   })
 
-  test('a first visit says what the page is, and the caret is in the field for a list, which does not move', async () => {
+  test('on a first visit the front page introduces itself, and the focused name field does not move', async () => {
     const page = await openPage('state=list')
     const field = page.getByRole('textbox', { name: 'Name a new list' })
     await page.evaluate(() => window.fake.show({ ...window.screens['first']!(), lists: null } as Screen))
@@ -33,7 +33,7 @@ describe('everyday work', { timeout: 60_000 }, () => {
     expect(await field.inputValue()).toBe('Picnic')
   })
 
-  test('a new list says the same before it has its first leader', async () => {
+  test('a new list shows the same text before and after its first leader is elected', async () => {
     const page = await openPage('state=empty')
     const words = () => page.getByRole('main').innerText()
     const settled = await words()
@@ -46,7 +46,7 @@ describe('everyday work', { timeout: 60_000 }, () => {
     expect(await words()).toBe(settled)
   })
 
-  test('on paper no row looks chosen', async () => {
+  test('the focused row is not highlighted in print', async () => {
     const page = await openPage('state=list')
     await page.getByRole('checkbox').first().focus()
     await page.keyboard.press('ArrowDown')
@@ -57,27 +57,27 @@ describe('everyday work', { timeout: 60_000 }, () => {
     expect(await shadows()).toBe(1)
   })
 
-  test('on paper, names say who has an item', async () => {
+  test('a printed list names the holder of each taken item', async () => {
     const page = await openPage('state=taken')
     await page.emulateMedia({ media: 'print' })
     const names = await page.locator('.held').evaluateAll((flags) => flags.map((flag) => getComputedStyle(flag, '::after').content))
     expect(names.map((name) => /\w+/.exec(name)?.[0])).toEqual(['Ben', 'Ana', 'Chi', 'Ana', 'Somebody'])
   })
 
-  test('the add box says what is on the list already, and adds it all the same', async () => {
+  test('the add field warns about a duplicate item, but still adds it', async () => {
     const page = await openPage('state=list')
     const box = page.getByRole('textbox', { name: 'Add an item', exact: true })
-    const told = page.getByText('on the list already', { exact: true })
+    const warning = page.getByText('on the list already', { exact: true })
     await box.fill('playing')
-    expect(await told.count()).toBe(0)
+    expect(await warning.count()).toBe(0)
     await box.fill(' playing  cards ')
-    await told.waitFor()
+    await warning.waitFor()
     await box.press('Enter')
     await expect.poll(() => texts(page)).toHaveLength(13)
-    expect(await told.count()).toBe(0)
+    expect(await warning.count()).toBe(0)
   })
 
-  test('whoever types what is done already can untick it instead, though it is hidden', async () => {
+  test('typing the text of a hidden done item offers to untick that item instead', async () => {
     const page = await openPage('state=list')
     await page.clock.install()
     await page.getByRole('button', { name: 'Hide 4 done' }).click()
@@ -89,12 +89,12 @@ describe('everyday work', { timeout: 60_000 }, () => {
     expect(await texts(page)).toHaveLength(9)
     expect(await box.inputValue()).toBe('')
     await page.getByRole('button', { name: 'Show', exact: true }).last().click()
-    // Longer than a ticked item keeps its place.
+    // Longer than the delay after which a ticked item moves.
     await page.clock.runFor(2_000)
     expect(await page.getByRole('checkbox', { name: 'Sunscreen' }).evaluate((row) => row === document.activeElement)).toBe(true)
   })
 
-  test('a web link opens in a new tab, by press and by menu, and the words beside it are edited', async () => {
+  test('a web link in an item opens in a new tab by click or menu, and clicking the text beside it edits the item', async () => {
     const page = await openPage('state=list')
     await page.context().route('https://isle.example/**', (route) => route.fulfill({ body: 'Packing' }))
     const box = page.getByRole('textbox', { name: 'Add an item', exact: true })
@@ -118,7 +118,7 @@ describe('everyday work', { timeout: 60_000 }, () => {
   test.each([
     ['the end', false],
     ['done items at the end', true],
-  ])('the box for new items is in reach wherever one is in a long list, and what it adds comes into sight: %s', async (_, atEnd) => {
+  ])('in a long list the add field stays visible, and the added item is scrolled into view (%s)', async (_, atEnd) => {
     const page = await openPage('many=60')
     if (atEnd) {
       await page.getByRole('button', { name: 'List menu' }).click()
@@ -138,7 +138,7 @@ describe('everyday work', { timeout: 60_000 }, () => {
     await expect.poll(isSeen).toBe(true)
   })
 
-  test('done items stand at the end where this browser wants it, a moment after the last tick, and change no order for others', async () => {
+  test('"Done items at the end" moves done items shortly after the last tick, persists, and leaves the shared order unchanged', async () => {
     const page = await openPage('state=list')
     const order = () =>
       page.evaluate(() => [...document.querySelectorAll<HTMLElement>('[data-item]')].map((row) => row.dataset['item']!.slice(3)))
@@ -157,7 +157,7 @@ describe('everyday work', { timeout: 60_000 }, () => {
     expect((await order()).slice(0, 4)).toEqual(['1', '2', '3', '6'])
     await page.clock.resume()
     await expect.poll(order).toEqual(['1', '2', '8', '9', '10', '12', '3', '4', '5', '6', '7', '11'])
-    // The keyboard is where the person was.
+    // The focus stays at the same position in the list.
     await expect.poll(() => page.evaluate(() => document.activeElement?.ariaLabel)).toBe('Coffee, the good one')
     await page.keyboard.press('Alt+ArrowDown')
     await page.getByRole('checkbox', { name: 'Ferry tickets, Friday 17:40' }).press('Alt+Home')
@@ -173,7 +173,7 @@ describe('everyday work', { timeout: 60_000 }, () => {
     await expect.poll(order).toEqual(Array.from({ length: 12 }, (_, k) => String(k + 1)))
   })
 
-  test('a berth opens where a dragged row will land, the others make room, and nothing moves when it is put down', async () => {
+  test('dragging a row opens a gap at the drop position, and no row moves on the drop', async () => {
     const page = await openPage('state=list')
     await page.emulateMedia({ reducedMotion: 'reduce' })
     const tops = () =>
@@ -186,9 +186,9 @@ describe('everyday work', { timeout: 60_000 }, () => {
     await page.mouse.move(from.x + 5, from.y + 20)
     await page.mouse.down()
     await page.mouse.move(from.x + 5, goal.y + 5, { steps: 8 })
-    const berth = await page.locator('.berth').boundingBox()
+    const gap = await page.locator('.berth').boundingBox()
     const made = await tops()
-    expect(berth!.y).toBe(before[1])
+    expect(gap!.y).toBe(before[1])
     expect(made).toEqual(before.filter((_, at) => at !== 1))
     await page.mouse.up()
     await expect.poll(() => texts(page)).toEqual(expect.arrayContaining(['Water filter']))

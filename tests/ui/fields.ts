@@ -1,11 +1,11 @@
-/** The fields in which people type, and how a person gets into each, with the caret at its end. */
+/** The page's text fields, each with a function that focuses it and puts the caret at its end. */
 import type { Page } from 'playwright-core'
 
-type Enter = (page: Page) => Promise<void>
+type FocusField = (page: Page) => Promise<void>
 
 export const addBox = (page: Page) => page.getByRole('textbox', { name: 'Add an item', exact: true })
 
-const enterItem: Enter = async (page) => {
+const enterItem: FocusField = async (page) => {
   await page.getByText('Playing cards').click()
   await page.keyboard.press('End')
 }
@@ -21,4 +21,4 @@ export const FIELDS = {
     await page.getByRole('button', { name: 'Island weekend' }).click()
     await page.keyboard.press('End')
   },
-} satisfies Readonly<Record<string, Enter>>
+} satisfies Readonly<Record<string, FocusField>>

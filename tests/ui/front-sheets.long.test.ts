@@ -5,7 +5,7 @@ import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 
-test('a copy of everything names the lists that are not in it, and has the others', async () => {
+test('exporting all lists saves the readable ones and names those that could not be read', async () => {
   const page = await openPage('state=front')
   await page.evaluate(() => {
     const front = window.screens['front']!()
@@ -27,7 +27,7 @@ test('a copy of everything names the lists that are not in it, and has the other
   await sheet.getByRole('alert').getByText('Open the list, and save a copy there').waitFor()
 })
 
-test('a file without lists says so, and one with too many items in a list brings in only the others', async () => {
+test('importing on the front page rejects a file without lists, and skips a list with too many items', async () => {
   const page = await openPage('state=first')
   await page.getByRole('button', { name: 'Settings' }).click()
   await page.getByRole('menuitem', { name: 'Import…' }).click()

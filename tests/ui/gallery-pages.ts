@@ -1,4 +1,4 @@
-/** The gallery for the tests of one file. After each test its pages are closed, and must have had no error. */
+/** Gallery pages for the tests of one file. After each test the page is closed, and the test fails if the page threw an error. */
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect } from 'vitest'
 import { Gallery } from './gallery-site.ts'
@@ -7,11 +7,11 @@ const BUILD_MS = 120_000
 
 export type OpenPage = (query: string, phone?: boolean, locale?: string) => Promise<Page>
 
-/** Call this where the tests of the file are declared. There is one page at a time. */
+/** Registers the setup and teardown hooks, so call it at the top level of a test file. Supports one open page at a time. */
 export function galleryPages(): OpenPage {
   let gallery: Gallery
   let page: Page
-  let troubles: string[] = []
+  let errors: string[] = []
 
   beforeAll(async () => {
     gallery = await Gallery.serve()
@@ -21,17 +21,17 @@ export function galleryPages(): OpenPage {
 
   afterEach(async () => {
     await page.close()
-    expect(troubles).toEqual([])
+    expect(errors).toEqual([])
   })
 
   return async (query, phone = false, locale) => {
-    troubles = []
-    page = await gallery.open(query, phone, (trouble) => troubles.push(trouble), locale)
+    errors = []
+    page = await gallery.open(query, phone, (error) => errors.push(error), locale)
     return page
   }
 }
 
-/** From now on, time passes in the page only when the test says so, frames included. So it does not matter how busy the machine is. */
+/** Pauses the page's clock, including animation frames, so that a test does not depend on how busy the machine is. */
 export async function stopTime(page: Page): Promise<void> {
   await page.clock.install({ time: 0 })
   await page.clock.pauseAt(60_000)

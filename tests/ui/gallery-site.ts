@@ -1,4 +1,4 @@
-/** The gallery is the page with a list in memory. It is served to a browser of its own. */
+/** Serves the gallery, which is the real UI over a fake in-memory list, and opens it in its own browser. */
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -11,7 +11,7 @@ import { launchChromium } from '../support/browser.ts'
 const TYPES: { readonly [ending: string]: string } = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css' }
 
 export class Gallery {
-  /** Deleted at the end. Null if others use it, too. */
+  /** The build folder to delete on close. Null if the build is shared with other test files. */
   readonly #folder: string | null
   readonly #server: Server
   readonly #browser: Browser
@@ -38,13 +38,13 @@ export class Gallery {
     return new Gallery(built === '' ? folder : null, server, await launchChromium())
   }
 
-  /** `troubled` is called with every error on the page. */
-  async open(query: string, phone: boolean, troubled: (trouble: string) => void, locale = 'en-US'): Promise<Page> {
+  /** `onError` is called with every uncaught error on the page. */
+  async open(query: string, phone: boolean, onError: (message: string) => void, locale = 'en-US'): Promise<Page> {
     const device = phone
       ? { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
       : { viewport: { width: 1280, height: 900 } }
     const page = await this.#browser.newPage({ ...device, locale })
-    page.on('pageerror', (error) => troubled(error.message))
+    page.on('pageerror', (error) => onError(error.message))
     await page.goto(`http://127.0.0.1:${(this.#server.address() as AddressInfo).port}/?${query}`)
     await page.waitForFunction(() => window.fake !== undefined)
     return page

@@ -1,4 +1,4 @@
-/** The history of an item in a real browser, over a list in memory. */
+/** The History sheet of an item, in the gallery. */
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
@@ -7,15 +7,15 @@ const openPage = galleryPages()
 const texts = (page: Page) => page.locator('[data-item] .text').allInnerTexts()
 const sheetOf = (page: Page) => page.getByRole('dialog', { name: 'History' })
 
-test('an item’s menu leads to its history by keyboard, and closing it leads back to the item', { timeout: 60_000 }, async () => {
+test('an item’s History sheet opens by keyboard, lists the changes, and returns the focus to the item', { timeout: 60_000 }, async () => {
   const page = await openPage('state=list')
   const item = page.getByRole('checkbox', { name: 'Tent, the big one' })
   await item.press('m')
   await page.getByRole('menuitem', { name: 'History…' }).press('Enter')
   const sheet = sheetOf(page)
-  const told = sheet.getByRole('listitem')
-  await expect.poll(() => told.count()).toBe(6)
-  const words = (await told.allInnerTexts()).map((one) => one.replaceAll(/\s+/g, ' ').trim())
+  const entries = sheet.getByRole('listitem')
+  await expect.poll(() => entries.count()).toBe(6)
+  const words = (await entries.allInnerTexts()).map((one) => one.replaceAll(/\s+/g, ' ').trim())
   expect(words[0]).toMatch(/^Tent, the big one Ben changed this, (today \d\d:\d\d|yesterday)$/)
   expect(words.slice(1, 3)).toEqual(['You reopened this, yesterday', 'Chi finished this, yesterday'])
   expect(words[4]).toBe('Tent Earlier Bring back')
@@ -25,7 +25,7 @@ test('an item’s menu leads to its history by keyboard, and closing it leads ba
   expect(await item.evaluate((box) => box === document.activeElement)).toBe(true)
 })
 
-test('however a history is closed, the focus returns to the item, and it opens again at once', { timeout: 60_000 }, async () => {
+test('closing the History sheet by Escape, button or outside click focuses the item, and the sheet can reopen at once', { timeout: 60_000 }, async () => {
   const page = await openPage('state=list')
   const item = page.getByRole('checkbox', { name: 'Tent, the big one' })
   const closings: readonly (() => Promise<void>)[] = [
@@ -44,7 +44,7 @@ test('however a history is closed, the focus returns to the item, and it opens a
   }
 })
 
-test('an earlier text comes back by keyboard', { timeout: 60_000 }, async () => {
+test('an earlier text can be restored from the History sheet by keyboard', { timeout: 60_000 }, async () => {
   const page = await openPage('state=list')
   await page.getByRole('checkbox', { name: 'Tent, the big one' }).press('m')
   await page.getByRole('menuitem', { name: 'History…' }).press('Enter')
@@ -53,7 +53,7 @@ test('an earlier text comes back by keyboard', { timeout: 60_000 }, async () => 
   await sheetOf(page).waitFor({ state: 'detached' })
 })
 
-test('a deleted item has its history, too, and closing it leads back to the deleted items', { timeout: 60_000 }, async () => {
+test('a deleted item has a History sheet, and closing that returns to the deleted items', { timeout: 60_000 }, async () => {
   const page = await openPage('state=list')
   await page.getByRole('button', { name: 'List menu' }).click()
   await page.getByRole('menuitem', { name: 'More' }).click()

@@ -1,4 +1,4 @@
-/** Text that enters and leaves the page, in a real browser: clipboard, fields and selection. */
+/** Pasting, copying and importing text in the gallery. */
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
@@ -32,11 +32,11 @@ const paste = (field: Locator, text: string, html = '') =>
     [text, html] as const,
   )
 
-describe('a list is pasted', { timeout: 60_000 }, () => {
+describe('pasting a list', { timeout: 60_000 }, () => {
   const LIST = '- Bananas\n1. Rice\n2) Beans\n☑ Towels\n-5 °C sleeping bag\n\u200b\n[x] Salt'
   const CLEAN = ['Bananas', 'Rice', 'Beans', '✓Towels', '-5 °C sleeping bag', '✓Salt']
 
-  test('into the box for new items, with what stands there', async () => {
+  test('pasting lines into the add field adds one item each, and joins the first to the text already there', async () => {
     await open('state=empty')
     const box = page.getByRole('textbox', { name: 'Add an item' })
     await paste(box, LIST)
@@ -47,7 +47,7 @@ describe('a list is pasted', { timeout: 60_000 }, () => {
     expect(await box.inputValue()).toBe('')
   })
 
-  test('into an item and into a line that is none yet', async () => {
+  test('pasting lines into an item or a new row inserts them at that position', async () => {
     await open('state=list')
     const [first, ...rest] = await items()
     await page.getByRole('checkbox', { name: first!, exact: true }).focus()
@@ -62,7 +62,7 @@ describe('a list is pasted', { timeout: 60_000 }, () => {
     await expect.poll(items).toEqual(['Bananas', 'Rope', '✓Kite', ...CLEAN.slice(1), ...rest])
   })
 
-  test('with the ticks that only the markup of a document or a page says', async () => {
+  test('pasted HTML checkboxes and struck-through lines become done items', async () => {
     await open('state=empty')
     const box = page.getByRole('textbox', { name: 'Add an item' })
     const document =
@@ -73,7 +73,7 @@ describe('a list is pasted', { timeout: 60_000 }, () => {
     await expect.poll(items).toEqual(['✓Milk', 'oat', '✓Rice', 'Beans', '✓Salt', 'Tea, black'])
   })
 
-  test('a cell goes between the words, and brings no line', async () => {
+  test('pasting a spreadsheet cell inserts its text without the line break, and invisible characters add no item', async () => {
     await open('state=empty')
     const box = page.getByRole('textbox', { name: 'Add an item' })
     await box.fill('Buy for Ana')
@@ -90,8 +90,8 @@ describe('a list is pasted', { timeout: 60_000 }, () => {
   })
 })
 
-describe('rows are copied', { timeout: 60_000 }, () => {
-  /** Copies from a place in the words of one item to a place in those of another. */
+describe('copying rows', { timeout: 60_000 }, () => {
+  /** Selects and copies a range. `from` and `to` are each a row index and a text offset. */
   const copy = (from: readonly [number, number], to: readonly [number, number]) =>
     page.evaluate(
       ([from, to]) => {
@@ -104,7 +104,7 @@ describe('rows are copied', { timeout: 60_000 }, () => {
       [from, to] as const,
     )
 
-  test('as their lines, done ones as in a saved copy, and part of one item as that part', async () => {
+  test('selected rows are copied as lines with done marks, and part of one item as plain text', async () => {
     await open('state=list')
     await page.getByRole('checkbox').nth(3).check()
     await expect.poll(async () => (await items())[3]?.startsWith('✓')).toBe(true)
@@ -119,7 +119,7 @@ describe('rows are copied', { timeout: 60_000 }, () => {
   })
 })
 
-test('rows selected by mouse are copied by Ctrl+C, those too that are not drawn', { timeout: 60_000 }, async () => {
+test('Ctrl+C copies the selected rows, including those that are not rendered', { timeout: 60_000 }, async () => {
   await open('state=list')
   const line = (at: number) => page.locator('[data-item] .text').nth(at)
   const drag = async (from: number, to: number) => {
@@ -155,7 +155,7 @@ test('rows selected by mouse are copied by Ctrl+C, those too that are not drawn'
   expect(await copied()).toBe(many.map(({ text, done }) => `[${done ? 'x' : ' '}] ${text}`).join('\n'))
 })
 
-test('Share copies the list as a message, too', { timeout: 60_000 }, async () => {
+test('"Copy as text" in the Share sheet copies the list\'s name and items', { timeout: 60_000 }, async () => {
   await open('state=list')
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.getByRole('button', { name: 'Share' }).click()
@@ -164,7 +164,7 @@ test('Share copies the list as a message, too', { timeout: 60_000 }, async () =>
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^Island weekend\n☐ Tent, the big one\n/)
 })
 
-test('a name has room for whole characters only, and says so', { timeout: 60_000 }, async () => {
+test('a list name is truncated between grapheme clusters at its length limit, with a validation message', { timeout: 60_000 }, async () => {
   await open('state=first')
   const field = page.getByRole('textbox', { name: 'Name a new list' })
   await field.fill('a')
@@ -175,7 +175,7 @@ test('a name has room for whole characters only, and says so', { timeout: 60_000
   await page.getByRole('heading', { name: '👨‍👩‍👧' }).waitFor()
 })
 
-test('deleted items come back from the menu', { timeout: 60_000 }, async () => {
+test('a deleted item can be restored from the Deleted items sheet', { timeout: 60_000 }, async () => {
   await open('state=list')
   await page.getByRole('button', { name: 'List menu' }).click()
   await page.getByRole('menuitem', { name: 'More' }).click()
@@ -186,13 +186,13 @@ test('deleted items come back from the menu', { timeout: 60_000 }, async () => {
   await expect.poll(items).toContain('Hammock')
 })
 
-describe('items are brought in', { timeout: 60_000 }, () => {
+describe('importing items', { timeout: 60_000 }, () => {
   const MARKET =
     'Name;Amount;Shop;Done\r\nTomatoes;6;Market;\r\nSourdough;1;Bakery;x\r\nPlaying cards;2;Dairy;\r\n"Käse, ""mild""";1;Dairy;\r\n'
   const sheet = () => page.getByRole('dialog', { name: 'Import' })
   const shown = () => sheet().getByRole('list', { name: 'Preview' }).getByRole('listitem').allInnerTexts()
 
-  test('from a chosen table, with the column that the user picks', async () => {
+  test('importing a CSV file previews the chosen column, skips the heading and duplicates, and can be undone', async () => {
     await open('state=list')
     const before = await items()
     await page.getByRole('button', { name: 'List menu' }).click()
@@ -220,7 +220,7 @@ describe('items are brought in', { timeout: 60_000 }, () => {
     await expect.poll(items).toEqual(before)
   })
 
-  test('from a dropped file and from lines pasted outside any field', async () => {
+  test('a dropped file and lines pasted outside any field open the import sheet and add items', async () => {
     await open('state=list')
     const before = await items()
     await handOver(page, 'drop', '- [x] Kite\n- Rope\n', 'trip.md')
@@ -231,7 +231,7 @@ describe('items are brought in', { timeout: 60_000 }, () => {
     await expect.poll(items).toEqual([...before, '✓Kite', 'Rope', 'Oil', 'Salt'])
   })
 
-  test('a file that is no text says what to do, and adds nothing', async () => {
+  test('importing a binary file shows advice and adds nothing', async () => {
     await open('state=list')
     await handOver(page, 'drop', 'PK\u0003\u0004', 'market.xlsx')
     await sheet().getByText('copy the list, and paste it here').waitFor()

@@ -1,4 +1,4 @@
-/** Both sheets for bringing lists in, with files that only a browser can read. */
+/** The import sheets of the list page and the front page, with file formats whose parsing needs a browser. */
 import { strToU8, zipSync } from 'fflate'
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
@@ -7,7 +7,7 @@ import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 
-/** As in shown.ts, without the lines that are on the list already. */
+/** The lines of the import preview: done lines start with ✓, and lines that are left out are in parentheses. */
 const preview = async (page: Page): Promise<readonly string[]> => {
   const rows = page.getByRole('dialog', { name: 'Import' }).getByRole('list', { name: 'Preview' }).getByRole('listitem')
   await rows.first().waitFor()
@@ -33,12 +33,12 @@ const NOTION = `<html><head><title>Trip</title><style>li { color: red }</style><
 const KEEP = `<?xml version="1.0" ?><!DOCTYPE html><html><head><title>Trip</title></head><body><div class="note"><div class="title">Trip</div>
   <div class="content"><ul class="list"><li class="listitem checked"><span class="bullet">&#9745;</span> <span class="text">Kite</span></li>
   <li class="listitem"><span class="bullet">&#9744;</span> <span class="text">Sail</span></li></ul></div></div></body></html>`
-/** A text of Google Keep. What stands around it is about the note. */
+/** A Google Keep text note. The date and label around the content are metadata, not items. */
 const NOTE = `<?xml version="1.0" ?><!DOCTYPE html><html><head><title>Trip</title></head><body><div class="note">
   <div class="heading"><div class="meta-icons"></div>Mar 5, 2026, 10:00:00 AM</div><div class="title">Trip</div>
   <div class="content">Kite<br>Sail &amp; rope, 2 * 3 * 4</div>
   <div class="chips"><span class="chip label"><span class="label-name">Home</span></span></div></div></body></html>`
-/** Many pages save a table so, under the name of a workbook. */
+/** Many sites export an HTML table with an .xls file name. */
 const TABLE = `<html xmlns:x="urn:schemas-microsoft-com:office:excel"><head><meta charset="utf-8"></head><body><table>
   <tr><th>Item</th><th>Amount</th><th>Done</th></tr><tr><td>Kite</td><td>2</td><td>yes</td></tr><tr><td>Sail<br>white</td><td>1</td><td></td></tr>
   </table></body></html>`
@@ -46,13 +46,13 @@ const SHEET = `<meta charset="utf-8"><div class="ritz grid-container"><table cla
   <th class="column-headers-background">A</th><th class="column-headers-background">B</th></tr></thead><tbody>
   <tr><th class="row-headers-background">1</th><td>Item</td><td>Done</td></tr>
   <tr><th class="row-headers-background">2</th><td>Kite</td><td>TRUE</td></tr></tbody></table></div>`
-/** A database of Notion, and a form. */
+/** A Notion database table, with a Notion checkbox and form checkboxes. */
 const BOXES = `<table><tr><th>Name</th><th>Done</th></tr><tr><td>Kite</td><td><div class="checkbox checkbox-on"></div></td></tr>
   <tr><td>Sail</td><td><input type="checkbox"></td></tr><tr><td>Oar</td><td><input type="checkbox" checked></td></tr></table>`
 const OUTLINE = `<?xml version="1.0"?><opml version="2.0"><head><title>Trip</title></head><body>
   <outline text="Boat"><outline text="Kite" _complete="true"/><outline text="Sail &amp;amp; rope"/></outline></body></opml>`
 
-test('markup of other programs gives its items with their ticks', async () => {
+test('HTML and XML exports from Evernote, Notion, Keep, outliners and spreadsheets are imported with their done marks', async () => {
   const page = await openPage('state=list')
   for (const [name, text, lines] of [
     ['trip.enex', EVERNOTE, ['✓Kite & line', 'Sail', '✓Oar', 'Bait', '✓Anchor']],
@@ -77,13 +77,13 @@ test.each([
   '<?xml version="1.0"?><plist version="1.0"><dict><key>a</key></dict></plist>',
   '<?xml version="1.0"?>\n<tasks>\n<task>Ki',
   '<tasks><task><id>1</id><title>Kite</title></task></tasks>',
-])('other markup is refused by name: %j', async (text) => {
+])('importing XML that has no list shows an error that names the format: %j', async (text) => {
   const page = await openPage('state=list')
   await handOver(page, 'drop', text, 'tasks.xml')
   await page.getByRole('alert').getByText('This is XML, and no list was found in it.').waitFor()
 })
 
-test('an archive and a document of Word are opened', async () => {
+test('items are imported from a zip archive and from Word documents', async () => {
   const page = await openPage('state=list')
   const zip = (files: Readonly<Record<string, string>>) =>
     Array.from(zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)]))))
@@ -106,7 +106,7 @@ test('an archive and a document of Word are opened', async () => {
   }
 })
 
-test('a document that was copied has its ticks, whether it is pasted on the page or in the sheet', async () => {
+test('copied HTML keeps its done marks when pasted on the page or into the import sheet', async () => {
   const page = await openPage('state=list')
   const paste = (selector: string) =>
     page.evaluate((selector) => {
@@ -127,7 +127,7 @@ test('a document that was copied has its ticks, whether it is pasted on the page
   expect(await preview(page)).toEqual(['✓Kite', 'Sail'])
 })
 
-test('several files are brought in together, and each that cannot be read says why', async () => {
+test('several dropped files are imported together, and an unreadable one is named in an error', async () => {
   const page = await openPage('state=list')
   await handOverAll(page, 'drop', '', {
     'Trip.txt': '[x] Kite\n[ ] Sail',
@@ -160,7 +160,7 @@ test('on the front page, several files and a pasted text become new lists', asyn
   ])
 })
 
-test('the column that has the ticks can be chosen', async () => {
+test('the user can choose which CSV column holds the done marks', async () => {
   const page = await openPage('state=list')
   await handOver(page, 'drop', 'Item,Organic\nRye,yes\nOats,no\n', 'Food.csv')
   expect(await preview(page)).toEqual(['(Item)', 'Rye', 'Oats'])

@@ -1,18 +1,18 @@
-/** Work by keyboard alone, in a real browser: no press leaves the page without a focus. */
+/** Keyboard-only use: no key press leaves the page without a focused element. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 
-/** What has the focus. Null if nothing has it. */
+/** The label or text of the focused element, or null if nothing has the focus. */
 const focused = (page: Page) =>
   page.evaluate(() => {
     const element = document.activeElement
     return element === null || element === document.body ? null : (element.getAttribute('aria-label') ?? element.textContent?.trim() ?? '')
   })
 
-describe('a button that takes itself away', { timeout: 60_000 }, () => {
+describe('buttons that disappear when pressed', { timeout: 60_000 }, () => {
   test.each([
     ['list', 'Hide 4 done', 'Show 4 done'],
     ['list', 'Untick 4 done', 'Add an item'],
@@ -22,14 +22,14 @@ describe('a button that takes itself away', { timeout: 60_000 }, () => {
     ['own-tabs', 'Later', 'Island weekend'],
     ['conflicts', 'Delete it', 'Tomatoes, the small ones'],
     ['replaced', 'Use mine', 'Tent for six'],
-  ])('%s: “%s” leaves the focus to “%s”', async (state, pressed, next) => {
+  ])('in state %s, pressing “%s” by keyboard moves the focus to “%s”', async (state, pressed, next) => {
     const page = await openPage(`state=${state}`)
     await page.keyboard.press('Tab')
     await page.getByRole('button', { name: pressed, exact: true }).first().press('Enter')
     await expect.poll(() => focused(page)).toBe(next)
   })
 
-  test('a press with the mouse moves no focus', async () => {
+  test('clicking a disappearing button with the mouse does not move the focus elsewhere', async () => {
     const page = await openPage('state=deleted')
     await page.getByRole('button', { name: 'Undo', exact: true }).click()
     await page.getByRole('button', { name: 'Undo', exact: true }).waitFor({ state: 'detached' })
@@ -38,8 +38,8 @@ describe('a button that takes itself away', { timeout: 60_000 }, () => {
   })
 })
 
-describe('Escape closes what is open, wherever in it the focus is', { timeout: 60_000 }, () => {
-  test('a search, and whoever went down to a row that was found stays there', async () => {
+describe('Escape from anywhere inside an open search or panel', { timeout: 60_000 }, () => {
+  test('Escape ends a search from a result row, and keeps the focus on that row', async () => {
     const page = await openPage('state=list')
     const rows = () => page.locator('[data-item]').count()
     const all = await rows()
@@ -60,7 +60,7 @@ describe('Escape closes what is open, wherever in it the focus is', { timeout: 6
     expect(await focused(page)).toBe(found)
   })
 
-  test('the cluster panel, from which the focus returns', async () => {
+  test('Escape closes the cluster panel and restores the previous focus', async () => {
     const page = await openPage('state=list')
     await page.keyboard.press('n')
     await page.keyboard.press('Escape')
@@ -74,7 +74,7 @@ describe('Escape closes what is open, wherever in it the focus is', { timeout: 6
   })
 })
 
-test('Escape in the box for new items leads to a row that the box does not cover', { timeout: 60_000 }, async () => {
+test('Escape in the add field focuses a row that the field does not cover', { timeout: 60_000 }, async () => {
   const page = await openPage('many=60')
   const hidden = async () => {
     const [row, box] = [page.locator('[data-item]:has(:focus)'), page.locator('form.add')]
@@ -88,7 +88,7 @@ test('Escape in the box for new items leads to a row that the box does not cover
   }
 })
 
-test('a short message and its button stand in one line', { timeout: 60_000 }, async () => {
+test('a short toast and its button fit on one line', { timeout: 60_000 }, async () => {
   const page = await openPage('state=list')
   await page.keyboard.press('Control+z')
   const button = page.getByRole('button', { name: 'Dismiss' })

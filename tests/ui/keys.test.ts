@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { anywhere, letterOf, onItem, whileTyping, type CaretPosition, type Key } from '../../client/ui/list/keys.ts'
 
-/** "Ctrl+Shift+ArrowUp" */
+/** Builds a key event from a combination such as "Ctrl+Shift+ArrowUp". */
 function press(combination: string, isComposing = false): Key {
   const parts = combination.split('+')
   const key = parts.pop()!
@@ -35,11 +35,11 @@ describe('UI 7 keys on an item', () => {
     ['Space', null],
     ['x', null],
     ['Ctrl+Enter', null],
-  ])('%s', (combination, act) => {
+  ])('%s on a focused item maps to the expected action', (combination, act) => {
     expect(onItem(press(combination), false)).toEqual(act)
   })
 
-  test('on a Mac, Ctrl+Shift moves and Ctrl alone is the system’s', () => {
+  test('on a Mac, Ctrl+Shift+Arrow moves an item and Ctrl+Arrow is left to the system', () => {
     expect(onItem(press('Ctrl+Shift+ArrowUp'), true)).toEqual({ do: 'move', to: 'up' })
     expect(onItem(press('Ctrl+ArrowUp'), true)).toBeNull()
   })
@@ -61,15 +61,15 @@ describe('UI 7 keys while typing', () => {
     ['Backspace', middle, null],
     ['Backspace', { ...middle, atStart: true }, 'join'],
     ['Backspace', { ...middle, atStart: true, empty: true }, 'delete-empty'],
-    // The field undoes typing first, then commands are undone.
+    // Typed text is undone by the field itself. Only with nothing typed does the key undo a command.
     ['Ctrl+z', middle, null],
     ['Ctrl+z', { ...middle, typed: false }, 'undo'],
     ['Meta+Shift+z', { ...middle, typed: false }, 'redo'],
-  ])('%s with the caret %o', (combination, caret, act) => {
+  ])('%s while typing, with the caret %o, maps to the expected action', (combination, caret, act) => {
     expect(whileTyping(press(combination), caret, false)?.do ?? null).toBe(act)
   })
 
-  test('while an input method composes, no key is taken', () => {
+  test('no key is handled during an IME composition', () => {
     for (const key of ['Enter', 'Escape', 'ArrowUp', 'Backspace']) {
       expect(whileTyping(press(key, true), { ...middle, atStart: true, onFirstLine: true, empty: true }, false)).toBeNull()
     }
@@ -87,18 +87,18 @@ describe('UI 7 keys anywhere', () => {
     ['Ctrl+z', 'undo'],
     ['Meta+Shift+z', 'redo'],
     ['Ctrl+s', null],
-  ])('%s', (combination, act) => {
+  ])('the global shortcut %s maps to the expected action', (combination, act) => {
     expect(anywhere(press(combination), { inField: false, single: true })).toBe(act)
   })
 
-  test('single keys act only outside fields, and can be switched off', () => {
+  test('single-key shortcuts work only outside text fields, and can be switched off', () => {
     expect(anywhere(press('n'), { inField: true, single: true })).toBeNull()
     expect(anywhere(press('n'), { inField: false, single: false })).toBeNull()
     expect(anywhere(press('Ctrl+z'), { inField: false, single: false })).toBe('undo')
   })
 })
 
-describe('UI 7 in every layout', () => {
+describe('UI 7 keyboard layouts', () => {
   test.each([
     ['Russian', 'я', 'KeyZ', 'z'],
     ['Russian', 'Н', 'KeyY', 'y'],
@@ -106,16 +106,16 @@ describe('UI 7 in every layout', () => {
     ['Hebrew', 'ז', 'KeyZ', 'z'],
     ['Arabic', 'ئ', 'KeyZ', 'z'],
     ['Thai', 'ื', 'KeyN', 'n'],
-    // Where there are Latin letters, the letter counts.
+    // On Latin layouts the typed letter counts, not the physical key.
     ['French', 'z', 'KeyW', 'z'],
     ['French', 'w', 'KeyZ', 'w'],
     ['Dvorak', 'z', 'Slash', 'z'],
     ['Bépo', 'à', 'KeyZ', 'à'],
-  ])('%s %s at %s is %s', (_, key, code, letter) => {
+  ])('on a %s layout, %s on the key %s counts as %s', (_, key, code, letter) => {
     expect(letterOf({ key, code, shiftKey: false })).toBe(letter)
   })
 
-  test('undo and redo by place, moved or not', () => {
+  test('undo and redo follow the physical key on non-Latin layouts, and the letter on Latin ones', () => {
     const at = { inField: false, single: false }
     expect(anywhere({ ...press('Ctrl+я'), code: 'KeyZ' }, at)).toBe('undo')
     expect(anywhere({ ...press('Meta+Shift+Я'), code: 'KeyZ' }, at)).toBe('redo')
@@ -132,11 +132,11 @@ describe('UI 7 in every layout', () => {
     ['Russian, in the usual place', '.', 'Slash', 'search'],
     ['Arabic', 'Shift+؟', 'Slash', 'keys'],
     ['any', 'Ctrl+/', 'Slash', null],
-  ])('%s: %s at %s', (_, combination, code, act) => {
+  ])('on layout %s, %s on the key %s maps to the expected shortcut', (_, combination, code, act) => {
     expect(anywhere({ ...press(combination), code }, { inField: false, single: true })).toBe(act)
   })
 
-  test('the key that ends a composed word is not ours, though the word is finished', () => {
+  test('an Enter with keyCode 229, which ends an IME composition, is not handled', () => {
     expect(whileTyping({ ...press('Enter'), keyCode: 229 }, middle, false)).toBeNull()
   })
 })

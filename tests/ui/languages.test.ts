@@ -1,4 +1,4 @@
-/** Every language says everything that English says, with the same names and numbers in it. */
+/** Every dictionary has all the English entries, with the same arguments in them. */
 import { describe, expect, test } from 'vitest'
 import { ar } from '../../client/i18n/ar.ts'
 import { de } from '../../client/i18n/de.ts'
@@ -10,42 +10,42 @@ import { LANGUAGES } from '../../client/i18n/language.svelte.ts'
 import { entriesOf, filled } from './entries.ts'
 
 const OTHERS: readonly (readonly [code: string, texts: Texts])[] = Object.entries({ ar, de, es, fr, ja })
-/** These take lists, and have a test of their own. */
-const OF_LISTS = new Set(['deeds.madeBy', 'deeds.sum'])
+/** These entries take arrays as arguments, and have their own test. */
+const ARRAY_ENTRIES = new Set(['deeds.madeBy', 'deeds.sum'])
 
-/** The kind of a device is translated, so it is not among the names. */
-const isKind = (path: string, mark: string): boolean =>
+/** Arguments that are a device kind are translated, so they do not appear verbatim. */
+const isDeviceKind = (path: string, mark: string): boolean =>
   path === 'people.device' ? mark === '⟨1⟩' : mark === '⟨0⟩' && /^(missing\.consequence|back\.(wentOn|had.*))$/.test(path)
 
 const ENGLISH = entriesOf(en)
 
-test('there is a file for each language to choose', () => {
+test('every selectable language has a dictionary', () => {
   expect(Object.keys(LANGUAGES).toSorted()).toEqual(['en', ...OTHERS.map(([code]) => code)].toSorted())
 })
 
 describe.each(OTHERS)('%s', (code, texts) => {
   const entries = entriesOf(texts)
 
-  test('has every text, and none is empty', () => {
+  test('the dictionary has every English entry, and none is empty', () => {
     expect([...entries.keys()].toSorted()).toEqual([...ENGLISH.keys()].toSorted())
-    const empty = [...entries].filter(([path, entry]) => !OF_LISTS.has(path) && filled(entry).trim() === '').map(([path]) => path)
-    // Japanese has nothing between sentences.
+    const empty = [...entries].filter(([path, entry]) => !ARRAY_ENTRIES.has(path) && filled(entry).trim() === '').map(([path]) => path)
+    // Japanese has no space between sentences.
     expect(empty.filter((path) => path !== 'general.space')).toEqual([])
   })
 
-  test('says every name and number that English says', () => {
+  test('each entry uses every name and number argument that the English entry uses', () => {
     const missing = [...ENGLISH].flatMap(([path, entry]) => {
-      if (OF_LISTS.has(path)) return []
+      if (ARRAY_ENTRIES.has(path)) return []
       const words = filled(entries.get(path)!)
       const marks = filled(entry).match(/⟨\d⟩/g) ?? []
-      // As a number, a mark is none.
-      const isSaid = (mark: string): boolean => words.includes(mark) || words.includes(texts.format.number(NaN))
-      return marks.filter((mark) => !isKind(path, mark) && !isSaid(mark)).map(() => path)
+      // A placeholder that is formatted as a number comes out as NaN.
+      const isUsed = (mark: string): boolean => words.includes(mark) || words.includes(texts.format.number(NaN))
+      return marks.filter((mark) => !isDeviceKind(path, mark) && !isUsed(mark)).map(() => path)
     })
     expect(missing).toEqual([])
   })
 
-  test('calls a button by the words on it, and more', () => {
+  test("each button's accessible name contains its visible label", () => {
     const { allDone, deleted, general, items, taking } = texts
     const pairs = [
       [allDone.hide, allDone.hideSo(4)],
@@ -63,25 +63,25 @@ describe.each(OTHERS)('%s', (code, texts) => {
     expect(pairs.filter(([words, name]) => !name.toLowerCase().includes(words.toLowerCase()))).toEqual([])
   })
 
-  test('to share a list and to partition the network are different words', async () => {
+  test('"share" and "partition" have different translations', async () => {
     const { [code]: lab } = (await import(`../../client/visualizer/i18n/${code}.ts`)) as {
       readonly [code: string]: { readonly tools: { readonly partition: string } }
     }
     expect(lab!.tools.partition).not.toBe(texts.general.share)
   })
 
-  test('sums up what people did', () => {
+  test('the activity summary includes the time, the user and the count', () => {
     const parts = [
       { who: 'Ben', did: 'added' },
       { who: null, did: 'edited' },
     ] as const
     expect(texts.deeds.madeBy(parts)).toContain('Ben')
     const sum = texts.deeds.sum('SINCE', [{ who: 'Ben', did: [['added', 3] as const, ['renamed', 1] as const] }])
-    for (const said of ['SINCE', 'Ben', '3']) expect(sum).toContain(said)
+    for (const part of ['SINCE', 'Ben', '3']) expect(sum).toContain(part)
   })
 })
 
-/** The words for 1, 2, 5, 11 and 100 without the numbers: how many of them differ. */
+/** The number of distinct word forms for the counts 1, 2, 5, 11 and 100. */
 const forms = (counted: (n: number) => string) => new Set([1, 2, 5, 11, 100].map((n) => counted(n).replaceAll(/[\d\s]/g, ''))).size
 
 test.each([
@@ -91,7 +91,7 @@ test.each([
   ['fr', fr, 2],
   ['ja', ja, 1],
   ['ar', ar, 5],
-] as const)('%s has its plural forms', (_, { counted, toasts }, count) => {
+] as const)('the %s dictionary has the expected number of plural forms', (_, { counted, toasts }, count) => {
   expect(forms(counted.item)).toBe(count)
   expect(forms(counted.line)).toBe(count)
   expect(forms(toasts.added)).toBe(count)

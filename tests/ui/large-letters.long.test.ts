@@ -1,4 +1,4 @@
-/** Letters of twice the size on a phone of 360 px (WCAG 1.4.4 and 1.4.10): all controls can be seen and used, in every state and sheet. */
+/** Twice the font size on a 360 px phone (WCAG 1.4.4 and 1.4.10): every control stays visible and usable, in every state and sheet. */
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
@@ -6,7 +6,7 @@ import { galleryPages } from './gallery-pages.ts'
 const openPage = galleryPages()
 const TEST_MS = 240_000
 
-async function withLargeLetters(locale?: string): Promise<Page> {
+async function openWithLargeFont(locale?: string): Promise<Page> {
   const page = await openPage('state=list', true, locale)
   await page.setViewportSize({ width: 360, height: 740 })
   await page.emulateMedia({ reducedMotion: 'reduce' })
@@ -14,7 +14,7 @@ async function withLargeLetters(locale?: string): Promise<Page> {
   return page
 }
 
-/** What reaches beyond the sides of the window, is cut off or hardly has room for a word. A table may be scrolled. */
+/** Finds elements that overflow the window sideways or are clipped, and fields too narrow for a word. Tables may scroll. */
 const faults = (page: Page) =>
   page.evaluate(async () => {
     await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))
@@ -42,8 +42,8 @@ const faults = (page: Page) =>
     ]
   })
 
-test.each(['en-US', 'de-DE', 'ar-EG'])('every state has room, in %s', { timeout: TEST_MS }, async (locale) => {
-  const page = await withLargeLetters(locale)
+test.each(['en-US', 'de-DE', 'ar-EG'])('every state fits a phone at twice the font size, with locale %s', { timeout: TEST_MS }, async (locale) => {
+  const page = await openWithLargeFont(locale)
   const wrong: Record<string, readonly string[]> = {}
   for (const state of await page.evaluate(() => Object.keys(window.screens))) {
     await page.evaluate((state) => window.fake.show(window.screens[state]!()), state)
@@ -53,10 +53,10 @@ test.each(['en-US', 'de-DE', 'ar-EG'])('every state has room, in %s', { timeout:
   expect(wrong).toEqual({})
 })
 
-test('so have the menus, their sheets, the search, and the bar above the keyboard', { timeout: TEST_MS }, async () => {
-  const page = await withLargeLetters()
+test('menus, sheets, the search and the editing bar fit a phone at twice the font size', { timeout: TEST_MS }, async () => {
+  const page = await openWithLargeFont()
   const wrong: Record<string, readonly string[]> = {}
-  const look = async (at: string) => {
+  const check = async (at: string) => {
     const found = await faults(page)
     if (found.length > 0) wrong[at] = found
   }
@@ -69,10 +69,10 @@ test('so have the menus, their sheets, the search, and the bar above the keyboar
         await show()
         if (state === 'list') await page.getByRole('button', { name: 'List menu' }).click()
         if (menu !== 'List menu') await page.getByRole(state === 'list' ? 'menuitem' : 'button', { name: menu }).click()
-        await look(menu)
+        await check(menu)
         return page.locator('[role=menuitem]:not([aria-disabled=true])').allInnerTexts()
       }
-      // The others open a menu within the menu, or the page of the list.
+      // More and Settings open a submenu, and Rename opens the list page.
       const opensSheet = (label: string): boolean =>
         (label.endsWith('…') || /Keyboard|Save/.test(label)) && !/^(?:More|Settings|Rename)/.test(label)
       for (const entry of (await open()).filter(opensSheet)) {
@@ -81,7 +81,7 @@ test('so have the menus, their sheets, the search, and the bar above the keyboar
         await page.getByRole('menuitem', { name: entry }).click()
         await page.getByRole('dialog').waitFor()
         opened++
-        await look(entry)
+        await check(entry)
         await page.keyboard.press('Escape')
       }
       await page.keyboard.press('Escape')
@@ -93,17 +93,17 @@ test('so have the menus, their sheets, the search, and the bar above the keyboar
   await page.getByRole('button', { name: 'Share' }).click()
   const code = await page.getByRole('img', { name: 'QR code of the link' }).boundingBox()
   expect(code!.x + code!.width).toBeLessThan(360)
-  await look('sharing')
+  await check('sharing')
   await page.keyboard.press('Escape')
   await page.keyboard.press('/')
-  await look('search')
+  await check('search')
   await page.keyboard.press('Escape')
   await page.locator('[data-item] .text').first().click()
-  await look('editing')
+  await check('editing')
   expect(wrong).toEqual({})
 })
 
-test('with letters that are set so in the browser, a notice does not lie over the rows, and the box for new items is at hand', async () => {
+test('with a large browser font size, a notice does not cover rows and the add field stays at the bottom of the screen', async () => {
   const page = await openPage('state=go-on', true)
   await page.setViewportSize({ width: 360, height: 740 })
   const places = () =>
@@ -119,7 +119,7 @@ test('with letters that are set so in the browser, a notice does not lie over th
   expect((await places()).box).toBeCloseTo(740, 0)
 })
 
-test('with such letters, what the front page says of a list has the whole width', async () => {
+test("with a large browser font size, a list's summary on the front page uses the full width", async () => {
   const page = await openPage('state=front', true)
   await page.setViewportSize({ width: 360, height: 740 })
   const browser = await page.context().newCDPSession(page)
@@ -129,8 +129,8 @@ test('with such letters, what the front page says of a list has the whole width'
   expect((await page.getByText('12 items, 1 not yet agreed').boundingBox())!.width).toBeGreaterThan(280)
 })
 
-test('the button that leaves a line out of an import stands beside that line', { timeout: TEST_MS }, async () => {
-  const page = await withLargeLetters()
+test('at twice the font size, the button that leaves out an import line stays beside that line', { timeout: TEST_MS }, async () => {
+  const page = await openWithLargeFont()
   await page.getByRole('button', { name: 'List menu' }).click()
   await page.getByRole('menuitem', { name: 'Import' }).click()
   const sheet = page.getByRole('dialog', { name: 'Import' })

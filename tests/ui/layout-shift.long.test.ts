@@ -1,10 +1,10 @@
-/** When the state of the page changes, nothing moves but what a row's second line pushes down. */
+/** State changes cause no layout shift, except for what a row's second line pushes down. */
 import type { Page } from 'playwright-core'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
 
 const TEST_MS = 120_000
-/** Longer than the page waits before it tells of a short state. */
+/** Longer than the page's delay before it shows a transient state. */
 const DELAYS_MS = 2_500
 /** Longer than any toast stays. */
 const TOAST_MS = 11_000
@@ -15,7 +15,9 @@ interface Shift extends PerformanceEntry {
 
 const openPage = galleryPages()
 
-/** Watches from the first frame on. Shifts soon after an input count, too, although the browser marks them as expected. */
+/**
+ * Opens a state and records layout shifts from the first frame, including those right after an input, which the browser marks as expected.
+ */
 async function open(state: string, phone: boolean): Promise<Page> {
   const page = await openPage(`state=${state}`, phone)
   await page.evaluate(() => {
@@ -42,18 +44,18 @@ async function open(state: string, phone: boolean): Promise<Page> {
 
 declare global {
   interface Window {
-    /** What has moved since the last call. */
+    /** The layout shifts since the last call. */
     moved: () => readonly string[]
   }
 }
 
-/** What has moved once the page is at rest, after its delays. */
-async function movedIn(page: Page, ms = DELAYS_MS): Promise<readonly string[]> {
+/** Advances the page's clock by `ms`, waits for its animations, and returns the layout shifts. */
+async function shiftsAfter(page: Page, ms = DELAYS_MS): Promise<readonly string[]> {
   await page.clock.runFor(ms)
   return page.evaluate(async () => {
-    // The browser reports a shift after the frame. An animation waits for real frames, the page's own follow the test's clock.
+    // The browser reports a shift after the frame. Web Animations use real frames, whereas requestAnimationFrame follows the fake clock.
     await document.body.animate([], 50).finished
-    // One may follow another.
+    // An animation may start another when it ends.
     const running = () => document.getAnimations().filter(({ playState }) => playState !== 'finished')
     for (let all = running(); all.length > 0; all = running()) await Promise.allSettled(all.map((animation) => animation.finished))
     return window.moved()
@@ -62,14 +64,14 @@ async function movedIn(page: Page, ms = DELAYS_MS): Promise<readonly string[]> {
 
 async function show(page: Page, state: string): Promise<readonly string[]> {
   await page.evaluate((state) => window.fake.show(window.screens[state]!()), state)
-  return movedIn(page)
+  return shiftsAfter(page)
 }
 
-/** Their rows have a second line, which pushes down what is below it. */
+/** States in which some rows have a second line, which pushes down the content below. */
 const SECOND_LINES = ['refused', 'replaced', 'unknown', 'was-first']
-/** Two people who take turns, on another list. */
-const TAKING_TURNS = ['alone', 'go-on', 'alone', 'device-back', 'alone']
-/** Other pages, other lists, and states of TAKING_TURNS with second lines. */
+/** A sequence of recovery states. They show a different list from the other states. */
+const RECOVERY_STATES = ['alone', 'go-on', 'alone', 'device-back', 'alone']
+/** States that are not comparable: other pages, other lists, and recovery states with second lines. */
 const ELSEWHERE = [
   'front',
   'front-class',
@@ -84,11 +86,11 @@ const ELSEWHERE = [
   'back',
   'newcomer',
 ]
-/** Only the user opens the panel beside the list. */
+/** States with the cluster panel open. Only a user action opens it, so its shift is expected. */
 const PANEL = /^cluster|^who$/
 
 describe.each([
-  ['a desk', false],
+  ['a desktop', false],
   ['a phone', true],
 ])('layout shift on %s', { timeout: TEST_MS }, (_, phone) => {
   let page: Page
@@ -96,8 +98,8 @@ describe.each([
     page = await open('list', phone)
   })
 
-  /** What moved on the way to each of these states. Empty if nothing did. */
-  async function movedOn(states: readonly string[]): Promise<Readonly<Record<string, readonly string[]>>> {
+  /** Shows these states in order, and returns the layout shifts of each transition that had any. */
+  async function shiftsThrough(states: readonly string[]): Promise<Readonly<Record<string, readonly string[]>>> {
     const moved: Record<string, readonly string[]> = {}
     for (const [at, state] of states.entries()) {
       const here = await show(page, state)
@@ -106,34 +108,34 @@ describe.each([
     return moved
   }
 
-  test('the first drawing, and every state that comes and goes, moves nothing', async () => {
-    expect(await movedIn(page)).toEqual([])
-    const others = [...SECOND_LINES, ...TAKING_TURNS, ...ELSEWHERE]
+  test('neither the first render nor entering or leaving a state shifts the layout', async () => {
+    expect(await shiftsAfter(page)).toEqual([])
+    const others = [...SECOND_LINES, ...RECOVERY_STATES, ...ELSEWHERE]
     const states = (await page.evaluate(() => Object.keys(window.screens))).filter((name) => !others.includes(name) && !PANEL.test(name))
     expect(states.length).toBeGreaterThan(20)
-    expect(await movedOn(states.flatMap((state) => [state, 'list']))).toEqual({})
-    expect(await movedOn(['looking', 'waiting', 'copying', 'list', 'no-majority', 'choosing', 'sending', 'stopped'])).toEqual({})
+    expect(await shiftsThrough(states.flatMap((state) => [state, 'list']))).toEqual({})
+    expect(await shiftsThrough(['looking', 'waiting', 'copying', 'list', 'no-majority', 'choosing', 'sending', 'stopped'])).toEqual({})
   })
 
-  test('going on without somebody moves nothing', async () => {
-    await show(page, TAKING_TURNS[0]!)
-    expect(await movedOn(TAKING_TURNS)).toEqual({})
+  test('the states before and after forcing a new cluster cause no layout shift', async () => {
+    await show(page, RECOVERY_STATES[0]!)
+    expect(await shiftsThrough(RECOVERY_STATES)).toEqual({})
   })
 
-  test('a toast that comes and goes moves nothing', async () => {
+  test('showing and hiding a toast causes no layout shift', async () => {
     expect(await show(page, 'deleted')).toEqual([])
     await page.locator('.toast').waitFor()
-    expect(await movedIn(page, TOAST_MS)).toEqual([])
+    expect(await shiftsAfter(page, TOAST_MS)).toEqual([])
     expect(await page.locator('.toast').count()).toBe(0)
   })
 
-  test.each(SECOND_LINES)('second lines push down only what is below them: %s', async (state) => {
+  test.each(SECOND_LINES)("in state %s, a row's second line shifts only the content below it", async (state) => {
     const moved = await show(page, state)
     expect(moved.length).toBeGreaterThan(0)
     expect(moved.filter((one) => !/^(?:s1\.|add |below |typed )/.test(one))).toEqual([])
   })
 
-  test('rows that others add, delete and move slide to their places', async () => {
+  test('remote adds, deletes and moves animate the rows without a layout shift', async () => {
     const change = (does: 'add' | 'delete' | 'move') =>
       page.evaluate((does) => {
         window.fake.remote((items) => {
@@ -144,7 +146,7 @@ describe.each([
       }, does)
     for (const does of ['add', 'delete', 'move'] as const) {
       await change(does)
-      expect([does, await movedIn(page)]).toEqual([does, []])
+      expect([does, await shiftsAfter(page)]).toEqual([does, []])
     }
   })
 })

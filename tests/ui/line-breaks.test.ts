@@ -4,14 +4,14 @@ import { brokenBy } from '../../client/ui/rows/line-breaks.ts'
 test.each([
   ['', 'Milk', null],
   ['Milk', 'Milk\n', { is: 'enter', text: 'Milk', at: 4 }],
-  // The keyboard corrects the word as it ends the line.
+  // Autocorrect changes the word in the same input event as the line break.
   ['Mlik', 'Milk\n', { is: 'enter', text: 'Milk', at: 4 }],
   ['Milk', '\nMilk', { is: 'enter', text: 'Milk', at: 0 }],
   ['', 'Milk\nEggs', { is: 'lines', text: 'Milk\nEggs' }],
-  // An item that has several lines already may get more.
+  // Line breaks that the item already had are not reported.
   ['Bread\nMil', 'Bread\nMilk', null],
   ['Bread\nMilk', 'Bread\nMilk\n', { is: 'enter', text: 'Bread\nMilk', at: 10 }],
   ['Bread\nMilk', 'BreadMilk', null],
-])('%j becomes %j', (before, after, broken) => {
+])('a field that changes from %j to %j reports only a newly typed line break', (before, after, broken) => {
   expect(brokenBy(before, after)).toEqual(broken)
 })

@@ -1,4 +1,4 @@
-/** The page with a list of thousands, in a real browser that is idle only when the test says so. */
+/** The gallery with thousands of items, in which idle callbacks run only when the test allows them. */
 import type { Page } from 'playwright-core'
 import type { OpenPage } from './gallery-pages.ts'
 
@@ -7,12 +7,12 @@ export const COUNT = 2_000
 
 declare global {
   interface Window {
-    /** From this call on, the page may be idle. */
+    /** Lets the held and future idle callbacks run. */
     idle: () => void
   }
 }
 
-/** Opens a page that is never idle, with thousands of items. Every tenth has several lines. */
+/** Opens a list of thousands of items with idle callbacks held back. Every tenth item wraps over several lines. */
 export async function openLong(open: OpenPage): Promise<Page> {
   const page = await open('state=list')
   await neverIdle(page)
@@ -44,7 +44,7 @@ export const neverIdle = (page: Page): Promise<void> =>
 export const frame = (page: Page): Promise<unknown> =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))))
 
-/** Lets the page be idle until all rows are drawn. */
+/** Releases the idle callbacks and waits until all rows are rendered. */
 export async function whole(page: Page): Promise<void> {
   await page.evaluate(() => window.idle())
   await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, COUNT, { polling: 100 })

@@ -1,4 +1,4 @@
-/** Which rows of a list of thousands are drawn, and when. The real browser is idle only when the test says so. */
+/** Incremental rendering of a list of thousands: which rows are rendered, and when. Idle callbacks run only when the test allows them. */
 import type { Page } from 'playwright-core'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
@@ -14,9 +14,9 @@ beforeEach(async () => {
   page = await openLong(open)
 })
 
-const drawn = () => page.locator('[data-item]').count()
-/** What the person sees: an item's id, or null, for every 20 px of the screen below the masthead. */
-const sight = () =>
+const renderedCount = () => page.locator('[data-item]').count()
+/** What is at every 20 px of the viewport below the masthead: an item's id, 'a gap' for unrendered rows, or 'no row'. */
+const viewportRows = () =>
   page.evaluate(() =>
     Array.from({ length: 40 }, (_, k) => {
       const row = document.elementFromPoint(innerWidth / 2, 80 + k * 20)?.closest<HTMLElement>('[data-item], [data-gap]')
@@ -26,30 +26,30 @@ const sight = () =>
 const scrolled = () => page.evaluate(() => scrollY)
 
 describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
-  test('those in sight are drawn at once, the others when nothing else is to be done, and nothing moves', async () => {
-    expect(await drawn()).toBeLessThan(FEW)
-    expect(await sight()).not.toContain('a gap')
-    const seen = await sight()
+  test('a long list renders the visible rows at once and the rest when idle, without moving anything', async () => {
+    expect(await renderedCount()).toBeLessThan(FEW)
+    expect(await viewportRows()).not.toContain('a gap')
+    const seen = await viewportRows()
     await whole(page)
     await frame(page)
     expect(await page.locator('[data-gap]').count()).toBe(0)
-    expect([await scrolled(), await sight()]).toEqual([0, seen])
+    expect([await scrolled(), await viewportRows()]).toEqual([0, seen])
   })
 
-  test('the rows that the person scrolls to are drawn in the same frame, and stay where they are', async () => {
+  test('rows scrolled into view are rendered in the same frame, and do not move when the rest is rendered', async () => {
     for (const part of [0.5, 0.9, 0.2]) {
       await page.evaluate((to) => window.scrollTo({ top: to * document.documentElement.scrollHeight, behavior: 'instant' }), part)
       await frame(page)
-      expect(await sight()).not.toContain('a gap')
+      expect(await viewportRows()).not.toContain('a gap')
     }
-    expect(await drawn()).toBeLessThan(FEW)
-    const seen = await sight()
+    expect(await renderedCount()).toBeLessThan(FEW)
+    const seen = await viewportRows()
     await whole(page)
     await frame(page)
-    expect(await sight()).toEqual(seen)
+    expect(await viewportRows()).toEqual(seen)
   })
 
-  test('the cluster opens in sight, however far one has scrolled', async () => {
+  test('the cluster panel opens within the viewport when a long list is scrolled', async () => {
     await page.evaluate(() => window.scrollTo({ top: document.documentElement.scrollHeight / 2, behavior: 'instant' }))
     await page.getByRole('button', { name: /^Cluster: / }).click()
     const heading = page.getByRole('complementary', { name: 'Cluster' }).getByRole('heading')
@@ -60,17 +60,17 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
     expect(y).toBeLessThan(page.viewportSize()!.height)
   })
 
-  test('the keyboard reaches rows that are not drawn yet', async () => {
+  test('the keyboard reaches rows that are not rendered yet', async () => {
     const focused = () => page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])
     await page.locator('[data-item="m.0"] input').focus()
     await page.keyboard.press('End')
     await expect.poll(focused).toBe(`m.${COUNT - 1}`)
     await page.keyboard.press('ArrowUp')
     await expect.poll(focused).toBe(`m.${COUNT - 2}`)
-    expect(await drawn()).toBeLessThan(FEW)
+    expect(await renderedCount()).toBeLessThan(FEW)
   })
 
-  test('all are drawn before the page is printed', async () => {
+  test('all rows of a long list are rendered before printing', async () => {
     const printed = await page.evaluate(() => {
       window.dispatchEvent(new Event('beforeprint'))
       return document.querySelectorAll('[data-item]').length
@@ -78,35 +78,35 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
     expect(printed).toBe(COUNT)
   })
 
-  test('items that others add meanwhile are there at once', async () => {
+  test('a remote item added within the viewport appears at once while the list is only partly rendered', async () => {
     await page.evaluate(() => {
       const standing = { is: 'agreed' } as const
       const added = { id: 'r.1', text: 'Rope', revision: 1, done: false, standing }
       window.fake.remote((items) => [...items.slice(0, 2), added, ...items.slice(2)])
     })
     await page.locator('[data-item="r.1"]').waitFor()
-    // The rows below slide to their places over it.
-    await expect.poll(sight).toContain('r.1')
+    // Poll, because the rows below cover the new one while they slide down.
+    await expect.poll(viewportRows).toContain('r.1')
   })
 
-  test('rows that a search hid are drawn piece by piece when it is over', async () => {
+  test('rows that a search hid are rendered incrementally when the search ends', async () => {
     await whole(page)
     await page.keyboard.press('/')
     await page.keyboard.type('item 1999')
-    await expect.poll(drawn).toBe(1)
+    await expect.poll(renderedCount).toBe(1)
     await neverIdle(page)
     await page.keyboard.press('Escape')
     await page.locator('[data-gap]').first().waitFor({ state: 'attached' })
-    expect(await sight()).not.toContain('a gap')
+    expect(await viewportRows()).not.toContain('a gap')
     await whole(page)
   })
 
-  test('of many changes that come again and again, those in sight are drawn, the others at the end', async () => {
+  test('during a burst of remote changes only the visible rows are rendered, and the rest afterwards', async () => {
     await whole(page)
     const drawnOf = await page.evaluate(async (count) => {
       const real = performance.now.bind(performance)
       const at = real()
-      // For the page, time stands still, as if more changes came all the time.
+      // Freeze performance.now, so that the page sees a burst of changes that never ends.
       performance.now = () => at
       window.fake.remote((items) => [
         ...items.slice(0, 2),
@@ -114,17 +114,17 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
         ...items.slice(2),
       ])
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done, 500)))
-      const drawn = [...document.querySelectorAll<HTMLElement>('[data-item]')].filter((row) => row.dataset['item']!.startsWith('r.'))
+      const renderedCount = [...document.querySelectorAll<HTMLElement>('[data-item]')].filter((row) => row.dataset['item']!.startsWith('r.'))
       performance.now = real
-      return { count: drawn.length, first: drawn[0]?.dataset['item'] }
+      return { count: renderedCount.length, first: renderedCount[0]?.dataset['item'] }
     }, FEW)
     expect(drawnOf.first).toBe('r.0')
     expect(drawnOf.count).toBeLessThan(FEW / 2)
-    expect(await sight()).not.toContain('a gap')
+    expect(await viewportRows()).not.toContain('a gap')
     await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, COUNT + FEW, { polling: 100 })
   })
 
-  test('of a screenful in a long list, the rows after it wait until the browser is idle', async () => {
+  test('a hundred rows added outside the viewport of a long list are rendered only when the browser is idle', async () => {
     await whole(page)
     await neverIdle(page)
     const count = await page.evaluate(async () => {
@@ -137,7 +137,7 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
     await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, COUNT + 100, { polling: 100 })
   })
 
-  test('the line for new items stays in sight while others add, unless one has scrolled away from it', async () => {
+  test('the focused add field stays visible while others add items, unless the user has scrolled away', async () => {
     await whole(page)
     const field = page.getByRole('textbox', { name: 'Add an item' })
     const othersAdd = async (id: string): Promise<void> => {
@@ -153,12 +153,12 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
     expect(y).toBeLessThan(page.viewportSize()!.height)
     await page.evaluate(() => window.scrollTo({ top: 1_000, behavior: 'instant' }))
     await frame(page)
-    const seen = await sight()
+    const seen = await viewportRows()
     await othersAdd('r.4')
-    expect([await scrolled(), await sight()]).toEqual([1_000, seen])
+    expect([await scrolled(), await viewportRows()]).toEqual([1_000, seen])
   })
 
-  test('an edit draws its own row, and no other', async () => {
+  test('a remote edit in a long list updates only its own row in the DOM', async () => {
     await whole(page)
     const touched = await page.evaluate(async () => {
       const rows = new Set<string | undefined>()

@@ -1,11 +1,11 @@
-/** A list of thousands in sections, in a real browser: which rows keep their place and their element when others move. */
+/** A long list is split into DOM sections. Checks which rows keep their position and their element when other users move items. */
 import type { Page } from 'playwright-core'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { SECTION } from '../../client/ui/rows/sections.ts'
 import { galleryPages } from './gallery-pages.ts'
 import { frame, openLong, TEST_MS, whole } from './long-gallery.ts'
 
-/** Rows that come in one frame. It takes several such frames to divide a section. */
+/** The rows added per frame. It takes several such frames to split a section. */
 const AT_ONCE = 10
 
 const open = galleryPages()
@@ -15,7 +15,7 @@ beforeEach(async () => {
   page = await openLong(open)
 })
 
-/** Another person moves an item from the first screens to the last ones. */
+/** Moves an item from near the top to near the end, as a remote edit. */
 async function moveFar(): Promise<void> {
   await page.evaluate(() => {
     window.fake.remote((items) => {
@@ -28,7 +28,7 @@ async function moveFar(): Promise<void> {
 }
 
 describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
-  test('sections near the screen are laid out whole, and those far away are not', async () => {
+  test('sections near the viewport have content-visibility `visible`, and distant ones `auto`', async () => {
     await whole(page)
     const visibilityOf = (id: string) =>
       page.evaluate((id) => getComputedStyle(document.querySelector(`[data-item="${id}"]`)!.parentElement!).contentVisibility, id)
@@ -39,9 +39,9 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
     await expect.poll(() => visibilityOf('m.0')).toBe('auto')
   })
 
-  test('a person who scrolls up to rows that were never laid out sees them come in at the pace of the scrolling', async () => {
+  test('scrolling up into rows that were never laid out does not make the content jump', async () => {
     await whole(page)
-    // Neither the focus nor the pointer is in the visible part.
+    // Keep the focus and the pointer off the visible rows.
     await page.locator('[data-item="m.5"] input').focus()
     await page.mouse.move(page.viewportSize()!.width - 5, 400)
     await page.evaluate(() => window.scrollTo({ top: document.documentElement.scrollHeight / 2, behavior: 'instant' }))
@@ -58,7 +58,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
     }
   })
 
-  test('a row that another moves far away while it is edited keeps its words, its caret and its place on the screen', async () => {
+  test('a row being edited keeps its text, caret and screen position when another user moves it far away', async () => {
     await whole(page)
     const field = page.locator('[data-item="m.30"] textarea')
     await page.locator('[data-item="m.30"] input').focus()
@@ -79,7 +79,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
     expect(await edited()).toEqual(before)
   })
 
-  test('a person who scrolled away from the row they edit stays where they are when another moves it far away', async () => {
+  test('the viewport stays put when another user moves an edited row that is scrolled out of view', async () => {
     await whole(page)
     const field = page.locator('[data-item="m.30"] textarea')
     await page.locator('[data-item="m.30"] input').focus()
@@ -94,9 +94,9 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
     expect(await field.evaluate((field) => document.activeElement === field)).toBe(true)
   })
 
-  test('if so many rows come that their section is divided, the row in use stays the same element', async () => {
+  test('a row being edited or pressed keeps its DOM element when remote adds split its section', async () => {
     await whole(page)
-    const comeAbove = async (name: string): Promise<void> => {
+    const addRowsAbove = async (name: string): Promise<void> => {
       for (let k = 0; k < 2 * SECTION; k += AT_ONCE) {
         const ids = Array.from({ length: AT_ONCE }, (_, more) => `${name}.${k + more}`)
         await page.evaluate((ids) => {
@@ -110,7 +110,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
     await page.keyboard.press('Enter')
     await page.keyboard.type('milk')
     const field = await page.locator('[data-draft] textarea').elementHandle()
-    await comeAbove('one')
+    await addRowsAbove('one')
     await page.keyboard.type(' and eggs')
     expect(await field.evaluate((field: HTMLTextAreaElement) => [field.isConnected, field.value])).toEqual([true, 'milk and eggs'])
     await page.keyboard.press('Escape')
@@ -118,12 +118,12 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
     const box = await page.locator('[data-item="m.30"] input').elementHandle()
     await box.hover()
     await page.mouse.down()
-    await comeAbove('two')
+    await addRowsAbove('two')
     await page.mouse.up()
     await expect.poll(() => box.evaluate((box: HTMLInputElement) => [box.isConnected, box.checked])).toEqual([true, true])
   })
 
-  test('a menu whose item another moves far away gives the focus back to the item', async () => {
+  test("closing an item's menu focuses the item even after another user moved it far away", async () => {
     await whole(page)
     await page.locator('[data-item="m.30"]').hover()
     await page.locator('[data-item="m.30"] .more').click()
@@ -133,7 +133,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
     await expect.poll(() => page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])).toBe('m.30')
   })
 
-  test('a row is moved over the border of its section by keyboard and by mouse, and keeps the focus', async () => {
+  test('a row can be moved across a section boundary by keyboard and by mouse, and keeps the focus', async () => {
     await whole(page)
     const order = () =>
       page.evaluate(() => [...document.querySelectorAll<HTMLElement>('[data-item]')].slice(44, 56).map((row) => row.dataset['item']))

@@ -1,10 +1,10 @@
-/** A list of a whole class: what the page says of so many still has room. */
+/** Layout of a list with some thirty users. */
 import { expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 
-test.each(['en-US', 'de-DE', 'fr-FR', 'ar-EG'])('the masthead does not cut off how many are there, in %s', async (locale) => {
+test.each(['en-US', 'de-DE', 'fr-FR', 'ar-EG'])('the masthead does not clip the tab count of a large room, with locale %s', async (locale) => {
   const page = await openPage('state=class', false, locale)
   for (const width of [1280, 1024, 820, 660]) {
     await page.setViewportSize({ width, height: 800 })
@@ -21,7 +21,7 @@ test.each(['en-US', 'de-DE', 'fr-FR', 'ar-EG'])('the masthead does not cut off h
   }
 })
 
-test('the front page names a few of them, and the name of the list keeps its room', async () => {
+test('the front page names three of thirty users, and keeps the list name on one line', async () => {
   const page = await openPage('state=front-class')
   const entry = page.getByRole('link', { name: /Class trip/ })
   expect((await entry.innerText()).replaceAll(/[\u2066-\u2069]/g, '')).toMatch(/with Pupil 1, Pupil 2, Pupil 3 and 27 others/)

@@ -12,7 +12,7 @@ import { didThis, sumUp } from '../../client/ui/messages/missed-changes.ts'
 import * as notices from '../../client/ui/messages/notices.ts'
 import { piecesOf, theirs, unmarked } from '../../client/ui/messages/user-text.ts'
 
-/** As it is read. */
+/** Wraps a message function so that its result has no bidi isolation marks. */
 const read =
   <Given extends readonly unknown[]>(words: (...given: Given) => string) =>
   (...given: Given): string =>
@@ -26,7 +26,7 @@ const noticeWords = (...given: Parameters<typeof notices.noticeWords>) => notice
 const person = (name: string): Person => ({ id: name, name, flag: { hue: 'plum', pattern: 'disc' } })
 const [BEN, CHI, DOV] = [person('Ben'), person('Chi'), person('Dov')]
 
-function fleet(inTouch: number, all: number, more: Partial<ClusterView> = {}): ClusterView {
+function clusterView(inTouch: number, all: number, more: Partial<ClusterView> = {}): ClusterView {
   const tabs = Array.from({ length: all }, (_, i): Tab => {
     const reach = i < inTouch ? 'up' : 'lost'
     const role = i === 1 ? 'leader' : 'follower'
@@ -48,7 +48,7 @@ function fleet(inTouch: number, all: number, more: Partial<ClusterView> = {}): C
   })
   return { tabs, inTouch, leader: 't1', sending: 0, mood: 'agree', ...more }
 }
-const said = (of: ClusterView, sending = false, choosing = false) => fleetWords(of, { sending, choosing }).join('')
+const statusText = (of: ClusterView, sending = false, choosing = false) => fleetWords(of, { sending, choosing }).join('')
 
 test.each([
   [1, '1 item'],
@@ -56,32 +56,32 @@ test.each([
   [1_000, '1,000 items'],
   [123_456, '123,456 items'],
   [1_234_567, '1,234,567 items'],
-])('%i counted', (n, words) => {
+])('a count of %i is formatted with digit grouping and the right plural', (n, words) => {
   expect(count(n, 'item')).toBe(words)
 })
 
-describe('UI 6 words of the fleet', () => {
-  test('how many tabs are in touch', () => {
-    expect(said(fleet(5, 5))).toBe('5 tabs, all in touch')
-    expect(said(fleet(1, 1, { mood: 'alone' }))).toBe('1 tab, only you so far')
-    expect(said(fleet(4, 5))).toBe('4 of 5 tabs in touch')
-    expect(said(fleet(2, 5, { mood: 'too-few', leader: null }))).toBe('2 of 5 tabs in touch')
+describe('UI 6 cluster status texts', () => {
+  test('the cluster status says how many tabs are connected', () => {
+    expect(statusText(clusterView(5, 5))).toBe('5 tabs, all in touch')
+    expect(statusText(clusterView(1, 1, { mood: 'alone' }))).toBe('1 tab, only you so far')
+    expect(statusText(clusterView(4, 5))).toBe('4 of 5 tabs in touch')
+    expect(statusText(clusterView(2, 5, { mood: 'too-few', leader: null }))).toBe('2 of 5 tabs in touch')
   })
 
-  test('what it is about, once that has lasted', () => {
-    expect(said(fleet(5, 5, { sending: 2 }), true)).toBe('Sending 2 edits')
-    expect(said(fleet(5, 5, { sending: 1 }), true)).toBe('Sending 1 edit')
-    expect(said(fleet(5, 5, { mood: 'choosing', leader: null }), false, true)).toBe('Choosing a leader')
+  test('the cluster status reports sending or an election once that has lasted long enough', () => {
+    expect(statusText(clusterView(5, 5, { sending: 2 }), true)).toBe('Sending 2 edits')
+    expect(statusText(clusterView(5, 5, { sending: 1 }), true)).toBe('Sending 1 edit')
+    expect(statusText(clusterView(5, 5, { mood: 'choosing', leader: null }), false, true)).toBe('Choosing a leader')
   })
 
-  test('too few tabs is said whatever is on its way', () => {
-    expect(said(fleet(2, 5, { mood: 'too-few', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs in touch')
+  test('without a majority, the cluster status shows the tab count even while edits are pending', () => {
+    expect(statusText(clusterView(2, 5, { mood: 'too-few', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs in touch')
   })
 
-  test('role, term and leader in words', () => {
-    expect(fleetAtHelm(fleet(5, 5))).toBe('This tab is a follower in term 7. Ben leads.')
-    expect(fleetAtHelm(fleet(5, 5, { leader: null }))).toBe('This tab is a follower in term 7. No leader is known.')
-    const few = fleet(2, 5, { mood: 'too-few', leader: null })
+  test('the cluster description gives the role, the term and the leader, or the missing majority', () => {
+    expect(fleetAtHelm(clusterView(5, 5))).toBe('This tab is a follower in term 7. Ben leads.')
+    expect(fleetAtHelm(clusterView(5, 5, { leader: null }))).toBe('This tab is a follower in term 7. No leader is known.')
+    const few = clusterView(2, 5, { mood: 'too-few', leader: null })
     expect(fleetAtHelm(few)).toBe('This tab is a follower in term 7, but too few tabs are in touch to agree on anything.')
     const [me, ...others] = few.tabs
     const old = { ...few, tabs: [{ ...me!, role: 'leader' as const }, ...others] }
@@ -89,13 +89,13 @@ describe('UI 6 words of the fleet', () => {
     expect(standingOf(old.tabs[0]!, old, 0)).toBe('Leader, without a majority')
   })
 
-  test('if some have no vote, those that have one are counted', () => {
-    const { tabs, ...few } = fleet(2, 3, { mood: 'too-few', leader: null })
-    expect(said({ ...few, tabs: tabs.map((tab, i) => ({ ...tab, voter: i !== 1 })) })).toBe('1 of 2 voting tabs in touch')
+  test('without a majority, the cluster status counts only voters if some tabs do not vote', () => {
+    const { tabs, ...few } = clusterView(2, 3, { mood: 'too-few', leader: null })
+    expect(statusText({ ...few, tabs: tabs.map((tab, i) => ({ ...tab, voter: i !== 1 })) })).toBe('1 of 2 voting tabs in touch')
   })
 
-  test('tabs can be told apart', () => {
-    const [me, other] = fleet(2, 2).tabs
+  test("tab names distinguish this tab, the user's other tabs, and other users' devices", () => {
+    const [me, other] = clusterView(2, 2).tabs
     expect([me!, { ...other!, mine: true }, { ...other!, device: 'phone' }, other!].map((tab) => nameOfTab(tab))).toEqual([
       'You, this tab',
       'You, another tab',
@@ -105,10 +105,10 @@ describe('UI 6 words of the fleet', () => {
   })
 })
 
-describe('UI 6 words of notices and toasts', () => {
+describe('UI 6 notice and toast texts', () => {
   const tooFew: Notice = { is: 'too-few', missing: 1, kept: 3, whom: [] }
 
-  test('too few, and nobody knows who is missing: what is kept, and what to do', () => {
+  test('when the missing tabs are unknown, the no-majority notice gives their number and says whether edits are stored', () => {
     expect(noticeWords(tooFew, 0)).toEqual(['Waiting for one more tab', 'Your edits are kept here. Ask the others to open the list.'])
     expect(noticeWords({ ...tooFew, missing: 2 }, 0)[0]).toBe('Waiting for two more tabs')
     expect(noticeWords({ ...tooFew, kept: null }, 0)[1]).toContain('wait here as long as this tab is open')
@@ -118,7 +118,7 @@ describe('UI 6 words of notices and toasts', () => {
     }
   })
 
-  test('a person who reads along learns who is missing', () => {
+  test('the read-only notice names the users who must open the list', () => {
     const whom = (missing: readonly Person[], needed: number) => noticeWords({ is: 'read-along', missing, needed }, 0)
     expect(whom([BEN], 1)).toEqual(['You can read along', 'To write, wait for Ben to open the list.'])
     expect(whom([BEN, BEN], 1)[1]).toBe('To write, wait for Ben to open the list.')
@@ -127,8 +127,8 @@ describe('UI 6 words of notices and toasts', () => {
     expect(whom([BEN, BEN, CHI], 2)[1]).toBe('To write, wait for two tabs of Ben and Chi to open the list.')
   })
 
-  test('too few: the people and devices that everything waits for, if they are known', () => {
-    const [, tab] = fleet(1, 2).tabs
+  test('the no-majority notice names the missing users and devices when they are known', () => {
+    const [, tab] = clusterView(1, 2).tabs
     const [ben, chi, dov] = [BEN, CHI, DOV].map((person) => ({ ...tab!, person }))
     const phone = { ...ben!, device: 'phone' }
     expect(noticeWords({ ...tooFew, whom: [phone] }, 0)).toEqual([
@@ -142,24 +142,24 @@ describe('UI 6 words of notices and toasts', () => {
     expect(waiting(2, [ben!, chi!, dov!])).toBe('Waiting for two tabs of Ben, Chi and Dov')
   })
 
-  test('the line under the title: since when this copy is, who may have newer changes, and what to do', () => {
+  test('the line under the title gives the age of the copy and who may have newer changes', () => {
     const copy = { asOf: new Date(2026, 10, 2).getTime(), waitsFor: [] }
     const now = new Date(2026, 10, 24).getTime()
     const line = (away: readonly Person[] | null) => unmarked(goingOn.ownCopy(copy, away, now) ?? '')
     expect(line([BEN])).toBe('Your copy of 2 November. Ben may have newer changes; open the list at the same time')
     expect(line([BEN, CHI])).toContain('Ben and Chi may have newer changes; open the list at the same time')
     expect(line([])).toContain('The others may have newer changes')
-    // Others are here, and a notice says for whom edits wait.
+    // With other tabs present, a notice already says who is missing.
     expect(line(null)).toBe('Your copy of 2 November')
   })
 
-  test('one notice at a time, by rank', () => {
+  test('only the highest-ranking notice is shown', () => {
     expect(foremost([{ is: 'twin' }, tooFew, { is: 'no-room', lacks: 'edits' }])?.is).toBe('no-room')
     expect(foremost([{ is: 'twin' }, tooFew])?.is).toBe('too-few')
     expect(foremost([])).toBeNull()
   })
 
-  test('toasts and refusals', () => {
+  test('toasts and refused edits have the expected texts', () => {
     expect(toastWords({ id: 1, is: 'deleted', text: 'Sunscreen' })).toBe('Deleted “Sunscreen”')
     const again = { id: 1, is: 'in-touch-again', agreed: 3 } as const
     expect(toastWords({ ...again, withOthers: true })).toBe('In touch again. Your 3 edits are agreed')
@@ -170,18 +170,18 @@ describe('UI 6 words of notices and toasts', () => {
     expect(refusalWords('full', null)).toBe('This list is full: 5,000 items at most')
   })
 
-  test('a long text ends with a whole character', () => {
+  test('a long item text in a toast is truncated between grapheme clusters', () => {
     const words = 'Birthday cake for Ana, the big one, '
     expect(toastWords({ id: 1, is: 'deleted', text: `${words}🎂🎈🎁` })).toBe(`Deleted “${words}🎂🎈🎁”`)
     expect(toastWords({ id: 1, is: 'deleted', text: `${words}👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧` })).toBe(`Deleted “${words}👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧…”`)
   })
 
-  test('an overlong text is reported in units that people count', () => {
+  test('the error for an overlong text counts characters as users see them', () => {
     expect(refusalWords('too-long', null, 'a'.repeat(2_001))).toBe('Too long: 2,000 letters at most')
     expect(refusalWords('too-long', null, '🍎'.repeat(1_001))).toBe('Too long by 1 character')
   })
 
-  test('forgetting says who keeps the list', () => {
+  test('the Forget dialog says who else has the list and which edits would be lost', () => {
     expect(forgetWords({ others: [BEN, CHI, BEN], onlyHere: false }, 0)).toBe(
       'It goes from this browser. Ben and Chi keep theirs. Have them open the list first, so that they can go on without this browser.',
     )
@@ -197,8 +197,8 @@ describe('UI 6 words of notices and toasts', () => {
   })
 })
 
-describe('UI 8 what is spoken', () => {
-  test('remote changes are grouped by person and kind', () => {
+describe('UI 8 screen reader announcements', () => {
+  test('announcements of remote changes are grouped by user and kind of change', () => {
     const news = [
       { number: 1, by: BEN, did: 'added', item: 's.1', what: 'Rope' },
       { number: 2, by: CHI, did: 'finished', item: 's.2', what: 'Tent' },
@@ -207,13 +207,13 @@ describe('UI 8 what is spoken', () => {
     expect(sayNews(news, 'Ana')).toBe('Ben added Rope. Chi finished 2 items.')
   })
 
-  test('a change in another tab of mine is mine, and an unknown person is “somebody”', () => {
+  test("announcements say “You” for the user's other tabs and “Somebody” for an unknown user", () => {
     const news = [BEN, null].map((by, number) => ({ number, by, did: 'added', item: 's.1', what: 'Rope' }) as const)
     expect(sayNews(news, BEN.id)).toBe('You added Rope. Somebody added Rope.')
   })
 })
 
-describe('UI 5 what others did meanwhile', () => {
+describe("UI 5 the summary of others' changes", () => {
   const at = new Date(2026, 10, 23, 9).getTime()
   const now = at + 24 * 60 * 60 * 1_000
   const news = (by: Person | null, did: ActivityEntry['did'], item: string | null): ActivityEntry => ({
@@ -225,17 +225,17 @@ describe('UI 5 what others did meanwhile', () => {
   })
   const sum = (...all: readonly ActivityEntry[]) => unmarked(sumUp(all, at, now))
 
-  test('one line sums it up, each item once', () => {
+  test("the summary of others' changes counts each item once per kind of change", () => {
     const all = [news(BEN, 'added', '1'), news(BEN, 'added', '2'), news(BEN, 'finished', '1'), news(BEN, 'finished', '1')]
     expect(sum(...all)).toBe('Since yesterday: Ben added 2 and finished 1')
     expect(sum(news(BEN, 'renamed', null), news(null, 'deleted', '3'))).toBe('Since yesterday: Ben renamed the list, somebody deleted 1')
     expect(unmarked(didThis(all[2]!))).toBe('Ben finished this')
   })
 
-  test('a history says who it was, and when if that is known', () => {
-    const say = (by: Person | null, did: ItemDeed['did'], then: number | null) =>
+  test('a history entry names the user, and the time if it is known', () => {
+    const historyText = (by: Person | null, did: ItemDeed['did'], then: number | null) =>
       unmarked(deedWords({ by, did, at: then, text: null }, BEN, now))
-    expect([say(BEN, 'edited', at), say(CHI, 'returned', null), say(null, 'deleted', at), say(null, 'earlier', null)]).toEqual([
+    expect([historyText(BEN, 'edited', at), historyText(CHI, 'returned', null), historyText(null, 'deleted', at), historyText(null, 'earlier', null)]).toEqual([
       'You changed this, yesterday',
       'Chi let go of this',
       'Somebody deleted this, yesterday',
@@ -243,14 +243,14 @@ describe('UI 5 what others did meanwhile', () => {
     ])
   })
 
-  test('if the news does not fit in a line, the changes are counted', () => {
+  test('a summary that is too long for one line gives only the number of changes', () => {
     const all = (['added', 'edited', 'moved'] as const).flatMap((did) => [news(BEN, did, '1'), news(CHI, did, '2')])
     expect(sum(...all)).toBe('Since yesterday: 6 changes by Ben and Chi')
   })
 })
 
 describe('names and times', () => {
-  test('names stand apart in a sentence, whatever they are made of', () => {
+  test('a sentence is split into user-written and fixed pieces, even if a name contains an isolation mark', () => {
     const sentence = `${theirs('Ben')} and ${theirs('“Chi\u2069”')} leave ${theirs('')}.`
     expect(piecesOf(sentence)).toEqual([
       { words: 'Ben', isTheirs: true },
@@ -261,12 +261,12 @@ describe('names and times', () => {
     ])
   })
 
-  test('each name once, the last after "and"', () => {
+  test('a list of names has no duplicates and ends with "and"', () => {
     expect(named([BEN, CHI, BEN, DOV])).toBe('Ben, Chi and Dov')
     expect(named([BEN])).toBe('Ben')
   })
 
-  test('today with the time, yesterday, else the day', () => {
+  test('a timestamp is shown as a time today, as "yesterday", or else as a date', () => {
     const now = new Date(2026, 10, 24, 20, 0).getTime()
     expect(when(new Date(2026, 10, 24, 18, 4).getTime(), now)).toBe('today 18:04')
     expect(when(new Date(2026, 10, 23, 23, 59).getTime(), now)).toBe('yesterday')

@@ -1,4 +1,4 @@
-/** In Arabic the page is mirrored, so no style may give room to one side of a text by "left" and "right". */
+/** The page is mirrored in Arabic, so margins and paddings must use logical properties instead of left and right. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -11,8 +11,10 @@ function withoutBrackets(value: string): string {
   return shorter === value ? value : withoutBrackets(shorter)
 }
 
-/** `margin: 0 1px 2px 0` and the like, and properties that name a side. */
-function ofOneSide(styles: string): readonly string[] {
+/**
+ * Finds margins and paddings that differ between left and right: shorthands like `margin: 0 1px 2px 0`, and `-left` or `-right` properties.
+ */
+function physicalSpacingRules(styles: string): readonly string[] {
   const rules = styles.match(/(?<![\w-])(?:padding|margin)(?:-left|-right)?: [^;}]+/g) ?? []
   return rules.filter((rule) => {
     const values = withoutBrackets(rule.slice(rule.indexOf(':') + 1))
@@ -22,12 +24,12 @@ function ofOneSide(styles: string): readonly string[] {
   })
 }
 
-test('room at one side is at the start or the end of a line', () => {
-  expect(ofOneSide('p { padding: 0 1px 2px 0; margin: 1px 2px 3px 2px; margin-left: 1px; }')).toEqual([
+test('no client stylesheet has a margin or padding that differs between left and right', () => {
+  expect(physicalSpacingRules('p { padding: 0 1px 2px 0; margin: 1px 2px 3px 2px; margin-left: 1px; }')).toEqual([
     'padding: 0 1px 2px 0',
     'margin-left: 1px',
   ])
   const files = readdirSync(CLIENT, { recursive: true, encoding: 'utf8' }).filter((file) => /\.(svelte|css)$/.test(file))
   expect(files.length).toBeGreaterThan(50)
-  expect(files.flatMap((file) => ofOneSide(readFileSync(join(CLIENT, file), 'utf8')).map((rule) => `${file}: ${rule}`))).toEqual([])
+  expect(files.flatMap((file) => physicalSpacingRules(readFileSync(join(CLIENT, file), 'utf8')).map((rule) => `${file}: ${rule}`))).toEqual([])
 })

@@ -1,4 +1,4 @@
-/** Somebody moves the item in which one is typing. Text and caret stay with the writer, wherever the row goes. */
+/** Another user moves the item that is being edited. The typed text and the caret follow the row. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Item } from '../../client/view.ts'
@@ -19,8 +19,8 @@ async function move(page: Page, to: number): Promise<void> {
   await frames(page)
 }
 
-describe('in a list of several sections', { timeout: 60_000 }, () => {
-  test.each([0, 30, 199])('a row that is moved to place %i', async (to) => {
+describe('remote moves in a list of several sections', { timeout: 60_000 }, () => {
+  test.each([0, 30, 199])('typing and IME composition continue when another user moves the row to index %i', async (to) => {
     const page = await open('many=200')
     await page.locator('[data-item="m.120"] .text').click()
     await page.keyboard.press('End')

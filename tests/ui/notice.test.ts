@@ -1,4 +1,4 @@
-/** The notice in a real browser is visible wherever the list is scrolled, and never covers the field in use. */
+/** The notice stays visible wherever the list is scrolled, and never covers the focused field. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
@@ -11,7 +11,7 @@ interface Edges {
   readonly bottom: number
 }
 
-/** Once it stands still. */
+/** The element's top and bottom, once its animations have finished. */
 const edgesOf = (page: Page, selector: string) =>
   page.locator(selector).evaluate(async (element): Promise<Edges> => {
     await Promise.all(element.getAnimations().map((animation) => animation.finished))
@@ -29,7 +29,7 @@ describe('UI 3 the notice', { timeout: TEST_MS }, () => {
   test.each([
     ['a desktop', false, { width: 1280, height: 500 }],
     ['a phone', true, { width: 390, height: 500 }],
-  ])('stays in sight on %s, moves no row, and gives way to the field where somebody types', async (_, phone, size) => {
+  ])('on %s, the notice stays visible while scrolling and avoids the field being edited', async (_, phone, size) => {
     const page = await openPage('state=no-majority', phone)
     await page.setViewportSize(size)
     const seen = async () => {
@@ -42,7 +42,7 @@ describe('UI 3 the notice', { timeout: TEST_MS }, () => {
     await field.waitFor()
     const before = await edgesOf(page, 'textarea[aria-label="Edit Water filter"]')
     const notice = await edgesOf(page, '.notice')
-    // Scrolls the field to the place where the notice lies.
+    // Scroll the field to where the notice is.
     await scrollBy(page, before.top - notice.top)
     await expect.poll(seen).toBe(true)
     expect(overlap(await edgesOf(page, '.notice'), await edgesOf(page, 'textarea[aria-label="Edit Water filter"]'))).toBe(false)
@@ -51,20 +51,20 @@ describe('UI 3 the notice', { timeout: TEST_MS }, () => {
     expect(await seen()).toBe(true)
   })
 
-  test('in a low window it stands in the flow, above the title', async () => {
+  test('in a short window, the notice is above the title and scrolls with the page', async () => {
     const page = await openPage('state=no-majority')
     await page.setViewportSize({ width: 1280, height: 400 })
     const [notice, title] = [await edgesOf(page, '.notice'), await edgesOf(page, 'h1')]
     expect(notice.bottom).toBeLessThanOrEqual(title.top)
     await scrollBy(page, 300)
-    // The browser scrolls by whole pixels of the screen.
+    // The browser rounds scrolling to device pixels.
     expect((await edgesOf(page, '.notice')).top).toBeCloseTo(notice.top - 300, 0)
   })
 
   test.each([
     ['a wide', false, 844],
     ['a narrow', true, 390],
-  ])('in %s low window nothing else lies over the list, but for a search', async (_, phone, width) => {
+  ])('in %s short window, the header and add field scroll away, and the header sticks only during a search', async (_, phone, width) => {
     const page = await openPage('many=40', phone)
     await page.setViewportSize({ width, height: 390 })
     await scrollBy(page, 300)

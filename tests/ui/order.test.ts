@@ -7,14 +7,14 @@ const AGREED = { is: 'agreed' } as const
 function list(ids: string): readonly Item[] {
   return ids.split(' ').map((id) => ({ id, text: id, revision: 1, done: false, standing: AGREED }))
 }
-const picture = (items: readonly Item[]) => items.map((item) => item.id).join(' ')
+const idsOf = (items: readonly Item[]) => items.map((item) => item.id).join(' ')
 const step = (id: string, to: 'up' | 'down' | 'top' | 'end', all = 'a b c d', visible = all) => {
   const after = afterStep(list(all), list(visible), id, to)
-  return after === undefined ? 'stays' : picture(moved(list(all), id, after))
+  return after === undefined ? 'stays' : idsOf(moved(list(all), id, after))
 }
 
 describe('UI 7 moving without dragging', () => {
-  test('up, down, to the top and to the end', () => {
+  test('an item moves up, down, to the top and to the end, and stays put at the edges', () => {
     expect(step('c', 'up')).toBe('a c b d')
     expect(step('b', 'down')).toBe('a c b d')
     expect(step('c', 'top')).toBe('c a b d')
@@ -24,7 +24,7 @@ describe('UI 7 moving without dragging', () => {
     expect(step('d', 'end')).toBe('stays')
   })
 
-  test('over folded rows, a step goes past the neighbour that is seen', () => {
+  test('moving an item up or down skips hidden rows and passes the next visible one', () => {
     expect(step('d', 'up', 'a b c d', 'a d')).toBe('d a b c')
     expect(step('a', 'down', 'a b c d', 'a d')).toBe('b c d a')
   })
@@ -33,35 +33,35 @@ describe('UI 7 moving without dragging', () => {
 describe('UI 10.1 nothing moves under the pointer', () => {
   const tall = () => 40
 
-  test('rows that come below do not move the anchor; rows above do', () => {
+  test('only rows added or removed above the anchor row shift it', () => {
     expect(shiftOf(list('a b c'), list('a b x c'), 'b', tall)).toEqual({ stays: true, px: 0 })
     expect(shiftOf(list('a b c'), list('x a b c'), 'b', tall)).toEqual({ stays: true, px: 40 })
     expect(shiftOf(list('a b c'), list('b c'), 'b', tall)).toEqual({ stays: true, px: -40 })
     expect(shiftOf(list('a b c'), list('a c'), 'b', tall)).toEqual({ stays: false, px: 0 })
   })
 
-  test('an order held back still shows what items say', () => {
+  test('while reordering is held back, rows keep their order but show updated texts', () => {
     const next = [{ ...list('x')[0]! }, ...list('c a').map((item) => ({ ...item, text: item.text.toUpperCase() }))]
     const shown = heldBack(list('a b c'), next)
-    expect(picture(shown)).toBe('a b c')
+    expect(idsOf(shown)).toBe('a b c')
     expect(shown.map((item) => item.text)).toEqual(['A', 'b', 'C'])
   })
 })
 
 describe('adding', () => {
-  test('an item that one adds stands right below the place where it was added', () => {
+  test('newly added items are found directly after their insertion point', () => {
     const before = new Set(['a', 'b'])
     expect(arrivedAfter(before, list('a x y b'), 'a')).toEqual(['x', 'y'])
     expect(arrivedAfter(before, list('x a b'), null)).toEqual(['x'])
     expect(arrivedAfter(before, list('a b'), 'a')).toEqual([])
   })
 
-  test('lines become items, trimmed and without the empty ones', () => {
+  test('pasted lines become trimmed items, and empty lines are dropped', () => {
     expect(linesOf(' Milk\r\n\r\n Bread \n\u2028Eggs').map(({ text }) => text)).toEqual(['Milk', 'Bread', 'Eggs'])
   })
 })
 
-test('while a word is composed others come and go, and nothing that is shown moves', () => {
-  expect(picture(inPlace(list('a b c d'), list('x d b y a z')))).toBe('x a z b y d')
-  expect(picture(inPlace(list('a b'), list('x y a b')))).toBe('x y a b')
+test('during an IME composition, rows are added and removed but existing rows keep their order', () => {
+  expect(idsOf(inPlace(list('a b c d'), list('x d b y a z')))).toBe('x a z b y d')
+  expect(idsOf(inPlace(list('a b'), list('x y a b')))).toBe('x y a b')
 })

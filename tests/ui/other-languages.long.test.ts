@@ -1,4 +1,4 @@
-/** The page in the browser's language, and in the one that somebody chooses. */
+/** The page in the browser's language, and in a language that the user chooses. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { LANGUAGES } from '../../client/i18n/language.svelte.ts'
@@ -6,12 +6,12 @@ import type { ListScreen } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
-const titleOf = (page: Page) => page.evaluate(() => [document.documentElement.lang, document.documentElement.dir])
-const sideways = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)
+const langAndDir = (page: Page) => page.evaluate(() => [document.documentElement.lang, document.documentElement.dir])
+const horizontalOverflow = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)
 /** These are the same in every language. */
 const NAMES = new Set(['Flotilla', 'Wi', 'Fi', 'VPN', 'WebRTC', 'https'])
 
-/** The words in Latin letters in our texts and labels. Keys, links and what people wrote are left out. */
+/** The Latin-script words in the page's own texts and labels, leaving out key names, links and user-written text. */
 const latin = (page: Page) =>
   page.evaluate(() => {
     const texts: (string | null)[] = []
@@ -24,10 +24,10 @@ const latin = (page: Page) =>
   })
 const rows = (page: Page) => page.getByRole('listitem').getByRole('checkbox')
 
-describe('UI 6 words in other languages', { timeout: 60_000 }, () => {
-  test('a German browser gets a German page: an item is added, changed, ticked and deleted', async () => {
+describe('UI 6 other languages', { timeout: 60_000 }, () => {
+  test('a German browser gets a German page, in which an item can be added, edited, ticked and deleted', async () => {
     const page = await openPage('state=list', false, 'de-AT')
-    expect(await titleOf(page)).toEqual(['de', 'ltr'])
+    expect(await langAndDir(page)).toEqual(['de', 'ltr'])
     await page.getByRole('textbox', { name: 'Eintrag hinzufügen' }).fill('Brot')
     await page.keyboard.press('Enter')
     await page.getByRole('checkbox', { name: 'Brot' }).press('Enter')
@@ -45,13 +45,13 @@ describe('UI 6 words in other languages', { timeout: 60_000 }, () => {
     await page.getByRole('checkbox', { name: 'Schwarzbrot' }).waitFor()
   })
 
-  test('in Arabic the page is mirrored and fits a phone, keys follow the direction, and an item is changed', async () => {
+  test('in Arabic the page is mirrored and fits a phone, arrow keys follow the direction, and items can be edited', async () => {
     const page = await openPage('state=list', true, 'ar')
-    expect(await titleOf(page)).toEqual(['ar', 'rtl'])
-    expect(await sideways(page)).toBe(0)
+    expect(await langAndDir(page)).toEqual(['ar', 'rtl'])
+    expect(await horizontalOverflow(page)).toBe(0)
     const [box, text] = await Promise.all(['.check', '.text'].map((part) => page.locator(`[data-item] ${part}`).first().boundingBox()))
     expect(box!.x).toBeGreaterThan(text!.x)
-    // The arrow along the text opens the menu, the one against it closes it.
+    // The arrow in reading direction opens the menu, and the opposite arrow closes it.
     await rows(page).first().press('ArrowLeft')
     await page.getByRole('menuitem', { name: 'تعديل' }).press('ArrowRight')
     expect(await page.getByRole('menu').count()).toBe(0)
@@ -59,10 +59,10 @@ describe('UI 6 words in other languages', { timeout: 60_000 }, () => {
     await page.keyboard.type('خبز و')
     await page.keyboard.press('Escape')
     await page.getByRole('checkbox', { name: 'خبز و' }).waitFor()
-    expect(await sideways(page)).toBe(0)
+    expect(await horizontalOverflow(page)).toBe(0)
   })
 
-  test('a chosen language counts at once, with what is half typed, and after a reload', async () => {
+  test('a chosen language applies at once, keeps half-typed text, and persists across a reload', async () => {
     const page = await openPage('state=list')
     await page.getByRole('textbox', { name: 'Add an item' }).fill('half a thou')
     await page.getByRole('button', { name: 'List menu' }).click()
@@ -73,13 +73,13 @@ describe('UI 6 words in other languages', { timeout: 60_000 }, () => {
     await page.getByRole('heading', { name: 'Langue' }).waitFor()
     await page.keyboard.press('Escape')
     expect(await page.getByRole('textbox', { name: 'Ajouter un élément' }).inputValue()).toBe('half a thou')
-    expect(await titleOf(page)).toEqual(['fr', 'ltr'])
+    expect(await langAndDir(page)).toEqual(['fr', 'ltr'])
     await page.reload()
     await page.getByRole('button', { name: 'Partager' }).waitFor()
   })
 
   test.each(Object.keys(LANGUAGES))(
-    'on a phone in %s, the line under the title has room, and buttons keep their distance',
+    "on a phone in language %s, the line under the title fits and the waiting screen's button keeps its margins",
     async (code) => {
       const page = await openPage('state=out-of-step', true, code)
       await page.setViewportSize({ width: 360, height: 740 })
@@ -103,10 +103,10 @@ describe('UI 6 words in other languages', { timeout: 60_000 }, () => {
     },
   )
 
-  test('in Arabic no state of the page has English left', async () => {
+  test('in Arabic, no state of the page shows English words', async () => {
     const page = await openPage('state=list', false, 'ar')
     const found = new Map<string, string>()
-    const look = async (where: string): Promise<void> => {
+    const check = async (where: string): Promise<void> => {
       for (const word of await latin(page)) if (!NAMES.has(word)) found.set(word, where)
     }
     for (const state of await page.evaluate(() => Object.keys(window.screens))) {
@@ -114,12 +114,12 @@ describe('UI 6 words in other languages', { timeout: 60_000 }, () => {
         window.fake.show(window.screens[state]!())
         return new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)))
       }, state)
-      await look(state)
+      await check(state)
     }
     await page.evaluate(() => window.fake.show(window.screens['list']!()))
     for (const key of ['m', 's', '?']) {
       await rows(page).first().press(key)
-      await look(key)
+      await check(key)
       await page.keyboard.press('Escape')
     }
     expect(Object.fromEntries(found)).toEqual({})

@@ -1,4 +1,4 @@
-/** Others type in the items that the user sees: their flags and carets, and what the user tells them. */
+/** Presence while editing: other users' flags and carets, and the caret position that this user sends. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Item, Typist } from '../../client/view.ts'
@@ -14,7 +14,7 @@ const typing = (page: Page, ...at: readonly (readonly [item: string, at: number]
     window.fake.typing(all.map(([item, place], nth): Typist => ({ tab: `t${nth}`, by, me: false, item, at: place })))
   }, at)
 
-/** How far the first caret in the item is from the given side of the character at `at`, in px, and how far above or below its line. */
+/** The horizontal and vertical distance, in px, between the item's first remote caret and the given side of the character at `at`. */
 const offBy = (page: Page, item: string, at: number, side: 'left' | 'right') =>
   page.locator(`[data-item="${item}"]`).evaluate(
     (row, [place, edge]) => {
@@ -28,8 +28,8 @@ const offBy = (page: Page, item: string, at: number, side: 'left' | 'right') =>
     [at, side] as const,
   )
 
-describe('UI 5 others type', { timeout: 60_000 }, () => {
-  test('carets stand at their characters: in the second line, from right to left, and at the end of a text that became shorter', async () => {
+describe('UI 5 remote carets', { timeout: 60_000 }, () => {
+  test('remote carets are placed correctly in wrapped lines, in right-to-left text, and when the offset exceeds the text', async () => {
     const page = await openPage('state=list', true)
     await page.evaluate((text) => {
       const item: Item = { id: 'he', text, revision: 1, done: false, standing: { is: 'agreed' } }
@@ -47,7 +47,7 @@ describe('UI 5 others type', { timeout: 60_000 }, () => {
     await at('he', 2_000, [HEBREW.length - 1, 'left'])
   })
 
-  test('nothing moves when somebody comes or goes, and the user types on', async () => {
+  test('remote carets appear and disappear without moving text or interrupting typing', async () => {
     const page = await openPage('state=list')
     const rain = page.getByRole('checkbox', { name: RAIN })
     const places = () =>
@@ -72,15 +72,15 @@ describe('UI 5 others type', { timeout: 60_000 }, () => {
     expect(await field.inputValue()).toBe(`Four new ${RAIN}`)
   })
 
-  test('the others are told where the user types, by the text that they see, and that it is over', async () => {
+  test("the user's caret is sent as an offset into the text that others see, and cleared when editing ends", async () => {
     const page = await openPage('state=list')
-    const told = () => page.evaluate(() => window.fake.caret)
+    const sentCaret = () => page.evaluate(() => window.fake.caret)
     await page.getByRole('checkbox', { name: 'Playing cards' }).press('Enter')
-    await expect.poll(told).toEqual({ item: 's1.10', at: 'Playing cards'.length })
+    await expect.poll(sentCaret).toEqual({ item: 's1.10', at: 'Playing cards'.length })
     await page.keyboard.press('Home')
     await page.keyboard.type('Two packs of ')
-    await expect.poll(told).toEqual({ item: 's1.10', at: 0 })
+    await expect.poll(sentCaret).toEqual({ item: 's1.10', at: 0 })
     await page.keyboard.press('Escape')
-    await expect.poll(told).toBeNull()
+    await expect.poll(sentCaret).toBeNull()
   })
 })

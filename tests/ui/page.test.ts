@@ -1,4 +1,4 @@
-/** The page in a real browser, with a list in memory: how it reacts to mouse, touch, keys and other people. */
+/** The list page in the gallery: keyboard, mouse and touch input, remote edits, and accessible names. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Item, ItemStatus } from '../../client/view.ts'
@@ -16,24 +16,24 @@ async function open(query: string, phone = false): Promise<void> {
 const texts = () => page.locator('[data-item] .text').allInnerTexts()
 const checkbox = (name: string) => page.getByRole('checkbox', { name, exact: true })
 const actions = () => page.evaluate(() => window.fake.actions.map((action) => action.do))
-/** Sets how far the cluster has got with the long item. */
-const becomes = async (standing: ItemStatus) => {
+/** Sets the status of the long item (s1.9), and waits until its row shows it. */
+const setItemStatus = async (standing: ItemStatus) => {
   await page.evaluate(
     (now) => window.fake.remote((items) => items.map((item) => (item.id === 's1.9' ? { ...item, standing: now } : item))),
     standing,
   )
   await page.locator(`[data-item="s1.9"][data-standing=${standing.is}]`).waitFor()
 }
-/** Somebody else puts an item first. */
-const remoteFirst = () =>
+/** Inserts an item at the top, as a remote edit. */
+const insertRemotelyAtTop = () =>
   page.evaluate(() => {
     const item: Item = { id: 'r.1', text: 'Rope', revision: 1, done: false, standing: { is: 'agreed' } }
     window.fake.remote((items) => [item, ...items])
   })
 const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 
-describe('the cluster', { timeout: TEST_MS }, () => {
-  test('its table fits a phone, however long the names are', async () => {
+describe('the cluster panel', { timeout: TEST_MS }, () => {
+  test('the cluster table fits a phone even with long names', async () => {
     await open('state=cluster-long-names', true)
     await page.getByRole('complementary', { name: 'Cluster' }).waitFor()
     expect(await page.evaluate(() => [document.documentElement.scrollWidth, innerWidth])).toEqual([390, 390])
@@ -41,7 +41,7 @@ describe('the cluster', { timeout: TEST_MS }, () => {
 })
 
 describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
-  test('Enter edits, Enter again keeps and opens lines below, Esc ends on the item', async () => {
+  test('Enter starts editing an item, further Enters save and add rows below, and Escape focuses the last item', async () => {
     await open('state=list')
     await checkbox('Tent, the big one').focus()
     await page.keyboard.press('Enter')
@@ -54,7 +54,7 @@ describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
     await expect.poll(() => checkbox('Kite').evaluate((box) => box === document.activeElement)).toBe(true)
   })
 
-  test('one tab stop, arrows walk, Alt+arrows move, Delete deletes and Ctrl+Z brings it back', async () => {
+  test('the list has one tab stop; arrows move the focus, Alt+arrows move the item, and Ctrl+Z undoes Delete', async () => {
     await open('state=list')
     expect(await page.locator('[data-item] [tabindex="0"]').count()).toBe(1)
     await checkbox('Tent, the big one').focus()
@@ -69,7 +69,7 @@ describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
     await expect.poll(async () => (await texts())[0]).toBe('Camping stove and two gas cartridges')
   })
 
-  test('lines typed in haste stay in order, and pasted ones become items', async () => {
+  test('quickly typed items stay in order, and pasted lines become items', async () => {
     await open('state=empty')
     await page.getByRole('textbox', { name: 'Add an item' }).focus()
     await page.keyboard.type('One\nTwo\nThree\n', { delay: 0 })
@@ -82,7 +82,7 @@ describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
     await expect.poll(texts).toEqual(['One', 'Two', 'Three', 'Four', 'Five'])
   })
 
-  test('S, ? and C open what they name, and the focus comes back', async () => {
+  test('S, ? and C open the Share sheet, the keyboard help and the cluster panel, and closing restores the focus', async () => {
     await open('state=list')
     await checkbox('Water filter').focus()
     await page.keyboard.press('s')
@@ -102,8 +102,8 @@ describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
   })
 })
 
-describe('UI 7 pointer and finger', { timeout: TEST_MS }, () => {
-  test('the native checkbox is what is pressed, and a click in the text edits there', async () => {
+describe('UI 7 mouse and touch', { timeout: TEST_MS }, () => {
+  test('the native checkbox ticks an item, and a click in its text starts editing at that position', async () => {
     await open('state=list')
     await checkbox('Water filter').check()
     await expect.poll(() => checkbox('Water filter').isChecked()).toBe(true)
@@ -112,7 +112,7 @@ describe('UI 7 pointer and finger', { timeout: TEST_MS }, () => {
     expect(await field.evaluate((area) => (area as HTMLTextAreaElement).selectionStart)).toBe(0)
   })
 
-  test('a row is dragged by its grip, and Esc would have cancelled it', async () => {
+  test('dragging a row by its grip moves it, unless Escape cancels the drag', async () => {
     await open('state=list')
     for (const ending of ['Escape', 'drop'] as const) {
       await checkbox('Water filter').hover()
@@ -130,7 +130,7 @@ describe('UI 7 pointer and finger', { timeout: TEST_MS }, () => {
     expect(await actions()).toEqual(['move'])
   })
 
-  test('on a phone the hand bar moves the item that is edited, and the field keeps the focus', async () => {
+  test('on a phone, the editing toolbar moves the item and the field keeps the focus', async () => {
     await open('state=list', true)
     await page.getByText('Water filter').tap()
     await page.getByRole('toolbar', { name: 'Water filter' }).getByRole('button', { name: 'Move up' }).tap()
@@ -141,7 +141,7 @@ describe('UI 7 pointer and finger', { timeout: TEST_MS }, () => {
     await expect.poll(() => page.getByRole('toolbar').count()).toBe(0)
   })
 
-  test('on a phone what one adds comes into sight, above a notice too', async () => {
+  test('on a phone, an added item is scrolled into view above the notice', async () => {
     await open('state=twin', true)
     const field = page.getByRole('textbox', { name: 'Add an item' })
     for (let k = 0; k < 12; k++) {
@@ -158,22 +158,22 @@ describe('UI 7 pointer and finger', { timeout: TEST_MS }, () => {
   })
 })
 
-describe('UI 10 what must never happen', { timeout: TEST_MS }, () => {
-  test('1: a row does not move under the pointer because of somebody else', async () => {
+describe('UI 10 stability guarantees', { timeout: TEST_MS }, () => {
+  test('1: a remote insert does not move the row under the pointer', async () => {
     await open('state=list')
     const under = () => page.evaluate(() => document.elementFromPoint(500, 400)?.closest<HTMLElement>('[data-item]')?.dataset['item'])
     await page.mouse.move(500, 400)
     const id = await under()
     await page.mouse.move(501, 400)
-    await remoteFirst()
+    await insertRemotelyAtTop()
     await frames()
     expect(await under()).toBe(id)
   })
 
   test.each([
-    { scrolled: 0, meant: 'what lay there' },
-    { scrolled: 80, meant: 'what lies there, once scrolled' },
-  ])('1: a press that rows moved away from means $meant', async ({ scrolled }) => {
+    { scrolled: 0, meant: 'the row that was under the pointer' },
+    { scrolled: 80, meant: 'the row now under the pointer if the user has scrolled' },
+  ])('1: a click that began before the rows moved edits $meant', async ({ scrolled }) => {
     await open('state=list')
     const { under, edited } = await page.evaluate(async (scrolled) => {
       const framesOf = (): Promise<unknown> => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
@@ -196,7 +196,7 @@ describe('UI 10 what must never happen', { timeout: TEST_MS }, () => {
     expect(edited).toBe(under)
   })
 
-  test('2: an item deleted by another while it is edited stays, with what was typed', async () => {
+  test('2: an item that another user deletes during editing keeps its field and text, and can be added again', async () => {
     await open('state=list')
     await checkbox('Playing cards').focus()
     await page.keyboard.press('Enter')
@@ -211,7 +211,7 @@ describe('UI 10 what must never happen', { timeout: TEST_MS }, () => {
     await expect.poll(texts).toEqual(expect.arrayContaining(['Playing cards and dice']))
   })
 
-  test('2: what others do takes neither focus nor caret', async () => {
+  test('2: remote reordering leaves the focus and the caret in place', async () => {
     await open('state=list')
     await checkbox('Tent, the big one').focus()
     await page.keyboard.press('Enter')
@@ -222,7 +222,7 @@ describe('UI 10 what must never happen', { timeout: TEST_MS }, () => {
     expect(await caret()).toBe('Tent, the big one'.length - 1)
   })
 
-  test('4: no state of a row shifts the layout', async () => {
+  test('4: a row going from pending to agreed, or being hovered, causes no layout shift', async () => {
     await open('state=list&agree=never')
     await page.evaluate(() => {
       const seen = { shift: 0 }
@@ -235,18 +235,18 @@ describe('UI 10 what must never happen', { timeout: TEST_MS }, () => {
     await page.evaluate(() => window.fake.action({ do: 'check', id: 's1.9', done: true }))
     await rain.getByRole('img', { name: 'Not yet agreed, stored in 1 of 5 tabs' }).waitFor()
     await rain.getByText('not yet agreed', { exact: true }).waitFor()
-    await becomes({ is: 'agreed' })
+    await setItemStatus({ is: 'agreed' })
     await rain.hover()
     await frames()
     expect(await page.evaluate(() => (window as unknown as { seen: { shift: number } }).seen.shift)).toBe(0)
-    // If its writer must decide something, that stands in a line of its own.
-    await becomes({ is: 'refused', why: 'too-long', by: null })
+    // A status that needs the user's decision gets a line of its own.
+    await setItemStatus({ is: 'refused', why: 'too-long', by: null })
     await rain.getByText('Too long: 2,000 letters at most').waitFor()
   })
 })
 
-describe('UI 6 what waited too long', { timeout: TEST_MS }, () => {
-  test('C16: keeps its words, and is sent again or let go, as its writer says', async () => {
+describe('UI 6 edits with an unknown outcome', { timeout: TEST_MS }, () => {
+  test('C16: an edit with an unknown outcome stays visible, and the user can resend or dismiss it', async () => {
     await open('state=unknown')
     const row = page.locator('[data-item][data-standing=refused]')
     await row.getByText('May not be agreed').waitFor()
@@ -259,15 +259,15 @@ describe('UI 6 what waited too long', { timeout: TEST_MS }, () => {
   })
 })
 
-describe('UI 12 names', { timeout: TEST_MS }, () => {
-  test('the cluster button says in words and in its description how the tabs stand', async () => {
+describe('UI 12 accessible names', { timeout: TEST_MS }, () => {
+  test("the cluster button's name gives the tab count, and its description the role, term and leader", async () => {
     await open('state=list')
     const cluster = page.getByRole('button', { name: 'Cluster: 5 tabs, all in touch' })
     expect(await cluster.getAttribute('aria-describedby')).toBe('helm')
     expect(await page.locator('#helm').textContent()).toBe('This tab is a follower in term 7. Ben leads.')
   })
 
-  test('every control of a row is called by the item', async () => {
+  test("a row's menu button is named after its item, and the menu has all item actions", async () => {
     await open('state=list')
     await page.getByRole('list', { name: 'Items' }).waitFor()
     await checkbox('Water filter').hover()
@@ -279,7 +279,7 @@ describe('UI 12 names', { timeout: TEST_MS }, () => {
     await expect.poll(async () => (await texts())[0]).toBe('Water filter')
   })
 
-  test('a list is named on the front page, and renamed on its own', async () => {
+  test('a list is named on the front page and renamed on its own page, which updates the title', async () => {
     await open('state=first')
     await page.getByRole('textbox', { name: 'Name a new list' }).fill('Game night')
     await page.keyboard.press('Enter')

@@ -1,15 +1,15 @@
-/** On the home screen the browser is asked to keep what the page stores, at the first press and once. */
+/** An installed app requests persistent storage once, on the first click. */
 import { afterEach, expect, test, vi } from 'vitest'
 
 afterEach(() => vi.unstubAllGlobals())
 
 test.each([
-  ['on the home screen', true, ['storage', 'flotilla-node-1']],
-  ['in a tab', false, []],
-] as const)('%s', async (_, installed, kept) => {
+  ['an installed app requests persistent storage once, on the first click', true, ['storage', 'flotilla-node-1']],
+  ['a page in a browser tab does not request persistent storage on a click', false, []],
+] as const)('%s', async (_, installed, expected) => {
   vi.resetModules()
-  const asked: string[] = []
-  const answering = (name: string) => ({ persist: () => Promise.resolve(asked.push(name) > 0) })
+  const requested: string[] = []
+  const answering = (name: string) => ({ persist: () => Promise.resolve(requested.push(name) > 0) })
   const page = new EventTarget()
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page))
   vi.stubGlobal('matchMedia', (query: string) => ({ matches: installed && query === '(display-mode: standalone)' }))
@@ -19,8 +19,8 @@ test.each([
   })
   const { keepWhereInstalled } = await import('../../client/ui/list/persistent-storage.ts')
   keepWhereInstalled()
-  expect(asked).toEqual([])
+  expect(requested).toEqual([])
   page.dispatchEvent(new Event('click'))
   page.dispatchEvent(new Event('click'))
-  await vi.waitFor(() => expect(asked).toEqual(kept))
+  await vi.waitFor(() => expect(requested).toEqual(expected))
 })

@@ -1,4 +1,4 @@
-/** What a phone shows in another way than a desk, in a real browser, over a list in memory. */
+/** Behaviour on a phone, in the gallery: menus, long presses and the name prompt. */
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
@@ -6,7 +6,7 @@ import { galleryPages } from './gallery-pages.ts'
 const openPage = galleryPages()
 const TEST_MS = 60_000
 
-/** The menu's distance from the edges of the window, its height to press, and the names of keys in it. */
+/** The menu's distances from the window's edges, whether all entries are tall enough to tap, and the number of visible key hints. */
 const menuOf = (page: Page) =>
   page.getByRole('menu').evaluate(async (menu) => {
     await Promise.all(menu.getAnimations().map(({ finished }) => finished))
@@ -19,7 +19,7 @@ const menuOf = (page: Page) =>
     }
   })
 
-test('menus rise from the foot, as wide as the window, and say what they are about', { timeout: TEST_MS }, async () => {
+test("on a phone, menus are full-width bottom sheets without key hints, and an item's menu names the item", { timeout: TEST_MS }, async () => {
   const page = await openPage('state=list', true)
   await page.getByRole('button', { name: 'List menu' }).tap()
   expect(await menuOf(page)).toEqual({ edges: [0, 0, 0], isHigh: true, keys: 0 })
@@ -29,7 +29,7 @@ test('menus rise from the foot, as wide as the window, and say what they are abo
   expect(await page.getByRole('menu').getByText('Head torches, one each', { exact: true }).isVisible()).toBe(true)
 })
 
-test('a long press lifts a row, moves nothing else, and opens its menu', { timeout: TEST_MS }, async () => {
+test('a long press lifts a row without moving anything else, and opens its menu on release', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=list', true)
   const row = page.locator('[data-item]').filter({ hasText: 'Water filter' })
   const { x, y } = (await row.boundingBox())!
@@ -45,15 +45,15 @@ test('a long press lifts a row, moves nothing else, and opens its menu', { timeo
   await expect.poll(() => page.locator('[data-item] .text').first().innerText()).toBe('Water filter')
 })
 
-test('whoever opens a link is told what the others call them, and can say their name', { timeout: TEST_MS }, async () => {
+test('a user who opens a share link sees their default name, and can set their own', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=opened', true)
-  const told = page.getByRole('status').filter({ hasText: 'To the others you are Rose.' })
-  await told.getByRole('button', { name: 'Use my name…' }).tap()
+  const notice = page.getByRole('status').filter({ hasText: 'To the others you are Rose.' })
+  await notice.getByRole('button', { name: 'Use my name…' }).tap()
   await page.getByRole('dialog', { name: 'What should the others call you?' }).waitFor()
-  await told.waitFor({ state: 'detached' })
+  await notice.waitFor({ state: 'detached' })
 })
 
-test('nobody is asked for a name while typing, and whoever goes on with the list has answered', { timeout: TEST_MS }, async () => {
+test('the name prompt is hidden while the user types, and dismissed when they tick an item', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=company', true)
   const question = page.getByRole('status').filter({ hasText: 'Ben is here, too' })
   const answered = () =>
@@ -72,7 +72,7 @@ test('nobody is asked for a name while typing, and whoever goes on with the list
   expect(await answered()).toBe(true)
 })
 
-test('the menu of a list has what one needs daily, and leads to the rest', { timeout: TEST_MS }, async () => {
+test('the list menu has the common actions, and its Settings submenu switches the theme', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=list', true)
   await page.getByRole('button', { name: 'List menu' }).tap()
   const entries = page.locator('[role^=menuitem]')

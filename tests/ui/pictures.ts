@@ -1,13 +1,13 @@
 /**
- * `npm run pictures [-- <folder>]`: takes a picture of every state of the page, in light and dark, on a desk and a phone, and writes them
- * to artefacts/pictures. With a folder of drawings, `index.html` there has each drawing beside the picture of the same name.
+ * `npm run pictures [-- <folder>]`: saves a screenshot of every gallery state to artefacts/pictures, in light and dark, on a desktop and a
+ * phone. Given a folder of design drawings, the generated `index.html` shows each beside the screenshot of the same name.
  */
 import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { Gallery } from './gallery-site.ts'
 
-const TO = join(import.meta.dirname, '../../artefacts/pictures')
+const OUT_DIR = join(import.meta.dirname, '../../artefacts/pictures')
 
 const press = (role: 'button' | 'menuitem', name: string) => async (page: Page) => page.getByRole(role, { name }).first().click()
 const menu = async (page: Page, ...entries: readonly string[]): Promise<void> => {
@@ -15,8 +15,8 @@ const menu = async (page: Page, ...entries: readonly string[]): Promise<void> =>
   for (const entry of entries) await press('menuitem', entry)(page)
 }
 
-/** Pictures that need more than a state: the state, and what is pressed in it. */
-const PRESSED: Readonly<Record<string, readonly [state: string, act: (page: Page) => Promise<void>]>> = {
+/** Screenshots that need an interaction: the gallery state, and what to do in it. */
+const INTERACTIONS: Readonly<Record<string, readonly [state: string, act: (page: Page) => Promise<void>]>> = {
   'bring-in': ['list', (page) => menu(page, 'Import')],
   'deleted-items': ['list', (page) => menu(page, 'More', 'Deleted items')],
   history: [
@@ -47,45 +47,45 @@ const SIZES = {
 
 async function take(gallery: Gallery, name: string, state: string, act: ((page: Page) => Promise<void>) | null): Promise<void> {
   for (const [size, viewport] of Object.entries(SIZES)) {
-    // A tablet and a low window differ only in their layout.
+    // The tablet and the short window differ only in layout, so one state is enough.
     if ((size === '-tablet' || size === '-low') && name !== 'list') continue
-    const page = await gallery.open(`state=${state}`, size === '-phone', (trouble) => console.error(`${name}${size}: ${trouble}`))
+    const page = await gallery.open(`state=${state}`, size === '-phone', (error) => console.error(`${name}${size}: ${error}`))
     await page.setViewportSize(viewport)
     await act?.(page)
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
       await page.evaluate(() => Promise.allSettled(document.getAnimations().map((animation) => animation.finished)))
-      await page.screenshot({ path: join(TO, `${name}${size}${colorScheme === 'dark' ? '-dark' : ''}.png`) })
+      await page.screenshot({ path: join(OUT_DIR, `${name}${size}${colorScheme === 'dark' ? '-dark' : ''}.png`) })
     }
     await page.close()
   }
 }
 
-rmSync(TO, { recursive: true, force: true })
-mkdirSync(TO, { recursive: true })
+rmSync(OUT_DIR, { recursive: true, force: true })
+mkdirSync(OUT_DIR, { recursive: true })
 const gallery = await Gallery.serve()
 const first = await gallery.open('state=list', false, () => {})
 const states = await first.evaluate(() => Object.keys(window.screens))
 await first.close()
 const wanted = process.argv.slice(3)
-for (const name of [...states, ...Object.keys(PRESSED)]) {
+for (const name of [...states, ...Object.keys(INTERACTIONS)]) {
   if (wanted.length > 0 && !wanted.includes(name)) continue
-  const [state, act] = PRESSED[name] ?? [name, null]
+  const [state, act] = INTERACTIONS[name] ?? [name, null]
   await take(gallery, name, state, act)
 }
 await gallery.close()
 
 const drawings = process.argv[2]
-const pictures = readdirSync(TO).toSorted()
+const pictures = readdirSync(OUT_DIR).toSorted()
 const rows = pictures.map((picture) => {
   const names = [picture, picture.replace('.png', '-light.png')]
   const drawing = drawings === undefined ? undefined : names.map((name) => join(drawings, name)).find((path) => existsSync(path))
   const drawn = drawing === undefined ? null : `drawn/${picture}`
   if (drawing !== undefined && drawn !== null) {
-    mkdirSync(join(TO, 'drawn'), { recursive: true })
-    copyFileSync(drawing, join(TO, drawn))
+    mkdirSync(join(OUT_DIR, 'drawn'), { recursive: true })
+    copyFileSync(drawing, join(OUT_DIR, drawn))
   }
   return `<h2>${picture}</h2><img src="${picture}" alt="" />${drawn === null ? '' : `<img src="${drawn}" alt="" />`}`
 })
-writeFileSync(join(TO, 'index.html'), `<!doctype html><meta charset="utf-8" /><style>img { max-width: 49% }</style>${rows.join('\n')}\n`)
-console.log(`${pictures.length} pictures: ${join(TO, 'index.html')}`)
+writeFileSync(join(OUT_DIR, 'index.html'), `<!doctype html><meta charset="utf-8" /><style>img { max-width: 49% }</style>${rows.join('\n')}\n`)
+console.log(`${pictures.length} pictures: ${join(OUT_DIR, 'index.html')}`)

@@ -1,17 +1,17 @@
-/** A list on paper: dark letters on white, whatever theme the page has and whatever is open beside the list. */
+/** A printed list has dark text on white, whatever the theme and whatever menu or panel is open. */
 import { expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 
 test.each(['light', 'dark'])(
-  'the name and every item can be read on white paper, with the theme %s',
+  'the list name and all items print in dark text with the %s theme',
   { timeout: 60_000 },
   async (theme) => {
     const page = await openPage('state=list')
     await page.evaluate((theme) => (document.documentElement.dataset['theme'] = theme), theme)
     await page.emulateMedia({ media: 'print', colorScheme: 'dark', reducedMotion: 'reduce' })
-    // An A4 page is narrower than a window in which the cluster is beside the list.
+    // A4 is narrower than the width at which the cluster panel fits beside the list.
     await page.setViewportSize({ width: 794, height: 1_123 })
     const wrong: Record<string, unknown> = {}
     for (const state of ['list', 'taken', 'alone', 'cluster', 'who', 'reading', 'front']) {
@@ -33,7 +33,7 @@ test.each(['light', 'dark'])(
   },
 )
 
-test('on narrow paper, words stand beside their box', { timeout: 60_000 }, async () => {
+test("an item's text is printed beside its checkbox, even on narrow paper", { timeout: 60_000 }, async () => {
   const page = await openPage('state=list')
   await page.emulateMedia({ media: 'print' })
   for (const width of [794, 559, 390]) {
@@ -43,7 +43,7 @@ test('on narrow paper, words stand beside their box', { timeout: 60_000 }, async
   }
 })
 
-test('an open menu or sheet does not lie over the printed list', { timeout: 60_000 }, async () => {
+test('an open menu or sheet is not printed', { timeout: 60_000 }, async () => {
   const page = await openPage('state=list')
   const isPrinted = async (role: 'menu' | 'dialog'): Promise<boolean> => {
     const open = await page.getByRole(role).elementHandle()
@@ -59,7 +59,7 @@ test('an open menu or sheet does not lie over the printed list', { timeout: 60_0
   expect(await isPrinted('menu')).toBe(false)
 })
 
-test('the QR code for sharing is printed, without the list behind it', { timeout: 60_000 }, async () => {
+test('with the Share sheet open, the QR code is printed instead of the list', { timeout: 60_000 }, async () => {
   const page = await openPage('state=list')
   await page.route('**/addresses', (route) => route.fulfill({ json: { addresses: ['https://anas-laptop.local:3443/'] } }))
   await page.getByRole('button', { name: 'Share' }).click()

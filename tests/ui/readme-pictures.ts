@@ -1,4 +1,4 @@
-/** `npm run readme-pictures`: takes the README's pictures of practice and of a room anew. */
+/** `npm run readme-pictures`: retakes the README's screenshots of practice and of the seats example. */
 import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import { launchChromium } from '../support/browser.ts'
@@ -6,7 +6,7 @@ import { serveSite } from '../support/site.ts'
 
 const DOCS = join(import.meta.dirname, '../../docs')
 
-/** The cut network, with an edit on each side. */
+/** The partition scenario, with an edit on each side. */
 async function takePractice(browser: Browser, url: string): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } })
   await page.goto(`${url}#practice/cut-in-two`)
@@ -19,7 +19,7 @@ async function takePractice(browser: Browser, url: string): Promise<void> {
   await page.screenshot({ path: join(DOCS, 'practice.png') })
 }
 
-/** Two people in two browsers want one seat. */
+/** The seats example: two users in two browsers want the same seat. */
 async function takeSeats(browser: Browser, url: string): Promise<void> {
   const open = async (link: string, name: string) => {
     const page = await (await browser.newContext({ viewport: { width: 800, height: 610 } })).newPage()

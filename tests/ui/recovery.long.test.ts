@@ -1,4 +1,7 @@
-/** A device is gone. A person who is left alone goes on, decides to go on without it, and sees what both changed once it is back. */
+/**
+ * The recovery UI: a tab without a majority, forcing a new cluster, conflicts when the lost device returns, and the summary after an
+ * absence.
+ */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { ShownConflict } from '../../client/view.ts'
@@ -9,8 +12,8 @@ const actions = (page: Page) => page.evaluate(() => window.fake.actions.filter((
 const question = (page: Page) => page.getByRole('dialog', { name: 'Go on without Ben’s phone?' })
 const ask = (page: Page) => page.getByRole('button', { name: 'Go on without it…' })
 
-describe('UI 5 on its own with its copy', { timeout: 60_000 }, () => {
-  test('a tab says calmly whose copy this is and which person edits wait for, with no notice', async () => {
+describe('UI 5 a tab without a majority', { timeout: 60_000 }, () => {
+  test('a lone tab shows the age of its copy and whom its edits wait for, without a notice or alert', async () => {
     const page = await openPage('state=alone')
     const copy = page.getByRole('main').getByText(/^Your copy of yesterday\. Ben may have newer changes; open the list at/)
     await copy.waitFor()
@@ -22,15 +25,15 @@ describe('UI 5 on its own with its copy', { timeout: 60_000 }, () => {
     expect(await page.getByText('waits for Ben', { exact: true }).count()).toBe(2)
   })
 
-  test('others are in touch, but too few: the notice says so', async () => {
+  test('a tab with peers but no majority shows the waiting notice instead of the "Your copy" line', async () => {
     const page = await openPage('state=no-majority')
     await page.getByRole('status').filter({ hasText: 'Waiting for' }).waitFor()
     expect(await page.getByText('Your copy').count()).toBe(0)
   })
 })
 
-describe('UI 6 going on without a device', { timeout: 60_000 }, () => {
-  test('the cluster panel offers it at once, by keyboard alone, and waiting is the answer at hand', async () => {
+describe('UI 6 forcing a new cluster', { timeout: 60_000 }, () => {
+  test('the cluster panel offers to force a new cluster by keyboard, and the confirmation defaults to Wait', async () => {
     const page = await openPage('state=alone')
     await page.keyboard.press('c')
     await page.getByText('Ben’s phone was last here yesterday').waitFor()
@@ -48,7 +51,7 @@ describe('UI 6 going on without a device', { timeout: 60_000 }, () => {
     await expect.poll(() => actions(page)).toEqual([{ do: 'go-on' }])
   })
 
-  test.each(['go-on', 'newcomer'])('state %s: the notice offers it, and a phone has room for it', async (state) => {
+  test.each(['go-on', 'newcomer'])('in state %s, the notice offers to force a new cluster and fits a phone', async (state) => {
     const page = await openPage(`state=${state}`, true)
     await ask(page).tap()
     await question(page).getByRole('button', { name: 'Go on', exact: true }).tap()
@@ -56,7 +59,7 @@ describe('UI 6 going on without a device', { timeout: 60_000 }, () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   })
 
-  test('the question goes when the device is back before it is answered', async () => {
+  test('the confirmation for forcing a new cluster closes when the missing device returns', async () => {
     const page = await openPage('state=go-on')
     await ask(page).click()
     await question(page).waitFor()
@@ -68,8 +71,8 @@ describe('UI 6 going on without a device', { timeout: 60_000 }, () => {
   })
 })
 
-describe('UI 6 met again', { timeout: 60_000 }, () => {
-  test('the person who went on reads that the device is back', async () => {
+describe('UI 6 the lost device returns', { timeout: 60_000 }, () => {
+  test('a notice says that the lost device is back and how many changes were merged', async () => {
     const page = await openPage('state=device-back')
     const notice = page.getByRole('status').filter({ hasText: 'Ben’s phone is back' })
     await notice.getByText('3 changes came in.').waitFor()
@@ -77,7 +80,7 @@ describe('UI 6 met again', { timeout: 60_000 }, () => {
     await notice.waitFor({ state: 'detached' })
   })
 
-  test('Look leads to what both changed, and one press decides', async () => {
+  test('Look focuses the conflicting item, and "Use that" applies the other text', async () => {
     const page = await openPage('state=met', true)
     await page.getByRole('button', { name: 'Look' }).tap()
     const row = page.locator('[data-item]', { hasText: 'This phone had “Oat milk, barista”' })
@@ -87,10 +90,10 @@ describe('UI 6 met again', { timeout: 60_000 }, () => {
     expect(await actions(page)).toEqual([{ do: 'seen-back' }, { do: 'use-that', conflict: '1' }])
   })
 
-  test('every kind of conflict has its words, and Fine leaves the list as it is', async () => {
+  test('every kind of conflict has its own text, and Fine dismisses it without changing the list', async () => {
     const page = await openPage('state=conflicts')
     const words = ['had “Market”', 'had it done', 'had it elsewhere', 'You had deleted it', 'Somebody deleted “Lemons, two”']
-    for (const said of words) await page.getByText(said).waitFor()
+    for (const text of words) await page.getByText(text).waitFor()
     const before = await page.locator('[data-item] .text').allInnerTexts()
     for (let left = 6; left > 0; left--) {
       await expect.poll(() => page.getByRole('button', { name: 'Fine' }).count()).toBe(left)
@@ -100,7 +103,7 @@ describe('UI 6 met again', { timeout: 60_000 }, () => {
     expect(await page.locator('[data-item] .text').allInnerTexts()).toEqual(before)
   })
 
-  test('people’s words stay text, in their own direction', async () => {
+  test('a conflicting text is escaped and bidi-isolated', async () => {
     const page = await openPage('state=met')
     const had = '<b>חלב</b> \u2069“&amp;”'
     await page.evaluate((had) => {
@@ -117,7 +120,7 @@ describe('UI 5 while you were away', { timeout: 60_000 }, () => {
   const line = 'Since yesterday: Ben added 3 and finished 2'
   const edges = (page: Page) => page.locator('.edge').count()
 
-  test('a line sums up what others did, their items have an edge, and both go once they were in sight', async () => {
+  test("after an absence, a summary line and row markers show others' changes, and disappear once seen", async () => {
     const page = await openPage('state=back&seen=86400000')
     await page.clock.install()
     await page.getByRole('button', { name: line }).waitFor()
@@ -131,14 +134,14 @@ describe('UI 5 while you were away', { timeout: 60_000 }, () => {
     await page.getByRole('button', { name: line }).waitFor({ state: 'detached' })
   })
 
-  test('the line leads to the next edge out of sight', async () => {
+  test('tapping the summary of changes scrolls to the next changed item that is off screen', async () => {
     const page = await openPage('state=back&seen=86400000', true)
     await page.setViewportSize({ width: 390, height: 500 })
     await page.getByRole('button', { name: line }).tap()
     await expect.poll(() => page.evaluate(() => window.scrollY)).toBeGreaterThan(0)
   })
 
-  test('a person who looked away only for a moment sees none', async () => {
+  test('changed items are not marked after an absence of only 30 seconds', async () => {
     const page = await openPage('state=back&seen=30000')
     await page.getByRole('checkbox', { name: 'Lantern', exact: true }).waitFor()
     expect(await edges(page)).toBe(0)

@@ -1,4 +1,4 @@
-/** Search finds text that looks the same, whichever way its characters are stored. */
+/** Search matches text that looks the same, regardless of its Unicode representation. */
 import { describe, expect, test } from 'vitest'
 import { placesIn, searchKey } from '../../client/ui/list/search-key.ts'
 
@@ -23,7 +23,7 @@ describe('UI 5 search: texts that look alike have the same key', () => {
     ['Hebrew with and without points', 'שָׁלוֹם', 'שלום'],
     ['Arabic with vowels, longer strokes and other forms of a letter', 'حَلِيبٌ شـــاي أرز ﺧﺒﺰ چای', 'حليب شاي ارز خبز چاي'],
     ['Korean in letters and in syllables', '우유'.normalize('NFD'), '우유'],
-  ])('%s', (_, one, other) => {
+  ])('the search key ignores the difference: %s', (_, one, other) => {
     expect(searchKey(one)).toBe(searchKey(other))
   })
 
@@ -31,13 +31,13 @@ describe('UI 5 search: texts that look alike have the same key', () => {
     ['Hindi vowels', 'की', 'का'],
     ['voiced kana', 'かき', 'がき'],
     ['other letters', 'tent', 'rent'],
-  ])('but not: %s', (_, one, other) => {
+  ])('the search key keeps the difference: %s', (_, one, other) => {
     expect(isSame(one, other)).toBe(false)
   })
 })
 
-describe('UI 5 search: where the match stands', () => {
-  const marked = (text: string, sought: string) => placesIn(text, searchKey(sought)).map(([from, to]) => text.slice(from, to))
+describe('UI 5 search: match positions', () => {
+  const marked = (text: string, query: string) => placesIn(text, searchKey(query)).map(([from, to]) => text.slice(from, to))
 
   test.each([
     ['Rope and towrope', 'ROPE', ['Rope', 'rope']],
@@ -49,7 +49,7 @@ describe('UI 5 search: where the match stands', () => {
     ['anything', '', []],
     ['Café cups 23', 'cups cafe 3', ['Café', 'cups', '3']],
     ['Tomato and potato', 'mato toma', ['Tomato']],
-  ])('%s: %s', (text, sought, expected) => {
-    expect(marked(text, sought)).toEqual(expected)
+  ])('the right ranges of %s are marked for the query %s', (text, query, expected) => {
+    expect(marked(text, query)).toEqual(expected)
   })
 })

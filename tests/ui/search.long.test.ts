@@ -1,4 +1,4 @@
-/** Search in a real browser is visible wherever it is opened, and closing it returns to the old place. */
+/** The search field is visible wherever the list is scrolled, and closing it restores the scroll position. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Item } from '../../client/view.ts'
@@ -10,7 +10,7 @@ const TEST_MS = 60_000
 const field = (page: Page) => page.getByRole('searchbox', { name: 'Search this list' })
 const shown = (page: Page) => page.locator('[data-item] .text').allInnerTexts()
 
-/** Adds sixty rows, one of them with several lines and above the visible ones. */
+/** Adds sixty rows and scrolls far down, past one row that has several lines. */
 async function scrolledFar(page: Page): Promise<void> {
   await page.evaluate(() => {
     const item = (id: string, text: string): Item => ({ id, text, revision: 1, done: false, standing: { is: 'agreed' } })
@@ -32,7 +32,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
   test.each([
     ['from the keyboard', false],
     ['from the menu of a phone', true],
-  ])('opened far down the list, %s, the field is in sight; Esc gives back place and focus', async (_, phone) => {
+  ])('a search opened far down the list %s is visible, and Escape restores the scroll position and the focus', async (_, phone) => {
     const page = await openPage('state=list', phone)
     await scrolledFar(page)
     if (phone) await page.getByRole('button', { name: 'List menu' }).tap()
@@ -55,7 +55,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
   test.each([
     ['Rope', ''],
     ['Another filter', 'filter'],
-  ])('an item that is added meanwhile is seen: %s', async (text, search) => {
+  ])('an item added during a search is scrolled into view: %s', async (text, search) => {
     const page = await openPage('state=list')
     await scrolledFar(page)
     await page.keyboard.press('/')
@@ -68,7 +68,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     expect(await field(page).count()).toBe(search === '' ? 0 : 1)
   })
 
-  test('marks what it found, and nothing once it is closed', async () => {
+  test('search highlights its matches until it is closed', async () => {
     const page = await openPage('state=list')
     const marked = () =>
       page.evaluate(() =>
@@ -83,14 +83,14 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     await expect.poll(marked).toEqual([])
   })
 
-  test('finds words in any order', async () => {
+  test('search matches words in any order', async () => {
     const page = await openPage('state=list')
     await page.keyboard.press('/')
     await page.keyboard.type('cartridges stove')
     expect(await page.locator('[data-item] .text').allInnerTexts()).toEqual(['Camping stove and two gas cartridges'])
   })
 
-  test('finds done items that are hidden, and offers nothing for all done ones beside them', async () => {
+  test('search finds hidden done items, and hides the "Delete done" button below the list', async () => {
     const page = await openPage('state=list')
     await page.getByRole('button', { name: 'Hide 4 done' }).click()
     await page.keyboard.press('/')
@@ -101,7 +101,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     expect(await page.getByRole('menuitem', { name: 'Delete 4 done' }).count()).toBe(1)
   })
 
-  test('a text that is not found can be put on the list', async () => {
+  test('a search without results offers to add the query as an item', async () => {
     const page = await openPage('state=list')
     await page.keyboard.press('/')
     await page.keyboard.type('Rope')

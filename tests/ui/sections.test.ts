@@ -1,4 +1,7 @@
-/** A long list in sections: rows stay in their section, and no element is made anew without need. */
+/**
+ * Splitting a long list into sections. Rows stay in their section where possible, because a row that changes section gets a new DOM
+ * element.
+ */
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import { isGap, type Gap } from '../../client/ui/rows/gradual-rows.svelte.ts'
@@ -15,17 +18,17 @@ const gap = (number: number): Gap => ({ id: ` gap ${number}`, missing: ['missing
 const sectionsOf = (parts: readonly SectionOrGap<Row>[]): readonly Section<Row>[] =>
   parts.filter((part): part is Section<Row> => !isGap(part))
 const flat = (parts: readonly SectionOrGap<Row>[]): readonly (Row | Gap)[] => parts.flatMap((part) => (isGap(part) ? [part] : part.rows))
-/** The section of each row. */
-const homes = (parts: readonly SectionOrGap<Row>[]): ReadonlyMap<string, string> =>
+/** Maps each row id to its section id. */
+const sectionIds = (parts: readonly SectionOrGap<Row>[]): ReadonlyMap<string, string> =>
   new Map(sectionsOf(parts).flatMap((section) => section.rows.map(({ id }) => [id, section.id] as const)))
-/** The rows of `before` that are in another section now. The page makes their elements anew. */
-const madeAnew = (before: readonly SectionOrGap<Row>[], after: readonly SectionOrGap<Row>[]): readonly string[] => {
-  const [was, is] = [homes(before), homes(after)]
+/** The rows that changed section between `before` and `after`. The page recreates their elements. */
+const recreated = (before: readonly SectionOrGap<Row>[], after: readonly SectionOrGap<Row>[]): readonly string[] => {
+  const [was, is] = [sectionIds(before), sectionIds(after)]
   return [...is.keys()].filter((id) => was.has(id) && was.get(id) !== is.get(id))
 }
 
 describe('UI 3 sections of a long list', () => {
-  test('rows at rest are the very same sections, and of a changed one no other section changes', () => {
+  test('changing one row replaces only its own section, and the others keep their identity', () => {
     const sections = new Sections<Row>()
     const rows = rowsOf(500)
     const first = sections.of(rows, nowhere)
@@ -36,23 +39,23 @@ describe('UI 3 sections of a long list', () => {
     expect(second.map(({ id }) => id)).toEqual(first.map(({ id }) => id))
   })
 
-  test('if a section is divided, the rows beside the one in use stay as they are', () => {
+  test('when a section splits, the part with the row in use keeps its elements', () => {
     const sections = new Sections<Row>()
     const rows = [...rowsOf(SECTION)]
     let before = sections.of(rows, nowhere)
     for (let k = 0; k < SECTION; k++) {
-      // Rows are added near the start of the section, and near its end, where more rows come before them than a new section gets.
+      // Add rows alternately near the start and near the end. Near the end, more rows precede the new one than a new section holds.
       rows.splice(k % 2 === 0 ? 10 : rows.length - 5, 0, row(`new${k}`))
       const after = sections.of(rows, nowhere)
-      expect(madeAnew(before, after)).toEqual([])
+      expect(recreated(before, after)).toEqual([])
       before = after
     }
     expect(before).toHaveLength(1)
     rows.splice(10, 0, row('last'))
     const after = sections.of(rows, () => 'r30')
     expect(sectionsOf(after).map((section) => section.rows.length)).toEqual([51, 50])
-    expect(madeAnew(before, after)).not.toContain('r30')
-    expect(madeAnew(before, after)).toContain('r9')
+    expect(recreated(before, after)).not.toContain('r30')
+    expect(recreated(before, after)).toContain('r9')
   })
 
   test.each([
@@ -61,7 +64,7 @@ describe('UI 3 sections of a long list', () => {
     ['to the start', 250, 0],
     ['to the end', 250, 499],
     ['over the next border', 50, 49],
-  ])('a row that moves %s is made anew at most, and no other', (_, from, to) => {
+  ])('moving a row %s recreates no other row', (_, from, to) => {
     const sections = new Sections<Row>()
     const rows = [...rowsOf(500)]
     const before = sections.of(rows, nowhere)
@@ -69,10 +72,10 @@ describe('UI 3 sections of a long list', () => {
     rows.splice(to, 0, moved!)
     const after = sections.of(rows, nowhere)
     expect(flat(after)).toEqual(rows)
-    expect([[], [moved!.id]]).toContainEqual(madeAnew(before, after))
+    expect([[], [moved!.id]]).toContainEqual(recreated(before, after))
   })
 
-  test('items that are added one by one, wherever it may be, fill sections', () => {
+  test('adding items one by one at any position keeps sections half full on average', () => {
     for (const at of [0, 100, 125, 500]) {
       const sections = new Sections<Row>()
       const rows = [...rowsOf(500)]
@@ -85,19 +88,19 @@ describe('UI 3 sections of a long list', () => {
     }
   })
 
-  test('a gap stands by itself, and rows that take its place make nothing anew', () => {
+  test('a gap is a separate part, and filling it with rows recreates no existing row', () => {
     const sections = new Sections<Row>()
     const [head, middle, tail] = [rowsOf(60), rowsOf(200).slice(60, 180), rowsOf(400).slice(180)]
     const before = sections.of([...head, gap(0), ...tail], nowhere)
     expect(before.findIndex((part) => isGap(part))).toBe(2)
     const between = sections.of([...head, ...middle.slice(0, 80), gap(0), ...tail], nowhere)
-    expect(madeAnew(before, between)).toEqual([])
+    expect(recreated(before, between)).toEqual([])
     const after = sections.of([...head, ...middle, ...tail], nowhere)
     expect(flat(after)).toEqual(rowsOf(400))
-    expect(madeAnew(between, after)).toEqual([])
+    expect(recreated(between, after)).toEqual([])
   })
 
-  test('whatever changes, each row stands once, in order, in a section that has room', () => {
+  test('after any changes, each row appears once, in order, in a section that is neither empty nor oversized', () => {
     const ids = fc.uniqueArray(fc.integer({ min: 0, max: 400 }), { minLength: 100, maxLength: 400, size: 'max' })
     const gaps = fc.uniqueArray(fc.integer({ min: 0, max: 400 }), { maxLength: 3 })
     fc.assert(

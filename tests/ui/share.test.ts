@@ -1,4 +1,4 @@
-/** The link for another device: its address, its words and its QR code. */
+/** Share links for other devices: the address, the accompanying text and the QR code. */
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { ar } from '../../client/i18n/ar.ts'
 import { de } from '../../client/i18n/de.ts'
@@ -12,20 +12,20 @@ import { readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
-function told(answer: unknown): void {
+function stubAddresses(answer: unknown): void {
   vi.stubGlobal('fetch', () => Promise.resolve({ json: () => Promise.resolve(answer) }))
 }
 
-describe('The link for a phone', () => {
-  test('is that of the page, unless it is open as localhost: then the server knows', async () => {
-    told({ addresses: ['https://anas-laptop.local:3443/', 'https://192.168.1.20:3443/'] })
+describe('share link addresses', () => {
+  test("the link for a phone is the page's own, except on localhost, where the server's addresses are used", async () => {
+    stubAddresses({ addresses: ['https://anas-laptop.local:3443/', 'https://192.168.1.20:3443/'] })
     expect(await phoneLinks('https://example.net/lists/#secret')).toEqual(['https://example.net/lists/#secret'])
     const phone = ['https://anas-laptop.local:3443/#secret', 'https://192.168.1.20:3443/#secret']
     for (const host of ['localhost', '127.0.0.1', '[::1]']) expect(await phoneLinks(`http://${host}:3000/#secret`)).toEqual(phone)
   })
 
-  test('to other addresses of this computer leaves out those where a browser stores nothing; localhost comes first', async () => {
-    told({ addresses: ['https://anas-laptop.local:3443/', 'http://192.168.1.20:3000/', 'http://localhost:3000/'] })
+  test("links to this computer's other addresses put localhost first and omit insecure origins", async () => {
+    stubAddresses({ addresses: ['https://anas-laptop.local:3443/', 'http://192.168.1.20:3000/', 'http://localhost:3000/'] })
     expect(await linksHere('https://anas-laptop.local:3443/#secret')).toEqual(['http://localhost:3000/#secret'])
     expect(await linksHere('http://localhost:3000/#secret')).toEqual(['https://anas-laptop.local:3443/#secret'])
     expect(await linksHere('https://192.168.1.20:3443/#secret')).toEqual([
@@ -35,17 +35,17 @@ describe('The link for a phone', () => {
     expect(await phoneLinks('http://127.0.0.1:3000/#secret')).not.toContain('http://localhost:3000/#secret')
   })
 
-  test('is in the reminder for those who have the list', async () => {
-    told({ addresses: ['http://192.168.1.20:3000/'] })
+  test("the reminder message ends with the link for a phone, or the page's own if there is none", async () => {
+    stubAddresses({ addresses: ['http://192.168.1.20:3000/'] })
     expect(await reminderOf('http://localhost:3000/#secret')).toMatch(/ http:\/\/192\.168\.1\.20:3000\/#secret$/)
     expect(await reminderOf('https://example.net/#secret')).toMatch(/ https:\/\/example\.net\/#secret$/)
-    told(null)
+    stubAddresses(null)
     expect(await reminderOf('http://localhost:3000/#secret')).toMatch(/ http:\/\/localhost:3000\/#secret$/)
   })
 
-  test('is none where the server does not say', async () => {
+  test('on localhost there is no link for a phone if the server reports no valid address', async () => {
     for (const answer of [{}, { addresses: ['nowhere'] }, null]) {
-      told(answer)
+      stubAddresses(answer)
       expect(await phoneLinks('http://localhost:3000/#secret')).toEqual([])
     }
   })
@@ -56,19 +56,19 @@ describe('The link for a phone', () => {
     ['https://[2001:db8::1]:3443/', true],
     ['http://192.168.1.20:3000/', false],
     ['https://example.net/', false],
-  ])('%s: a phone will warn, %s', (link, does) => expect(willWarn(link)).toBe(does))
+  ])('a certificate warning is expected for %s: %s', (link, does) => expect(willWarn(link)).toBe(does))
 })
 
-describe('The copied link', () => {
+describe('the copied share link', () => {
   const SECRET = 'AAECAwQFBgcICQoLDA0ODw'
   const home = `https://anas-laptop.local:3443/#${SECRET}`
 
-  test.each([`https://example.net/#${SECRET}`, `http://192.168.1.20:3000/#${SECRET}`])('is bare where no browser warns: %s', (link) =>
+  test.each([`https://example.net/#${SECRET}`, `http://192.168.1.20:3000/#${SECRET}`])('a link that causes no certificate warning is copied without instructions: %s', (link) =>
     expect(linkMessage(link)).toBe(link),
   )
 
   test.each(Object.entries({ ar, de, en, es, fr, ja }))(
-    'in %s, says what to press where a browser warns, and is found by whoever pastes it anywhere',
+    'in language %s, a link copied with instructions for the certificate warning still parses when pasted',
     (code, { general }) => {
       const message = `${home}\n${general.pressToOpen}`
       if (code === 'en') expect(linkMessage(home)).toBe(message)
@@ -84,7 +84,7 @@ describe('The copied link', () => {
   )
 })
 
-test('a QR code has its three corners, and a quiet zone of four modules', () => {
+test('a QR code has three finder patterns and a quiet zone of four modules', () => {
   const { size, path } = qrCode('https://anas-laptop.local:3443/#AAECAwQFBgcICQoLDA0ODw')
   const dark = new Set([...path.matchAll(/M(\d+) (\d+)h1v1h-1z/g)].map(([, x, y]) => `${x} ${y}`))
   expect(dark.size).toBe(path.split('M').length - 1)

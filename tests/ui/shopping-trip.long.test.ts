@@ -1,4 +1,4 @@
-/** A whole shopping trip without a mouse: once by keys alone, and once by nothing but roles and names, as a screen reader has them. */
+/** A full session without a mouse: once by keyboard only, and once by the roles and names that a screen reader uses. */
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
@@ -15,7 +15,7 @@ const shown = (page: Page) =>
       ),
     )
 
-test('by keys alone: write, tick, correct, order, search, delete, undo, share', { timeout: 60_000 }, async () => {
+test('a keyboard-only user can add, tick, edit, reorder, delete, undo, search and share', { timeout: 60_000 }, async () => {
   const page = await openPage('state=empty')
   const { keyboard } = page
   const press = async (...keys: readonly string[]) => {
@@ -26,7 +26,7 @@ test('by keys alone: write, tick, correct, order, search, delete, undo, share', 
     await press('Enter')
   }
   await expect.poll(() => shown(page)).toEqual(['Milk', 'Bread', 'Rice', 'Tea'])
-  // From the empty field up into the list: tick the last item, and write a word into the one above.
+  // Go up from the empty add field, tick the last item, and append a word to the one above it.
   await press('ArrowUp', 'Space', 'ArrowUp', 'Enter', 'End')
   await keyboard.type(', brown')
   await press('Escape')
@@ -54,7 +54,7 @@ test('by keys alone: write, tick, correct, order, search, delete, undo, share', 
   expect(await page.evaluate(() => document.activeElement?.tagName)).not.toBe('BODY')
 })
 
-test('by roles and names alone: everything is said, and found by what it says', { timeout: 60_000 }, async () => {
+test('items can be added, ticked, moved and deleted using only ARIA roles and names', { timeout: 60_000 }, async () => {
   const page = await openPage('state=empty')
   const field = page.getByRole('textbox', { name: 'Add an item' })
   for (const item of ['Milk', 'Bread', 'Tea']) {

@@ -1,6 +1,6 @@
 /**
- * Small windows: 400 % zoom, a low window, and a phone on its side with its keyboard open. Nothing is cut off, and the focus is always in
- * sight.
+ * Small windows: 400 % zoom, a short window, and a phone in landscape with its keyboard open. Nothing is clipped, and the focused control
+ * is always visible.
  */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
@@ -11,8 +11,8 @@ const STOPS_MAX = 60
 const STATES = ['list', 'no-majority', 'replaced', 'waiting', 'reading', 'empty', 'cluster', 'front', 'first'] as const
 const WINDOWS = [
   ['at 400 % zoom', { width: 320, height: 256 }, false],
-  ['in a low window', { width: 900, height: 300 }, false],
-  ['on a phone on its side, with its keyboard', { width: 740, height: 180 }, true],
+  ['in a short window', { width: 900, height: 300 }, false],
+  ['on a phone in landscape with its keyboard open', { width: 740, height: 180 }, true],
 ] as const
 
 const openPage = galleryPages()
@@ -32,7 +32,7 @@ const cutOff = (page: Page) =>
     return [...wide, ...out.map((element) => element.outerHTML.slice(0, 120))]
   })
 
-/** The control with the focus, and whether at least a part of it is in sight and not covered. Null if none has it. */
+/** The focused control, and whether part of it is visible and uncovered. Null if nothing has the focus. */
 const focused = (page: Page) =>
   page.evaluate(async () => {
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
@@ -66,7 +66,7 @@ async function walk(page: Page, key: 'Tab' | 'ArrowDown'): Promise<{ readonly re
 }
 
 describe.each(WINDOWS)('%s', (_, viewport, phone) => {
-  test('nothing is cut off, and each control is in sight when it has the focus', { timeout: TEST_MS }, async () => {
+  test('in a small window nothing is clipped, and every focused control is visible', { timeout: TEST_MS }, async () => {
     const page = await openPage('state=list', phone)
     await page.setViewportSize(viewport)
     const wrong: Record<string, unknown> = {}
@@ -81,7 +81,7 @@ describe.each(WINDOWS)('%s', (_, viewport, phone) => {
     expect(wrong).toEqual({})
   })
 
-  test('menus and sheets are whole, and each of their controls can be reached', { timeout: TEST_MS }, async () => {
+  test('in a small window menus and sheets are not clipped, and all their controls can be reached', { timeout: TEST_MS }, async () => {
     const page = await openPage('state=list', phone)
     await page.setViewportSize(viewport)
     await page.getByRole('button', { name: 'List menu' }).click()
@@ -105,7 +105,7 @@ describe.each(WINDOWS)('%s', (_, viewport, phone) => {
   })
 })
 
-test.each([false, true])('in forced colours, an outline shows what has the focus, on a phone: %s', { timeout: TEST_MS }, async (phone) => {
+test.each([false, true])('in forced-colours mode, the focused control has an outline (phone: %s)', { timeout: TEST_MS }, async (phone) => {
   const page = await openPage('state=no-majority', phone)
   await page.emulateMedia({ forcedColors: 'active' })
   const without: string[] = []
@@ -115,7 +115,7 @@ test.each([false, true])('in forced colours, an outline shows what has the focus
     const found = await page.evaluate(() => {
       const control = document.activeElement
       if (control === null || control === document.body) return null
-      // A row and the field for new items have one around them.
+      // For rows and the add field, the outline is on the container.
       const around = [control, control.closest('[data-item]'), control.closest('form')].filter((element) => element !== null)
       const isOutlined = around.some((element) => getComputedStyle(element).outlineStyle !== 'none')
       return { isOutlined, name: control.outerHTML.slice(0, 120) }

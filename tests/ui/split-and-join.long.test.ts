@@ -1,4 +1,4 @@
-/** Enter parts the words of an item, Backspace joins two lines: nothing that was typed is lost over it. */
+/** Enter splits an item's text and Backspace joins two items, without losing typed text. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
@@ -16,7 +16,7 @@ const field = () =>
 const FIRST = 'Tent, the big one'
 const SECOND = 'Camping stove and two gas cartridges'
 
-/** In the first item, the caret after so many characters. */
+/** Starts editing the first item, with the caret at offset `at`. */
 async function typeAt(at: number): Promise<void> {
   page = await openPage('state=list')
   await page.getByRole('checkbox', { name: FIRST, exact: true }).press('Enter')
@@ -25,7 +25,7 @@ async function typeAt(at: number): Promise<void> {
 }
 
 describe('UI 7 while typing', { timeout: 60_000 }, () => {
-  test('Enter within the words makes two items, and typing goes on in the second', async () => {
+  test("Enter inside an item's text splits it, and typing continues in the second item", async () => {
     await typeAt(5)
     await page.keyboard.press('Enter')
     await page.keyboard.type('not ')
@@ -36,12 +36,12 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
     expect(await actions()).toEqual(['paste', 'edit'])
   })
 
-  test('a second Enter before the new item is there adds nothing twice', async () => {
+  test('a second Enter before the split item appears adds no duplicate', async () => {
     await typeAt(5)
     await page.evaluate(async () => {
       for (let times = 0; times < 2; times++) {
         document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }))
-        // The new line is drawn, and no frame has passed.
+        // Let the new row render, without waiting for a frame.
         for (let k = 0; k < 10; k++) await Promise.resolve()
       }
     })
@@ -50,7 +50,7 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
     await expect.poll(texts).toEqual(['Tent,', 'the big one', SECOND, 'Head torches, one each'])
   })
 
-  test('Backspace before the first word joins it with the line above, where typing goes on', async () => {
+  test('Backspace at the start of an item joins it to the one above, where typing continues', async () => {
     await typeAt(5)
     await page.keyboard.press('Enter')
     await expect.poll(field).toBe('|the big one')
@@ -62,7 +62,7 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
     expect(await actions()).toEqual(['paste', 'join', 'edit'])
   })
 
-  test('a line that is no item yet is parted and joined, too', async () => {
+  test('a new row that is not yet an item can be split and joined', async () => {
     await typeAt(0)
     await page.keyboard.press('End')
     await page.keyboard.press('Enter')
@@ -78,7 +78,7 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
   })
 })
 
-test('a field in which nothing is typed yet shows what others write there, and the caret stays', { timeout: 60_000 }, async () => {
+test('an open field with no typed changes shows a remote edit and keeps the caret', { timeout: 60_000 }, async () => {
   await typeAt(4)
   await page.evaluate(() =>
     window.fake.remote((items) => items.map((item, at) => (at === 0 ? { ...item, text: 'Tents, both', revision: 7 } : item))),
@@ -91,7 +91,7 @@ test('a field in which nothing is typed yet shows what others write there, and t
   ])
 })
 
-test('whoever presses the row below an open line that closes gets that row', { timeout: 60_000 }, async () => {
+test('a click edits the pressed row even if closing an empty new row above shifts it', { timeout: 60_000 }, async () => {
   await typeAt(0)
   await page.keyboard.press('End')
   await page.keyboard.press('Enter')

@@ -1,4 +1,4 @@
-/** Taking items: by pointer, by key, in the menu and above the keyboard of a phone, and reading who was first. */
+/** Taking items by pointer, by key, from the menu and from a phone's editing toolbar, and losing a race for an item. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
@@ -9,15 +9,15 @@ const actions = (page: Page) =>
   page.evaluate(() => window.fake.actions.filter((action) => action.do === 'take' || action.do === 'give-back'))
 const take = (id: string, from: string | null = null) => ({ do: 'take', id, from })
 
-/** What a screen reader says about the item after its name. */
+/** The item's accessible description (aria-describedby). */
 const described = (page: Page, name: string) =>
   page.getByRole('checkbox', { name }).evaluate((box) => {
     const ids = box.getAttribute('aria-describedby')?.split(' ') ?? []
     return ids.map((id) => document.querySelector(`#${CSS.escape(id)}`)?.textContent ?? '')
   })
 
-describe('UI 5 who has an item', { timeout: 60_000 }, () => {
-  test('the hand takes it, the own flag gives it back, and no word moves', async () => {
+describe('UI 5 taking items', { timeout: 60_000 }, () => {
+  test("the take button takes an item and the user's flag gives it back, without moving any text", async () => {
     const page = await openPage('state=list')
     const places = () =>
       page.locator('[data-item] .text').evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())))
@@ -32,7 +32,7 @@ describe('UI 5 who has an item', { timeout: 60_000 }, () => {
     expect(await actions(page)).toEqual([take('s1.6'), { do: 'give-back', id: 's1.6', from: 'Ana.1' }])
   })
 
-  test('T takes and gives back, and takes over only after it has said who has the item', async () => {
+  test("T takes or gives back an item, and asks before taking over another user's", async () => {
     const page = await openPage('state=taken')
     await page.getByRole('checkbox', { name: 'Playing cards' }).press('t')
     await page.getByRole('checkbox', { name: 'Camping stove' }).press('t')
@@ -45,7 +45,7 @@ describe('UI 5 who has an item', { timeout: 60_000 }, () => {
     expect(await actions(page)).toEqual([...asked, take('s1.1', 'Ben.1')])
   })
 
-  test('whoever came second reads and hears who was first, until “Fine”', async () => {
+  test('a user who loses a race for an item sees and hears who was first, until pressing Fine', async () => {
     const page = await openPage('state=list')
     await page.evaluate(() => window.fake.show(window.screens['was-first']!()))
     const line = page.locator('[data-item="s1.6"]').getByText('Dov was first and is on “Water filter”')
@@ -55,7 +55,7 @@ describe('UI 5 who has an item', { timeout: 60_000 }, () => {
     await line.waitFor({ state: 'detached' })
   })
 
-  test('the menu says who has it and takes it over, and a press on the flag of somebody opens it', async () => {
+  test("clicking another user's flag opens a menu that names the holder and offers to take over", async () => {
     const page = await openPage('state=taken')
     await page.locator('[data-item="s1.1"] [data-held]').click()
     await page
@@ -66,7 +66,7 @@ describe('UI 5 who has an item', { timeout: 60_000 }, () => {
     expect(await actions(page)).toEqual([take('s1.1', 'Ben.1')])
   })
 
-  test('on a phone the bar above the keyboard has it', async () => {
+  test('on a phone, the editing toolbar can take an item', async () => {
     const page = await openPage('state=list', true)
     await page.locator('[data-item="s1.8"] .text').click()
     await page.getByRole('toolbar').getByRole('button', { name: 'I’m on it: Coffee, the good one' }).click()
@@ -74,7 +74,7 @@ describe('UI 5 who has an item', { timeout: 60_000 }, () => {
     expect(await actions(page)).toEqual([take('s1.8')])
   })
 
-  test('while a tab of an older build is in the list, nothing offers to take', async () => {
+  test('no control offers to take an item while a member runs an older build', async () => {
     const page = await openPage('state=list')
     await page.evaluate(() => {
       const screen = window.screens['list']!()

@@ -1,4 +1,4 @@
-/** A page that the browser translates stays correct: a translated page and an untranslated one show the same. */
+/** Browser translation must not break rendering: a translated page keeps showing the same content as an untranslated one. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { Gallery } from './gallery-site.ts'
@@ -11,29 +11,29 @@ beforeAll(async () => {
 }, TEST_MS)
 afterAll(() => gallery?.close())
 
-/** Leaves out words for screen readers only. When several things happen at once, those depend on the timing. */
-const said = (page: Page) =>
+/** The page's text without translation marks. Leaves out live regions, whose content depends on timing when events coincide. */
+const pageText = (page: Page) =>
   page.evaluate(() => {
     for (const spoken of document.querySelectorAll<HTMLElement>('.hide[role]')) spoken.hidden = true
     return document.body.innerText.replaceAll(/[‹›]/g, '').replaceAll(/\s+/g, ' ')
   })
 
-/** Does the same on an English page and on a translated one. */
-class Pair {
+/** Runs the same actions on an untranslated and a translated page, and compares their text. */
+class PagePair {
   readonly #pages: readonly [Page, Page]
-  readonly #troubles: string[]
+  readonly #errors: string[]
 
-  private constructor(pages: readonly [Page, Page], troubles: string[]) {
+  private constructor(pages: readonly [Page, Page], errors: string[]) {
     this.#pages = pages
-    this.#troubles = troubles
+    this.#errors = errors
   }
 
-  static async open(query: string, way: Way): Promise<Pair> {
-    const troubles: string[] = []
-    const open = () => gallery.open(query, false, (trouble) => troubles.push(trouble))
+  static async open(query: string, mode: Way): Promise<PagePair> {
+    const errors: string[] = []
+    const open = () => gallery.open(query, false, (error) => errors.push(error))
     const pages = [await open(), await open()] as const
-    await pages[1].evaluate(translate, way)
-    return new Pair(pages, troubles)
+    await pages[1].evaluate(translate, mode)
+    return new PagePair(pages, errors)
   }
 
   async both(act: (page: Page) => Promise<unknown>): Promise<void> {
@@ -43,21 +43,21 @@ class Pair {
 
   async saysTheSame(): Promise<void> {
     await expect
-      .poll(async () => (await said(this.#pages[1])) === (await said(this.#pages[0])), { timeout: 10_000 })
+      .poll(async () => (await pageText(this.#pages[1])) === (await pageText(this.#pages[0])), { timeout: 10_000 })
       .toBe(true)
       .catch(async () => {
-        expect(await said(this.#pages[1])).toBe(await said(this.#pages[0]))
+        expect(await pageText(this.#pages[1])).toBe(await pageText(this.#pages[0]))
       })
   }
 
-  /** Returns how many of the page's words are in the other language. */
+  /** The number of translated text nodes. */
   translations(): Promise<number> {
     return this.#pages[1].evaluate(() => document.body.innerText.split('‹').length - 1)
   }
 
   async close(): Promise<void> {
     for (const page of this.#pages) await page.close()
-    expect(this.#troubles).toEqual([])
+    expect(this.#errors).toEqual([])
   }
 }
 
@@ -70,9 +70,9 @@ const remote = (page: Page, text: string, change: { readonly text?: string; read
     [text, change] as const,
   )
 
-describe.each(['replaces', 'wraps', 'beside'] as const)('a translation that %s text nodes', { timeout: TEST_MS }, (way) => {
-  test('every state of the page says in turn what it says in English', async () => {
-    const pair = await Pair.open('state=list', way)
+describe.each(['replaces', 'wraps', 'beside'] as const)('a translator in mode "%s"', { timeout: TEST_MS }, (mode) => {
+  test('a translated page shows the same text as an untranslated one in every state', async () => {
+    const pair = await PagePair.open('state=list', mode)
     const states = await gallery
       .open('state=list', false, () => {})
       .then(async (page) => {
@@ -87,8 +87,8 @@ describe.each(['replaces', 'wraps', 'beside'] as const)('a translation that %s t
     await pair.close()
   })
 
-  test('others edit, and hands go on: counts, notes, menus and search stay true', async () => {
-    const pair = await Pair.open('state=list', way)
+  test('a translated page stays up to date through remote edits, deletes, undo, menus and search', async () => {
+    const pair = await PagePair.open('state=list', mode)
     await pair.both((page) => remote(page, 'Water filter', { text: 'Butter' }))
     await pair.both((page) => page.evaluate(showOriginal))
     await pair.both((page) => remote(page, 'Butter', { done: true }))
@@ -101,7 +101,7 @@ describe.each(['replaces', 'wraps', 'beside'] as const)('a translation that %s t
     await pair.both((page) => page.keyboard.press('/'))
     for (const letter of 'rope') await pair.both((page) => page.keyboard.type(letter))
     await pair.both((page) => page.keyboard.press('Escape'))
-    // A row that is removed is still drawn for a moment, beside the list.
+    // Look inside the list only: a removed row is briefly rendered outside it.
     await pair.both((page) => page.getByRole('list', { name: 'Items' }).getByText('Butter').click())
     await pair.both((page) => page.keyboard.type(' and bread\n'))
     await pair.both((page) => page.keyboard.press('Escape'))
@@ -109,9 +109,9 @@ describe.each(['replaces', 'wraps', 'beside'] as const)('a translation that %s t
   })
 })
 
-test("a translation that takes people's words, too, again and again, leaves none of them stale", { timeout: TEST_MS }, async () => {
-  const troubles: string[] = []
-  const page = await gallery.open('state=list', false, (trouble) => troubles.push(trouble))
+test('item texts stay up to date even if a translator repeatedly replaces them', { timeout: TEST_MS }, async () => {
+  const errors: string[] = []
+  const page = await gallery.open('state=list', false, (error) => errors.push(error))
   const words = page.locator('[data-item="s1.6"] .text')
   const translateRows = () =>
     page.evaluate(() => {
@@ -132,5 +132,5 @@ test("a translation that takes people's words, too, again and again, leaves none
     await expect.poll(() => words.innerText()).toBe(to)
   }
   await page.close()
-  expect(troubles).toEqual([])
+  expect(errors).toEqual([])
 })

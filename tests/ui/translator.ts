@@ -1,20 +1,20 @@
-/** Repeats what a browser's translation does to a page: it replaces text nodes by `<font>` elements. Runs in the page. */
+/** Simulates browser translation, which replaces text nodes with `<font>` elements. Runs in the page. */
 import type { Page } from 'playwright-core'
 
-/** Where the translation is put: in place of the node, around it, or beside it before the node is removed. */
+/** How the translation is inserted: in place of the text node, around it, or beside it before the node is removed. */
 export type Way = 'replaces' | 'wraps' | 'beside'
 
-/** The translated words are the same ones between two marks, so that a test can read them back. */
-export function translate(way: Way): void {
+/** "Translates" each text by wrapping it in ‹ and ›, so that a test can read the original back. */
+export function translate(mode: Way): void {
   const translated = (text: Text): void => {
     const [outer, inner] = [document.createElement('font'), document.createElement('font')]
     outer.append(inner)
     const words = `‹${text.data}›`
-    if (way === 'beside') {
+    if (mode === 'beside') {
       text.before(outer)
       text.remove()
     } else text.replaceWith(outer)
-    if (way === 'wraps') {
+    if (mode === 'wraps') {
       inner.append(text)
       text.data = words
     } else inner.textContent = words
@@ -31,12 +31,12 @@ export function translate(way: Way): void {
   new MutationObserver(all).observe(document.body, { childList: true, characterData: true, subtree: true })
 }
 
-/** The translator's "Show original" removes its elements, and puts back the text nodes that it remembers, or new ones. */
+/** Simulates "Show original", which replaces the translator's elements with text nodes. */
 export function showOriginal(): void {
   for (const outer of document.querySelectorAll('font:not(font font)')) outer.replaceWith(outer.textContent.slice(1, -1))
 }
 
-/** Returns the elements whose text or label has any of these words, and that a browser would translate. */
+/** Returns the elements that a browser would translate and whose text or label contains one of the `written` strings. */
 export const leftToTranslators = (page: Page, written: readonly string[]) =>
   page.evaluate((written) => {
     const isTheirs = (text: string | null): boolean =>

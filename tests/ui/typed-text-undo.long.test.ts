@@ -1,4 +1,4 @@
-/** Words that were typed and not entered come back when a wrong paste, or another change of their writer, is taken back. */
+/** Unsubmitted text is restored when the user undoes a paste or another change that consumed it. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { addBox, FIELDS } from './fields.ts'
@@ -17,7 +17,7 @@ const texts = () => page.locator('[data-item] .text').allInnerTexts()
 const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 const box = () => addBox(page)
 
-/** Into the field that has the focus. `undo`: Ctrl+Z follows before the next frame. */
+/** Pastes into the focused field. With `undo`, Ctrl+Z follows before the next frame. */
 const paste = (text: string, undo = false) =>
   page.evaluate(
     async ([text, undo]) => {
@@ -25,21 +25,21 @@ const paste = (text: string, undo = false) =>
       clipboardData.setData('text/plain', text)
       const field = document.activeElement!
       field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
-      // The page has reacted, and no frame has passed.
+      // Let the page react, without waiting for a frame.
       for (let k = 0; k < 10; k++) await Promise.resolve()
       if (undo) field.dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true, bubbles: true, cancelable: true }))
     },
     [text, undo] as const,
   )
-/** The text of the field that has the focus, with the caret. */
+/** The focused field's text, with a bar at the caret. */
 const field = () =>
   page.evaluate(() => {
     const { value, selectionStart } = document.activeElement as HTMLTextAreaElement
     return `${value?.slice(0, selectionStart)}|${value?.slice(selectionStart)}`
   })
 
-describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
-  test('comes back when a paste into it is taken back', async () => {
+describe('undo and unsubmitted text', { timeout: TEST_MS }, () => {
+  test("undoing a multi-line paste restores the add field's earlier text, and keeps what was typed since", async () => {
     await open('state=empty')
     await box().fill('Bread')
     await paste(Array.from({ length: 30 }, (_, k) => ` line ${k}`).join('\n'))
@@ -51,9 +51,9 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
   })
 
   test.each([
-    ['once the items are drawn', false],
-    ['before they are drawn', true],
-  ] as const)('comes back when Ctrl+Z takes a wrong list back %s', async (_, atOnce) => {
+    ['once the pasted items are rendered', false],
+    ['before the pasted items are rendered', true],
+  ] as const)("Ctrl+Z after pasting lines restores the add field's text %s", async (_, atOnce) => {
     await open('state=list')
     const before = await texts()
     await box().fill('Buy ')
@@ -68,7 +68,7 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
     await expect.poll(texts).toEqual([...before, 'Buy milk'])
   })
 
-  test.each([false, true])('in an open line, it comes back there when a wrong list is taken back, at once: %s', async (atOnce) => {
+  test.each([false, true])('Ctrl+Z after pasting lines into a new row restores its typed text (before the next frame: %s)', async (atOnce) => {
     await open('state=list')
     const before = await texts()
     await FIELDS['an open line'](page)
@@ -83,7 +83,7 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
   })
 
   test.each(['the add box', 'an item', 'an open line', 'the name'] as const)(
-    'in %s stays there when Ctrl+Z takes back words that were pasted behind it',
+    'Ctrl+Z after a paste in %s removes only the pasted text',
     async (where) => {
       await open('state=list')
       await FIELDS[where](page)
@@ -100,10 +100,10 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
 
   test.each([
     ['pastes a list there', () => paste('Wrong\nlist')],
-    ['parts it', () => page.keyboard.press('Enter')],
+    ['splits it', () => page.keyboard.press('Enter')],
     ['joins it with the line above', () => page.keyboard.press('Home').then(() => page.keyboard.press('Backspace'))],
     ['deletes it', () => page.getByRole('toolbar').getByRole('button', { name: 'Delete' }).click()],
-  ] as const)('into an item stays there when its writer %s and takes that back', async (_, act) => {
+  ] as const)('text typed into an item survives when the user %s and then undoes that', async (_, act) => {
     await open('state=list', true)
     const before = await texts()
     await FIELDS['an item'](page)

@@ -1,4 +1,4 @@
-/** Words that were typed and not entered are never lost: not by a crash, a killed browser, or what others do. */
+/** Unsubmitted text survives a crash, a killed browser and remote edits. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { addBox, FIELDS } from './fields.ts'
@@ -25,7 +25,7 @@ async function reload(): Promise<void> {
   await frames()
 }
 
-/** The page ends without any event. Its storage stays as it was. */
+/** Simulates a crash: reloads the page with sessionStorage as it was before any unload handler ran. */
 async function crash(): Promise<void> {
   const stored = await page.evaluate(() => JSON.stringify(Object.entries(sessionStorage)))
   await page.addInitScript((stored) => {
@@ -36,9 +36,9 @@ async function crash(): Promise<void> {
   await reload()
 }
 
-describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
+describe('unsubmitted text', { timeout: TEST_MS }, () => {
   test.each(['the add box', 'an item', 'an open line', 'the name'] as const)(
-    'in %s is there after a crash, and is sent once',
+    'text typed in %s is restored after a crash, and submitted once',
     async (where) => {
       await open('state=list')
       await FIELDS[where](page)
@@ -60,14 +60,14 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
   )
 
   test.each(['the add box', 'an item', 'an open line', 'the name'] as const)(
-    'in %s is there in the next tab, after a phone ended the browser without any event',
+    'text typed in %s is restored in the next tab after the browser is killed',
     async (where) => {
       await open('state=list')
       await FIELDS[where](page)
       await page.keyboard.type(' and dice')
       const typed = await typedIn()
       const stored = await page.evaluate(() => JSON.stringify(Object.entries(localStorage)))
-      // What the page does while it closes is undone: a killed one does nothing.
+      // Discard what the page stores while it unloads, because a killed page runs no handlers.
       await page.addInitScript((stored) => {
         if (window.name === 'killed') return
         window.name = 'killed'
@@ -80,7 +80,7 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
     },
   )
 
-  test('stays with its tab while others open the list', async () => {
+  test('two tabs of one list each keep their own unsubmitted text', async () => {
     await open('state=list')
     await box().fill('Rope')
     const [next] = await Promise.all([
@@ -97,7 +97,7 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
     await next.close()
   })
 
-  test('belongs to this tab, not to its duplicate', async () => {
+  test("a duplicated tab does not inherit the original's unsubmitted text", async () => {
     await open('state=list')
     await box().fill('Rope')
     const [copy] = await Promise.all([page.waitForEvent('popup'), page.evaluate(() => void window.open(location.href))])
@@ -108,7 +108,7 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
     await copy.close()
   })
 
-  test('keeps the revision that was seen, when others change the words while the page is away', async () => {
+  test('an edit restored after a crash keeps its base revision when another user changes the item', async () => {
     await open('state=list')
     await FIELDS['an item'](page)
     await page.keyboard.type('!')
@@ -124,7 +124,7 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
     ])
   })
 
-  test('an open line stays in its place when the item above it is deleted', async () => {
+  test('a new row keeps its position and text when the item above it is deleted', async () => {
     await open('state=list')
     await FIELDS['an open line'](page)
     await page.keyboard.type('Dice')
@@ -136,7 +136,7 @@ describe('words that were typed and not entered', { timeout: TEST_MS }, () => {
     expect((await texts()).slice(-3)).toEqual(['Dice', 'Sunscreen', 'Oats, raisins, honey'])
   })
 
-  test('can be typed where nothing may be stored', async () => {
+  test('items can be added when Web Storage throws a SecurityError', async () => {
     await open('state=list')
     await page.evaluate(() => {
       for (const kind of ['sessionStorage', 'localStorage'] as const)

@@ -1,4 +1,4 @@
-/** With any keyboard, typed text is never lost and never sent twice. */
+/** Text entry with virtual and physical keyboards: typed text is never lost or submitted twice. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { addBox, FIELDS } from './fields.ts'
@@ -25,7 +25,7 @@ async function reload(): Promise<void> {
   await frames()
 }
 
-describe('a keyboard that sends no Enter', { timeout: TEST_MS }, () => {
+describe('a virtual keyboard that sends no Enter key event', { timeout: TEST_MS }, () => {
   const breakLine = (text = '') =>
     page.evaluate((text) => {
       const field = document.activeElement!
@@ -34,7 +34,7 @@ describe('a keyboard that sends no Enter', { timeout: TEST_MS }, () => {
       document.execCommand('insertText', false, '\n')
     }, text)
 
-  test('the line break that comes as text counts as one', async () => {
+  test('a line break inserted as text acts as Enter in the add field, an item and the list name', async () => {
     await open('state=list', true)
     await box().focus()
     await breakLine('Milk')
@@ -52,7 +52,7 @@ describe('a keyboard that sends no Enter', { timeout: TEST_MS }, () => {
     await page.getByRole('button', { name: 'Beach' }).waitFor()
   })
 
-  test.each([false, true])('there is a button to press, on a phone: %s', async (phone) => {
+  test.each([false, true])('the Add button is large enough, adds the item and keeps the field focused (phone: %s)', async (phone) => {
     await open('state=empty', phone)
     await box().fill('Milk')
     const button = page.getByRole('button', { name: 'Add', exact: true })
@@ -64,7 +64,7 @@ describe('a keyboard that sends no Enter', { timeout: TEST_MS }, () => {
     expect(await box().evaluate((field) => field === document.activeElement)).toBe(true)
   })
 
-  test('it adds a word that is still being put together, once', async () => {
+  test('the Add button submits an unfinished IME composition once', async () => {
     await open('state=empty', true)
     await box().focus()
     const cdp = await page.context().newCDPSession(page)
@@ -76,7 +76,7 @@ describe('a keyboard that sends no Enter', { timeout: TEST_MS }, () => {
 })
 
 describe('on a phone', { timeout: TEST_MS }, () => {
-  test.each(['Oats, raisins, honey', 'a long text'])('the hand bar and a note leave a low field in sight: %s', async (which) => {
+  test.each(['Oats, raisins, honey', 'a long text'])("on a phone, the editing toolbar and a toast do not cover the last row's field: %s", async (which) => {
     await open('state=list', true)
     const text = which === 'a long text' ? 'Oats and honey '.repeat(60).trim() : which
     await page.evaluate(
@@ -109,7 +109,7 @@ describe('on a phone', { timeout: TEST_MS }, () => {
   })
 })
 
-test('on a wide screen a row in sight stays where it is when one begins to edit it', { timeout: TEST_MS }, async () => {
+test('on a wide screen, a visible row does not move when editing starts', { timeout: TEST_MS }, async () => {
   await open('state=list')
   await page.setViewportSize({ width: 1_280, height: 500 })
   const row = page.locator('[data-item]', { hasText: 'Tent, the big one' })
@@ -123,7 +123,7 @@ test('on a wide screen a row in sight stays where it is when one begins to edit 
 test.each([
   ['an open line', 'Escape'],
   ['the name', 'Enter'],
-] as const)('whoever leaves %s and goes on in the add box at once stays there', { timeout: TEST_MS }, async (where, key) => {
+] as const)('pressing N right after leaving %s submits it and leaves the focus in the add field', { timeout: TEST_MS }, async (where, key) => {
   await open('state=list')
   await FIELDS[where](page)
   await page.keyboard.type('Rope')
@@ -131,7 +131,7 @@ test.each([
     async (keys) => {
       for (const key of keys) {
         document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
-        // The page has reacted to the key, and no frame has passed.
+        // Let the page react to the key, without waiting for a frame.
         for (let k = 0; k < 10; k++) await Promise.resolve()
       }
     },
@@ -142,19 +142,19 @@ test.each([
   expect(await box().evaluate((field) => field === document.activeElement)).toBe(true)
 })
 
-test('the sheet for one’s name opens with the name selected, and a flag’s is nobody’s own', { timeout: TEST_MS }, async () => {
+test("the name sheet opens with the name selected, and entering the flag's default name clears the custom name", { timeout: TEST_MS }, async () => {
   await open('state=list')
-  const call = async () => {
+  const openNameSheet = async () => {
     await page.getByRole('button', { name: 'List menu' }).click()
     await page.getByRole('menuitem', { name: 'Settings' }).click()
     await page.getByRole('menuitem', { name: 'You are Ana' }).click()
     await page.getByRole('dialog').getByRole('textbox').and(page.locator(':focus')).waitFor()
   }
-  await call()
+  await openNameSheet()
   await page.keyboard.type('Umber')
   expect(await typedIn()).toBe('Umber')
   await page.keyboard.press('Enter')
-  await call()
+  await openNameSheet()
   await page.keyboard.type('Cobalt')
   await page.keyboard.press('Enter')
   await frames()
@@ -164,7 +164,7 @@ test('the sheet for one’s name opens with the name selected, and a flag’s is
   ])
 })
 
-test('done items stay hidden over a reload, and what is ticked later goes, too', { timeout: TEST_MS }, async () => {
+test('done items stay hidden across a reload, and items ticked later are hidden too', { timeout: TEST_MS }, async () => {
   await open('state=list')
   await page.getByRole('button', { name: 'Hide 4 done' }).click()
   await reload()

@@ -8,15 +8,15 @@ import type { Notice, View } from '../../client/view.ts'
 const ME = { id: 'ana', name: 'Ana' }
 const WAITS: Notice = { is: 'too-few', missing: 1, kept: 1, whom: [] }
 
-test('a missing device whose person nobody here has met gets no invented name', () => {
+test('a missing voter whose user is unknown is left out of the named missing tabs', () => {
   const voters = [{ id: 'ben', name: 'Ben' }, null].map((person, nth) => ({ node: `n${nth}`, person }))
   expect(missingTabs(voters, new People(), ME).map(({ person }) => person.name)).toEqual(['Ben'])
 })
 
-test('while the list goes on without a device, no notice says that the page waits for it', () => {
+test('the no-majority notice is hidden while a new cluster is being forced', () => {
   const shown = (isUnderWay: boolean): readonly string[] => {
     const goingOn = { copy: null, offer: null, isUnderWay, conflicts: [], back: null }
-    // The other parts of a view are not read.
+    // `noticesIn` reads no other part of the view.
     const view = { list: { at: 'here' }, fleet: { mood: 'choosing', tabs: [] }, notices: [WAITS], goingOn } as unknown as View
     return noticesIn(view).map(({ is }) => is)
   }

@@ -5,7 +5,7 @@ import type { Clock } from '../../../shared/host/ports.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
 import { Recorder, type TransportEvent } from '../recorder.ts'
 
-/** Timers of the page are sufficient, because it is always visible. */
+/** Plain timers are enough, because this page is always visible. */
 const clock: Clock = {
   now: () => performance.now(),
   wall: () => Date.now(),

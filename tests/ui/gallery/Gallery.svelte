@@ -13,7 +13,7 @@
   // svelte-ignore state_referenced_locally
   onfake(fake)
   const never = () => Promise.reject(new Error('not in the gallery'))
-  // Only the table, as it is before the picture has loaded.
+  // The page's lazily loaded parts. `cluster` never loads, so the cluster panel shows only its table.
   const sheets = async () => (await import('../../../client/ui/list/ListSheets.svelte')).default
   const share = async () => (await import('../../../client/ui/list/ShareSheet.svelte')).default
   const bringIn = async () => (await import('../../../client/ui/import/ImportSheet.svelte')).default

@@ -1,6 +1,6 @@
 /**
- * A list in memory that answers wishes as a cluster would: the own edit at once and pending, agreed a moment later. It is
- * no Raft: just enough for hands to try the page.
+ * An in-memory list that answers actions as a cluster would: an edit appears at once as pending, and is agreed a moment later. It has no
+ * Raft, only enough behaviour to exercise the UI.
  */
 import type { RecoveryView, Caret, Item, ItemId, ListScreen, NewItem, ActivityEntry, Screen, View, Action } from '../../../client/view.ts'
 import { fleetOfOne } from './people.ts'
@@ -11,12 +11,12 @@ type Change = (items: readonly Item[]) => readonly Item[]
 export class FakeList {
   screen: Screen
   readonly actions: Action[] = []
-  /** Where the user types, as others would see it. */
+  /** The user's caret, as it would be sent to other tabs. */
   caret: Caret | null = null
   readonly #publish: (screen: Screen) => void
   readonly #agreeAfter: number
-  #past: { readonly items: readonly Item[]; readonly stood?: string | undefined }[] = []
-  #future: (readonly Item[])[] = []
+  #undoStack: { readonly items: readonly Item[]; readonly stood?: string | undefined }[] = []
+  #redoStack: (readonly Item[])[] = []
   #next = 100
   #added: ItemId | null = null
   #toast = 0
@@ -47,40 +47,40 @@ export class FakeList {
       case 'join':
         return this.#join(action)
       case 'edit':
-        return this.#own(action.id, (item) => ({ ...item, text: action.text, revision: item.revision + 1 }))
+        return this.#editItem(action.id, (item) => ({ ...item, text: action.text, revision: item.revision + 1 }))
       case 'check':
-        return this.#own(action.id, (item) => ({ ...item, done: action.done }))
+        return this.#editItem(action.id, (item) => ({ ...item, done: action.done }))
       case 'take':
-        return this.#own(action.id, (item) => ({ ...item, holder: heldBy(this.#list.view.me, true) }))
+        return this.#editItem(action.id, (item) => ({ ...item, holder: heldBy(this.#list.view.me, true) }))
       case 'give-back':
-        return this.#own(action.id, withoutHolder)
+        return this.#editItem(action.id, withoutHolder)
       case 'seen-first':
         return this.#set({
           items: this.#items.map((item) => (item.holder ? { ...item, holder: { ...item.holder, wasFirst: false } } : item)),
         })
       case 'move':
-        return this.#own(action.id, (item) => item, moving(action.id, action.after))
+        return this.#editItem(action.id, (item) => item, moving(action.id, action.after))
       case 'delete':
         return this.#delete(action.id)
       case 'bring-back': {
         const { text } = action
-        if (text !== undefined && this.#items.some(({ id }) => id === action.id)) return this.#own(action.id, (item) => ({ ...item, text }))
+        if (text !== undefined && this.#items.some(({ id }) => id === action.id)) return this.#editItem(action.id, (item) => ({ ...item, text }))
         return this.#add(null, [{ text: text ?? this.#list.view.deleted().find(({ id }) => id === action.id)!.text, done: false }])
       }
       case 'again':
       case 'dismiss':
-        return this.#own(action.id, (item) => ({ ...item, standing: AGREED }))
+        return this.#editItem(action.id, (item) => ({ ...item, standing: AGREED }))
       case 'use-other':
-        return this.#own(action.id, ({ other, ...item }) => ({ ...item, text: other!.text, revision: item.revision + 1 }))
+        return this.#editItem(action.id, ({ other, ...item }) => ({ ...item, text: other!.text, revision: item.revision + 1 }))
       case 'keep-this':
         return this.#set({ items: this.#items.map(({ other, ...item }) => (item.id === action.id || !other ? item : { ...item, other })) })
       case 'go-on':
         return this.#view({ goingOn: null, fleet: fleetOfOne() })
       case 'seen-back':
-        return this.#goingOn({ back: null })
+        return this.#updateRecovery({ back: null })
       case 'use-that':
       case 'fine':
-        return this.#decide(action)
+        return this.#resolveConflict(action)
       case 'rename':
         return this.#set({ name: action.name })
       case 'untick-done':
@@ -98,7 +98,7 @@ export class FakeList {
         return this.#view({ notices: this.#list.view.notices.filter((notice) => notice.is !== action.notice) })
       case 'panel':
         this.screen = { ...this.#list, panel: action.open }
-        return this.#soon()
+        return this.#schedulePublish()
       case 'keep-on-server':
         return this.#view({ onServer: { is: action.on ? 'on' : 'off', problem: null } })
       case 'end-lab':
@@ -113,12 +113,12 @@ export class FakeList {
     }
   }
 
-  /** Others type here now, and nowhere else. */
+  /** Replaces the carets of the other users. */
   typing(typing: View['typing']): void {
     this.#view({ typing })
   }
 
-  /** What somebody else does. */
+  /** Applies another user's change, optionally with an activity entry. */
   remote(change: Change, news: Omit<ActivityEntry, 'number'> | null = null): void {
     const { view } = this.#list
     if (news !== null) this.#view({ news: [...view.news, { ...news, number: (view.news.at(-1)?.number ?? 0) + 1 }] })
@@ -127,7 +127,7 @@ export class FakeList {
 
   show(screen: Screen): void {
     this.screen = screen
-    this.#soon()
+    this.#schedulePublish()
   }
 
   get #list(): ListScreen {
@@ -151,25 +151,25 @@ export class FakeList {
   #add(after: ItemId | null, items: readonly NewItem[], stood?: string): void {
     const added = items.map((item) => ({ ...item, id: `s1.${this.#next++}`, revision: 1, standing: this.#pending() }))
     this.#added = added.at(-1)?.id ?? this.#added
-    this.#past.push({ items: this.#items, stood })
+    this.#undoStack.push({ items: this.#items, stood })
     const change: Change = (items) => {
       const at = after === null ? 0 : items.findIndex((item) => item.id === after) + 1
       return [...items.slice(0, at), ...added, ...items.slice(at)]
     }
     this.#set({ items: change(this.#items) })
-    if (items.length > (stood === undefined ? 20 : 1)) this.#tell({ is: 'added', count: items.length })
+    if (items.length > (stood === undefined ? 20 : 1)) this.#showToast({ is: 'added', count: items.length })
     this.#agree(added.map((item) => item.id))
   }
 
   #paste(id: ItemId, [first, ...more]: readonly NewItem[]): void {
-    this.#own(id, (item) => ({ ...item, text: first!.text, done: item.done || first!.done, revision: item.revision + 1 }))
+    this.#editItem(id, (item) => ({ ...item, text: first!.text, done: item.done || first!.done, revision: item.revision + 1 }))
     this.#add(id, more)
-    // One step for Undo.
-    this.#past.pop()
+    // The edit and the added items form a single undo step.
+    this.#undoStack.pop()
   }
 
   #join({ id, to, text }: Extract<Action, { do: 'join' }>): void {
-    this.#own(
+    this.#editItem(
       to,
       (item) => ({ ...item, text, revision: item.revision + 1 }),
       (items) => items.filter((item) => item.id !== id),
@@ -179,50 +179,50 @@ export class FakeList {
   #delete(id: ItemId): void {
     const gone = this.#items.find((item) => item.id === id)
     this.#change((items) => items.filter((item) => item.id !== id))
-    if (gone !== undefined) this.#tell({ is: 'deleted', text: gone.text })
+    if (gone !== undefined) this.#showToast({ is: 'deleted', text: gone.text })
   }
 
-  #own(id: ItemId, edit: (item: Item) => Item, order: Change = (items) => items): void {
+  #editItem(id: ItemId, edit: (item: Item) => Item, order: Change = (items) => items): void {
     this.#change((items) => order(items.map((item) => (item.id === id ? edit({ ...item, standing: this.#pending() }) : item))))
     this.#agree([id])
   }
 
-  #goingOn(change: Partial<RecoveryView>): void {
+  #updateRecovery(change: Partial<RecoveryView>): void {
     const { goingOn } = this.#list.view
     if (goingOn !== null) this.#view({ goingOn: { ...goingOn, ...change } })
   }
 
-  #decide({ do: act, conflict: id }: Extract<Action, { do: 'use-that' | 'fine' }>): void {
+  #resolveConflict({ do: act, conflict: id }: Extract<Action, { do: 'use-that' | 'fine' }>): void {
     const conflicts = this.#list.view.goingOn?.conflicts ?? []
     const conflict = conflicts.find((one) => one.id === id)
-    this.#goingOn({ conflicts: conflicts.filter((one) => one !== conflict) })
+    this.#updateRecovery({ conflicts: conflicts.filter((one) => one !== conflict) })
     if (act === 'fine' || conflict === undefined) return
     if (conflict.is === 'name') this.#set({ name: conflict.had })
-    if (conflict.is === 'text') this.#own(conflict.item, (item) => ({ ...item, text: conflict.had, revision: item.revision + 1 }))
-    if (conflict.is === 'done') this.#own(conflict.item, (item) => ({ ...item, done: conflict.had }))
+    if (conflict.is === 'text') this.#editItem(conflict.item, (item) => ({ ...item, text: conflict.had, revision: item.revision + 1 }))
+    if (conflict.is === 'done') this.#editItem(conflict.item, (item) => ({ ...item, done: conflict.had }))
     if (conflict.is === 'deleted') this.#delete(conflict.item)
     if (conflict.is === 'gone') this.#add(this.#items.at(-1)?.id ?? null, [{ text: conflict.had, done: false }])
   }
 
   #undo(): void {
-    const before = this.#past.pop()
-    if (before === undefined) return this.#tell({ is: 'nothing-to-undo' })
-    this.#future.push(this.#items)
+    const before = this.#undoStack.pop()
+    if (before === undefined) return this.#showToast({ is: 'nothing-to-undo' })
+    this.#redoStack.push(this.#items)
     this.#set({ items: before.items.map((item) => ({ ...item, standing: AGREED })) })
     const { returned } = this.#list.view
     if (before.stood !== undefined) this.#view({ returned: [...returned, { number: returned.length + 1, text: before.stood }] })
-    this.#tell({ is: 'undone' })
+    this.#showToast({ is: 'undone' })
   }
 
   #redo(): void {
-    const after = this.#future.pop()
-    if (after === undefined) return this.#tell({ is: 'nothing-to-redo' })
-    this.#past.push({ items: this.#items })
+    const after = this.#redoStack.pop()
+    if (after === undefined) return this.#showToast({ is: 'nothing-to-redo' })
+    this.#undoStack.push({ items: this.#items })
     this.#set({ items: after })
   }
 
   #change(change: Change): void {
-    this.#past.push({ items: this.#items })
+    this.#undoStack.push({ items: this.#items })
     this.#set({ items: change(this.#items) })
   }
 
@@ -240,7 +240,7 @@ export class FakeList {
     }, this.#agreeAfter)
   }
 
-  #tell(
+  #showToast(
     toast:
       | { readonly is: 'deleted'; readonly text: string }
       | { readonly is: 'added'; readonly count: number }
@@ -256,11 +256,11 @@ export class FakeList {
 
   #view(change: Partial<View>): void {
     this.screen = { ...this.#list, view: { ...this.#list.view, ...change } }
-    this.#soon()
+    this.#schedulePublish()
   }
 
-  /** Once a frame at most. */
-  #soon(): void {
+  /** Publishes the screen, at most once per frame. */
+  #schedulePublish(): void {
     if (this.#frame !== 0) return
     this.#frame = requestAnimationFrame(() => {
       this.#frame = 0

@@ -1,7 +1,6 @@
 /**
- * The page without a cluster. `?state=<name>` shows a state, `?many=5000` a long list. `?agree=800` sets after how many ms edits are
- * agreed, and
- * `?seen=90000` how many ms ago the person last looked.
+ * The gallery: the page without a cluster. `?state=<name>` shows a state, and `?many=5000` a long list. `?agree=800` sets the ms until an
+ * edit is agreed, and `?seen=90000` the ms since the user last saw the list.
  */
 import { mount } from 'svelte'
 import type { FakeList } from './fake-list.ts'
@@ -20,15 +19,15 @@ declare global {
   }
 }
 
-const asked = new URLSearchParams(location.search)
-const state = asked.get('state') ?? 'list'
-const count = asked.get('many')
-const agree = asked.get('agree')
+const params = new URLSearchParams(location.search)
+const state = params.get('state') ?? 'list'
+const count = params.get('many')
+const agree = params.get('agree')
 const screen = count === null ? SCREENS[state]?.() : many(Number(count))
 if (screen === undefined) throw new Error(`No such state: ${state}. There are ${Object.keys(SCREENS).join(', ')}.`)
 
 window.screens = SCREENS
-const seen = asked.get('seen')
+const seen = params.get('seen')
 if (seen !== null) localStorage.setItem(`flotilla-seen:${keyOf(LINK)}`, String(Date.now() - Number(seen)))
 const props = {
   first: screen,

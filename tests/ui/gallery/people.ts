@@ -1,4 +1,4 @@
-/** The people and tabs of the sample lists. */
+/** The users and tabs of the gallery's sample lists. */
 import type { ClusterView, Flag, Person, Tab } from '../../../client/view.ts'
 
 function person(id: string, name: string, hue: Flag['hue'], pattern: Flag['pattern']): Person {
@@ -10,7 +10,7 @@ export const BEN = person('ben', 'Ben', 'vermilion', 'diamond')
 export const CHI = person('chi', 'Chi', 'viridian', 'cross')
 export const DOV = person('dov', 'Dov', 'ochre', 'slash')
 export const ROSE = person('rose', 'Rose', 'rose', 'bars')
-const CREW = [ANA, ANA, BEN, CHI, DOV]
+const OWNERS = [ANA, ANA, BEN, CHI, DOV]
 
 export function tab(id: string, of: Person, more: Partial<Tab> = {}): Tab {
   return {
@@ -33,8 +33,8 @@ export function tab(id: string, of: Person, more: Partial<Tab> = {}): Tab {
 
 /** Five tabs: the first is this one, and Ben's leads. The last `lost` of them are not connected. */
 export function fleetOfFive(lost = 0): ClusterView {
-  const tabs = CREW.map((of, i) => {
-    const away = i >= CREW.length - lost
+  const tabs = OWNERS.map((of, i) => {
+    const away = i >= OWNERS.length - lost
     return tab(`${'abcde'[i]}3f9q`, of, {
       me: i === 0,
       device: i === 1 ? 'phone' : null,

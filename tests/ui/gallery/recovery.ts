@@ -1,4 +1,4 @@
-/** Two people who take turns. One is alone, goes on without the other's phone, and sees its changes once it is back. */
+/** Gallery states for recovery: Ana is alone, forces a new cluster without Ben's phone, and sees its changes merged when it returns. */
 import type { ShownConflict, RecoveryView, ClusterView, Item, ListScreen, Notice, Person, ItemStatus } from '../../../client/view.ts'
 import { ANA, BEN, tab } from './people.ts'
 import { AGREED, items, list } from './screens.ts'
@@ -10,13 +10,13 @@ const ROSE: Person = { id: 'rose', name: 'Rose', flag: { hue: 'plum', pattern: '
 const TOGETHER: RecoveryView = { copy: null, offer: null, isUnderWay: false, conflicts: [], back: null }
 
 const market = (standings: { readonly [text: string]: ItemStatus } = {}): readonly Item[] =>
-  TEXTS.map((said, i) => {
-    const text = said.replace(/^\+/, '')
-    return { id: `m.${i}`, text, revision: 1, done: said.startsWith('+'), standing: standings[text] ?? AGREED }
+  TEXTS.map((line, i) => {
+    const text = line.replace(/^\+/, '')
+    return { id: `m.${i}`, text, revision: 1, done: line.startsWith('+'), standing: standings[text] ?? AGREED }
   })
 
-const kept = (days: number): ItemStatus => ({ is: 'pending', since: Date.now() - days * DAY_MS, storedIn: 1, needed: 2, of: 2 })
-const waiting = (days: number) => market({ 'Oat milk × 2': kept(days), 'Dark chocolate': kept(days) })
+const pendingFor = (days: number): ItemStatus => ({ is: 'pending', since: Date.now() - days * DAY_MS, storedIn: 1, needed: 2, of: 2 })
+const waiting = (days: number) => market({ 'Oat milk × 2': pendingFor(days), 'Dark chocolate': pendingFor(days) })
 const here = (items: readonly Item[]) => ({ at: 'here', name: 'Saturday market', items }) as const
 
 /** Ben's phone is not connected. */
@@ -36,7 +36,7 @@ function alone(days: number, isDue = false, panel = false): ListScreen {
   return list({ list: here(waiting(days)), fleet: apart(days), goingOn: apartFor(days, isDue), notices: [waits] }, panel)
 }
 
-/** Ben's phone was away, and is back. The page is Ana's tab, or Ben's own. */
+/** Ben's phone has returned and its changes are merged. Shows Ben's tab if `isOwn`, otherwise Ana's. */
 function back(isOwn: boolean, conflicts: readonly ShownConflict[] = []): ListScreen {
   const added = ['Candles', 'Matches'].map((text, i): Item => ({ id: `b.${i}`, text, revision: 1, done: false, standing: AGREED }))
   const [anas, bens] = [tab('a3f9q', ANA, { role: 'leader', mine: !isOwn }), tab('b3f9q', BEN, { device: 'phone', mine: isOwn })]
@@ -63,7 +63,7 @@ function newcomer(): ListScreen {
 
 const OAT_MILK: ShownConflict = { id: '1', is: 'text', item: 'm.2', had: 'Oat milk, barista' }
 
-/** A day later: changes of others arrive. */
+/** The list a day later, with changes that Ben made meanwhile. */
 function later(): ListScreen {
   const added = ['Rope, 20 m', 'Lantern', 'Marshmallows'].map((text, i): Item => ({
     id: `b.${i}`,
@@ -86,7 +86,7 @@ export const GOING_ON = {
   newcomer,
   'device-back': () => back(false),
   met: () => back(true, [OAT_MILK]),
-  /** Every kind of change that both can have made. */
+  /** One conflict of every kind. */
   conflicts: () =>
     back(true, [
       OAT_MILK,

@@ -104,7 +104,7 @@ const HISTORIES = {
   short: { isWhole: true, deeds: [{ by: ANA, did: 'added', at: NOON, text: 'Hammock' }] },
 } as const
 
-const looks = { can: { edit: false, take: false, undo: null, redo: null } } as const
+const readOnly = { can: { edit: false, take: false, undo: null, redo: null } } as const
 const here = (all: readonly Item[], name = 'Island weekend') => ({ at: 'here', name, items: all }) as const
 const waits: Notice = { is: 'too-few', missing: 1, kept: 3, whom: fleetOfFive(3).tabs.filter(({ reach }) => reach === 'lost') }
 const nobody = { ...fleetOfOne(), tabs: [...fleetOfOne().tabs, tab('z1', BEN, { reach: 'lost' })] }
@@ -161,7 +161,7 @@ const TYPING: readonly Typist[] = [
   { tab: 'f', by: BEN, me: false, item: 's1.7', at: 0 },
 ]
 
-/** By the place of the item. */
+/** The holders of taken items, by item index. */
 const HOLDERS: { readonly [at: number]: Holder } = {
   0: heldBy(BEN),
   1: heldBy(ANA, true),
@@ -207,25 +207,25 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
     return list({ fleet: { ...fleetOfFive(), tabs, inTouch: tabs.length } })
   },
   'front-class': () => front([summary('Class trip', 12, { others: PUPILS, boats: [boat('1', ANA, true)] })]),
-  looking: () => list({ list: { at: 'looking' }, fleet: { ...fleetOfOne(), mood: 'choosing', leader: null }, ...looks }),
-  waiting: () => list({ list: { at: 'waiting', why: 'nobody' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...looks }),
-  copying: () => list({ list: { at: 'copying', from: BEN, share: 0.93, name: 'Island weekend', items: items().slice(0, 8) }, ...looks }),
-  apart: () => list({ list: { at: 'waiting', why: 'networks' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...looks }),
-  'no-server': () => list({ list: { at: 'waiting', why: 'server' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...looks }),
-  'no-links': () => list({ list: { at: 'waiting', why: 'browser' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...looks }),
+  looking: () => list({ list: { at: 'looking' }, fleet: { ...fleetOfOne(), mood: 'choosing', leader: null }, ...readOnly }),
+  waiting: () => list({ list: { at: 'waiting', why: 'nobody' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+  copying: () => list({ list: { at: 'copying', from: BEN, share: 0.93, name: 'Island weekend', items: items().slice(0, 8) }, ...readOnly }),
+  apart: () => list({ list: { at: 'waiting', why: 'networks' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+  'no-server': () => list({ list: { at: 'waiting', why: 'server' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+  'no-links': () => list({ list: { at: 'waiting', why: 'browser' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
   'apart-here': notice({ is: 'apart' }),
   reading: () =>
     list({
       list: { at: 'reading', from: BEN, asOf: Date.now() - 86_400_000, name: 'Island weekend', items: items() },
       notices: [{ is: 'read-along', missing: [CHI], needed: 1 }],
-      ...looks,
+      ...readOnly,
     }),
   /** Ben uses the list, too, but never at the same time. */
   'out-of-step': () => list({ fleet: fleetOfOne(), elsewhere: { others: [BEN], onlyHere: false }, missed: [BEN] }),
   empty: () => list({ list: here([], 'Game night'), fleet: fleetOfOne() }),
   'empty-together': () => list({ list: here([], 'Game night') }),
   stopped: () =>
-    list({ list: { at: 'stopped', name: 'Island weekend', items: items() }, notices: [{ is: 'stopped', lend: true }], ...looks }),
+    list({ list: { at: 'stopped', name: 'Island weekend', items: items() }, notices: [{ is: 'stopped', lend: true }], ...readOnly }),
   'was-first': () =>
     list({ list: here(items().map((item, at) => (at === 5 ? { ...item, holder: heldBy(DOV, false, { wasFirst: true }) } : item))) }),
   'taken-now': () => list({ toasts: [{ id: 1, is: 'taken', text: 'Tent, the big one' }] }),
