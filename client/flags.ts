@@ -7,10 +7,10 @@ import type { Flag, Hue, Pattern, PersonId, Tab } from './view.ts'
 export const HUES = ['cobalt', 'vermilion', 'viridian', 'ochre', 'plum', 'rose', 'umber', 'slate'] as const satisfies readonly Hue[]
 export const PATTERNS = ['halves', 'diamond', 'cross', 'slash', 'border', 'bars', 'quarters', 'disc'] as const satisfies readonly Pattern[]
 
-/** The flag that this id prefers, if nobody else has it. */
+/** The preferred flag of this id, used unless another person already has it. */
 export function flagOf(person: PersonId): Flag {
-  const drawn = hash(person)
-  return { hue: at(HUES, drawn), pattern: at(PATTERNS, drawn >>> 3) }
+  const hashed = hash(person)
+  return { hue: at(HUES, hashed), pattern: at(PATTERNS, hashed >>> 3) }
 }
 
 /**
@@ -28,8 +28,8 @@ export function flagsOf(people: readonly PersonId[], given: ReadonlyMap<PersonId
       hues = new Set()
       patterns = new Set()
     }
-    const drawn = hash(person)
-    const flag = given.get(person) ?? { hue: firstFree(HUES, drawn, hues), pattern: firstFree(PATTERNS, drawn >>> 3, patterns) }
+    const hashed = hash(person)
+    const flag = given.get(person) ?? { hue: firstFree(HUES, hashed, hues), pattern: firstFree(PATTERNS, hashed >>> 3, patterns) }
     hues.add(flag.hue)
     patterns.add(flag.pattern)
     flags.set(person, flag)
@@ -37,17 +37,17 @@ export function flagsOf(people: readonly PersonId[], given: ReadonlyMap<PersonId
   return flags
 }
 
-/** The first tab of a person has the colour of the flag, and each further one another. */
+/** A person's first tab has the flag's colour. Each further tab takes the next one in HUES. */
 export function hueOfTab(hue: Hue, number: number): Hue {
   return at(HUES, HUES.indexOf(hue) + number - 1)
 }
 
-/** The colour of a tab's boat. */
+/** The colour of a tab's boat icon, or of its person's flag if the tab has no boat yet. */
 export function hueOf({ boat, person }: Pick<Tab, 'boat' | 'person'>): Hue {
   return boat?.hue ?? person.flag.hue
 }
 
-/** The order of a person's tabs. Those without numbers have any order, which is the same in every tab. */
+/** Orders a person's tabs by boat number, then by id, so that every tab computes the same order. */
 export function byNumber(one: Pick<Tab, 'boat' | 'id'>, other: Pick<Tab, 'boat' | 'id'>): number {
   return (one.boat?.number ?? 0) - (other.boat?.number ?? 0) || (one.id < other.id ? -1 : 1)
 }

@@ -1,6 +1,6 @@
 /** The entry point of the page: connects this browser, the list in the address, and the user interface. */
 import { mount, type Component } from 'svelte'
-// Before anything else listens for `pagehide`, so that open edits are submitted before the list closes.
+// Must be imported before any other `pagehide` listener is added, so that open edits are submitted before the list closes.
 import './ui/browser/leaving.ts'
 import App from './ui/App.svelte'
 import { missingStylesheets } from './ui/browser/stylesheets.ts'
@@ -21,8 +21,8 @@ declare global {
   }
 }
 
-/** The list comes first. */
-const REST_AFTER_MS = 500
+/** Delay before prefetching the other lazy chunks, so that they do not compete with loading the list. */
+const PREFETCH_AFTER_MS = 500
 
 keepWhereInstalled()
 openHereFromHomeScreen()
@@ -45,18 +45,21 @@ const parts: LaterParts = {
 let listPage: Component<ListProps> | null = null
 let submitTypedText: (() => void) | null = null
 
-/** The page of a list, and the cluster behind it. */
+/** Loads the list page and the cluster code behind it. */
 async function loadLists(): Promise<Lists> {
   const [{ lists }, ui] = await Promise.all([import('./state/list-api.ts'), import('./ui/list/ListPage.svelte')])
-  if (listPage === null) setTimeout(loadRest, REST_AFTER_MS)
+  if (listPage === null) setTimeout(prefetchParts, PREFETCH_AFTER_MS)
   listPage = ui.default
   submitTypedText = ui.submitTypedText
   return lists
 }
 
-/** The network may be gone when they are needed. The cluster's picture is large, so it is left to the service worker if there can be one. */
-function loadRest(): void {
-  const rest = [
+/**
+ * Prefetches the lazy chunks, because the network may be gone when they are needed. The cluster panel is large, so it is left to the
+ * service worker if the browser has one.
+ */
+function prefetchParts(): void {
+  const lazyParts = [
     parts.sheets,
     parts.bringIn,
     parts.history,
@@ -65,16 +68,16 @@ function loadRest(): void {
     parts.newLists,
     ...('serviceWorker' in navigator ? [] : [parts.cluster]),
   ]
-  for (const part of rest) part().catch(() => {}) // Tried again when it is opened.
+  for (const part of lazyParts) part().catch(() => {}) // Retried when the user opens the part.
 }
 
 const page = new Page(browser, loadLists, () => submitTypedText?.())
 window.flotilla = makeConsole(() => page.open, page.listeners, browser.onlookers)
-// In another language than English, nothing is drawn before its texts are there.
-if (loading.length === 0) draw()
-else void Promise.all(loading).then(draw)
+// In languages other than English, the first render waits for the dictionary.
+if (loading.length === 0) render()
+else void Promise.all(loading).then(render)
 
-function draw(): void {
+function render(): void {
   mount(App, {
     target: document.getElementById('page')!,
     context: new Map([[OPEN_LIST, () => page.open]]),

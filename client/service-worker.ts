@@ -1,16 +1,16 @@
 /**
- * Opens the page without a network. It keeps the files of each build together: a page gets all of its files, also those that it loads
- * later, from the build that it began with. The files of the build before stay, because older tabs may still be open.
+ * Serves the page offline. Each build has its own cache, so a page gets all its files, including lazy chunks, from the build that it
+ * started with. The previous build stays cached, because older tabs may still be open.
  */
 
-/** Written into this file when the page is built. */
+/** Injected into this file at build time. */
 declare const FILES: readonly string[]
 declare const BUILD: string
 
 interface WorkerEvent extends Event {
   waitUntil(until: Promise<unknown>): void
 }
-interface Fetched extends WorkerEvent {
+interface FetchEventLike extends WorkerEvent {
   readonly request: Request
   respondWith(response: Promise<Response>): void
 }
@@ -22,77 +22,81 @@ interface Worker extends EventTarget {
 
 const worker = self as unknown as Worker
 const PREFIX = 'flotilla build '
-const KEPT = 2
-/** A page that has not arrived after this time is taken from the cache. */
-const PATIENCE_MS = 3_000
+const RETAINED_BUILDS = 2
+/** If the server has not returned the page after this time, the cached page is served. */
+const NETWORK_TIMEOUT_MS = 3_000
 
 /** Caches belong to an origin, which may have several copies of the page in different folders. */
 const { scope } = worker.registration
-const ours = (name: string): boolean => name.startsWith(`${PREFIX}${scope} `)
+const isOwnCache = (name: string): boolean => name.startsWith(`${PREFIX}${scope} `)
 
-worker.addEventListener('install', (event) => (event as WorkerEvent).waitUntil(store()))
-worker.addEventListener('activate', (event) => (event as WorkerEvent).waitUntil(forgetOlder().then(() => worker.clients.claim())))
+worker.addEventListener('install', (event) => (event as WorkerEvent).waitUntil(cacheBuild()))
+worker.addEventListener('activate', (event) => (event as WorkerEvent).waitUntil(deleteOldBuilds().then(() => worker.clients.claim())))
 worker.addEventListener('fetch', (event) => {
-  const { request } = event as Fetched
+  const { request } = event as FetchEventLike
   const path = request.url.startsWith(scope) ? request.url.slice(scope.length).split(/[?#]/, 1)[0]! : null
   if (request.method !== 'GET' || path === null) return
-  if (request.mode === 'navigate' && path === '') (event as Fetched).respondWith(newestPage(request))
-  else if (path.startsWith('assets/')) (event as Fetched).respondWith(stored(request))
+  if (request.mode === 'navigate' && path === '') (event as FetchEventLike).respondWith(newestPage(request))
+  else if (path.startsWith('assets/')) (event as FetchEventLike).respondWith(cachedAsset(request))
 })
 
-async function store(): Promise<void> {
-  // The number puts the newest build last.
+async function cacheBuild(): Promise<void> {
+  // The timestamp makes the newest build sort last.
   const cache = await caches.open(`${PREFIX}${scope} ${Date.now()} ${BUILD}`)
   await cache.addAll(['./', ...FILES].map((file) => new Request(file, { cache: 'no-cache' })))
   await worker.skipWaiting()
 }
 
-/** Whole builds, the oldest first. One without the page is still being stored, or storing it failed. */
+/** The cache names of complete builds, oldest first. A cache without the page is still being filled, or filling it failed. */
 async function builds(): Promise<readonly string[]> {
-  const names = (await caches.keys()).filter(ours).toSorted()
+  const names = (await caches.keys()).filter(isOwnCache).toSorted()
   const pages = await Promise.all(names.map(async (name) => (await caches.open(name)).match('./')))
   return names.filter((_, nth) => pages[nth] !== undefined)
 }
 
-async function forgetOlder(): Promise<void> {
-  const [oldest] = (await builds()).slice(-KEPT)
-  for (const name of (await caches.keys()).filter(ours)) if (oldest !== undefined && name < oldest) await caches.delete(name)
+async function deleteOldBuilds(): Promise<void> {
+  const [oldest] = (await builds()).slice(-RETAINED_BUILDS)
+  for (const name of (await caches.keys()).filter(isOwnCache)) if (oldest !== undefined && name < oldest) await caches.delete(name)
 }
 
-/** Our server sends this header with the page. */
-const MARK = 'flotilla'
-/** Here the server answers without a proxy, and another program may use its port later. Names such as `app.localhost` belong to proxies. */
+/** A response header that Flotilla's server sends with the page. */
+const MARKER_HEADER = 'flotilla'
+/**
+ * On a loopback address there is no proxy, and another program may later use the server's port. Names such as `app.localhost` belong to
+ * proxies.
+ */
 const IS_LOCAL = /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(new URL(scope).hostname)
 
 /**
- * A page from the server always fits its files there. The stored one is opened if the server is away, which a proxy says by any error.
- * Another program on the server's port is shown as it is, however long it takes, and this worker goes until a page of ours comes back.
+ * Network first, because the server's page always matches the server's assets. Falls back to the cached page if the server is down, which a
+ * proxy may report with any error status. If another program answers on the server's local port, its response is passed through without a
+ * timeout, and this worker unregisters until a Flotilla page registers it again.
  */
 async function newestPage(request: Request): Promise<Response> {
   const answer = fetch(request).catch(() => null)
-  const page = await storedPage()
+  const page = await cachedPage()
   if (page === undefined) return (await answer) ?? fetch(request)
-  const isMarked = IS_LOCAL && page.headers.has(MARK)
-  const late = new Promise<null>((resolve) => setTimeout(resolve, PATIENCE_MS, null))
-  const came = await (isMarked ? answer : Promise.race([answer, late]))
-  if (came === null) return page
-  if (isMarked && !came.headers.has(MARK)) {
+  const isMarked = IS_LOCAL && page.headers.has(MARKER_HEADER)
+  const timeout = new Promise<null>((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS, null))
+  const response = await (isMarked ? answer : Promise.race([answer, timeout]))
+  if (response === null) return page
+  if (isMarked && !response.headers.has(MARKER_HEADER)) {
     await worker.registration.unregister()
-    return came
+    return response
   }
-  return came.status < 400 || ASKS_WHO.includes(came.status) ? came : page
+  return response.status < 400 || AUTH_STATUSES.includes(response.status) ? response : page
 }
 
-/** A proxy asks somebody to sign in. */
-const ASKS_WHO: readonly number[] = [401, 403, 407, 511]
+/** Statuses with which a proxy asks the user to sign in. */
+const AUTH_STATUSES: readonly number[] = [401, 403, 407, 511]
 
-async function storedPage(): Promise<Response | undefined> {
+async function cachedPage(): Promise<Response | undefined> {
   const newest = (await builds()).at(-1)
   return newest === undefined ? undefined : (await caches.open(newest)).match('./')
 }
 
-/** These names contain a hash of the content, so any copy is the right one. */
-async function stored(request: Request): Promise<Response> {
+/** Asset names contain a content hash, so a match in any build's cache is correct. */
+async function cachedAsset(request: Request): Promise<Response> {
   for (const name of (await builds()).toReversed()) {
     const found = await (await caches.open(name)).match(request)
     if (found !== undefined) return found

@@ -1,16 +1,16 @@
 /**
- * The interface between the page and the application. The page draws one immutable `Screen` and calls `onwish` with a `Action`. A new
- * screen is published at most once an animation frame and never changed afterwards. **An `Item` whose fields did not change stays the
- * same object**, because rows are keyed by id and skipped if their object is the same.
+ * The interface between the UI and the application state. The UI renders one immutable `Screen` and calls `onaction` with an `Action`. A
+ * new screen is published at most once per animation frame and never mutated. **An `Item` whose fields did not change keeps its object
+ * identity**, because rows are keyed by id and skipped if their object is the same.
  *
- * The page itself keeps: what is being edited or dragged, which done items are hidden, open menus and sheets, the theme, the clipboard,
- * saving a copy as a file, and all short delays (150 ms, 400 ms, 600 ms, 1.2 s, 2 s, toasts).
+ * The UI itself owns: what is being edited or dragged, which done items are hidden, open menus and sheets, the theme, the clipboard, saving
+ * a copy as a file, and all short delays (150 ms, 400 ms, 600 ms, 1.2 s, 2 s, toasts).
  */
 
 export type ListId = string
 export type ToastId = number
 
-/** The whole page. Props of App.svelte: `{ screen: Screen | null, onwish: (wish: Wish) => void }`. */
+/** The whole page, passed to App.svelte as the `screen` prop. */
 export type Screen = FrontScreen | ListScreen | PracticeScreen
 
 export interface FrontScreen {
@@ -25,16 +25,16 @@ export interface FrontScreen {
 }
 
 /**
- * `not-a-link`: the pasted text, or the address, is no link to a list. `half-a-link`: a part of the link is missing. `guest`: this tab
- * may not store anything, so it cannot create a list. `no-room`: the list could not be stored. `no-storage`: the browser's database does
- * not answer. `not-loaded`: the code for lists could not be loaded.
+ * `not-a-link`: the pasted text or the URL is not a share link. `half-a-link`: the link is truncated. `guest`: this tab may not store
+ * anything, so it cannot create a list. `no-room`: the list could not be stored. `no-storage`: the browser's database does not respond.
+ * `not-loaded`: the code for lists could not be loaded.
  */
 export type FrontProblem = 'not-a-link' | 'half-a-link' | 'guest' | 'no-room' | 'no-storage' | 'not-loaded'
 
-/** Simulated tabs for learning. It has no list and stores nothing. */
+/** The tutorial with simulated tabs. It has no list and stores nothing. */
 export interface PracticeScreen {
   readonly at: 'practice'
-  /** The name in the address. It may be empty or unknown. */
+  /** The scenario name in the URL. It may be empty or unknown. */
   readonly scenario: string
 }
 
@@ -57,53 +57,54 @@ export interface View {
   readonly fleet: ClusterView
   /** All current notices, in any order. The page shows the most important one (`foremost` in notices.ts). */
   readonly notices: readonly Notice[]
-  /** In how many tabs the newest agreed change of an item is stored. Null if unknown. Called only when somebody wants to know. */
+  /** How many tabs store an item's newest agreed change. Null if unknown. Computed on demand. */
   readonly stored: (item: ItemId) => Stored | null
-  /** Who types in other tabs now. Of several in one item, whoever came first is first. */
+  /** The carets of users typing in other tabs. Those in the same item are in order of arrival. */
   readonly typing: readonly Typist[]
   /** Who deleted an item. Null if unknown. */
   readonly deletedBy: (item: ItemId) => Person | null
-  /** The deleted items that can be brought back, the last one first. Called only when somebody wants to see them. */
+  /** The deleted items that can be restored, most recently deleted first. Computed on demand. */
   readonly deleted: () => readonly DeletedItem[]
   readonly did: (item: ItemId) => readonly Did[]
   readonly history: (item: ItemId) => ItemHistory | null
   readonly elsewhere: Elsewhere
-  /** Other people with a copy who have not been here at the same time as this browser for days. */
+  /** Other people with a copy who have not been connected to this browser for days. */
   readonly missed: readonly Person[]
   /** Null if the signaling server keeps no lists. */
   readonly onServer: ServerCopy | null
-  /** Null if this build cannot go on without a majority. */
+  /** Null if this build cannot force a new cluster. */
   readonly goingOn: RecoveryView | null
-  /** The newest is last. The page shows that one, and sends `{ do: 'dismiss-toast' }` when its time is over. */
+  /** Oldest first. The page shows the last one, and sends `{ do: 'dismiss-toast' }` when it times out. */
   readonly toasts: readonly Toast[]
   readonly returned: readonly Returned[]
-  /** What others did, the newest last, with increasing numbers. The page announces each once. The last 50 are enough. */
+  /** The last 50 changes by others, oldest first, with increasing numbers. The page announces each once. */
   readonly news: readonly ActivityEntry[]
   readonly can: {
-    /** False while looking, waiting, copying and stopped. True without a majority, because edits are then kept as pending. */
+    /** False while the list is `looking`, `waiting`, `copying` or `stopped`. True without a majority, because edits then stay pending. */
     readonly edit: boolean
     /** False while a tab of an older build is in the list. */
     readonly take: boolean
-    /** Describes what undo and redo would do. Null if there is nothing to undo. */
+    /** Labels for what undo and redo would do. Null if there is no such step. */
     readonly undo: string | null
     readonly redo: string | null
   }
 }
 
 /**
- * `networks`: somebody is here, but no connection to them comes up. `older`: their page has to be reloaded. `browser`: this browser
- * cannot connect. `server`: the signaling server cannot be reached. `full`: as many tabs take part as can.
+ * Why no peer can provide the list. `networks`: a peer is in the room, but no connection comes up. `older`: the peer's page must be
+ * reloaded. `browser`: this browser cannot connect. `server`: the signaling server is unreachable. `full`: the room has its maximum number
+ * of tabs.
  */
 export type Alone = 'nobody' | 'networks' | 'older' | 'browser' | 'server' | 'full'
 
 export type ListView =
-  /** Nobody has answered yet, and nothing is stored here. */
+  /** No peer has answered yet, and nothing is stored here. */
   | { readonly at: 'looking' }
-  /** After a few seconds nobody with this list has answered. */
+  /** No peer with this list has answered for a few seconds. */
   | { readonly at: 'waiting'; readonly why: Alone }
   /** A learner that is catching up. `share` is from 0 to 1. `items` are what has arrived; they cannot be edited. */
   | { readonly at: 'copying'; readonly from: Person; readonly share: number; readonly name: string; readonly items: readonly Item[] }
-  /** There is no leader, and nothing is stored here. Shows somebody else's copy, which cannot be edited. `asOf`: when it last changed. */
+  /** There is no leader, and nothing is stored here. Shows a read-only preview of a peer's copy, last changed at `asOf`. */
   | { readonly at: 'reading'; readonly from: Person; readonly asOf: Millis; readonly name: string; readonly items: readonly Item[] }
   | { readonly at: 'here'; readonly name: string; readonly items: readonly Item[] }
   /** An invariant failed, or the stored copy is inconsistent. It is shown so that it can be saved, but cannot be edited. */
@@ -117,9 +118,9 @@ export interface Item {
   readonly revision: number
   readonly done: boolean
   readonly standing: ItemStatus
-  /** The user's own text that somebody replaced without having seen it (`by` is null if unknown). Until `use-other` or `keep-this`. */
+  /** The user's text that `by` (null if unknown) overwrote without having seen it. Set until `use-other` or `keep-this`. */
   readonly other?: { readonly text: string; readonly by: Person | null }
-  /** Missing if nobody has the item. */
+  /** Absent if the item is not taken. */
   readonly holder?: Holder
 }
 
@@ -135,15 +136,20 @@ export type ItemStatus =
   | { readonly is: 'refused'; readonly why: EditRefusal; readonly by: Person | null }
 
 /**
- * `deleted`: somebody deleted it while the user was changing it. `gone`: it was deleted so long ago that it cannot be restored. `full`:
- * the list has 5,000 items. `unknown`: it waited so long that nobody knows whether it was agreed.
+ * `deleted`: another user deleted the item while this one was editing it. `gone`: it was deleted too long ago to be restored. `full`: the
+ * list has 5,000 items. `unknown`: the edit was pending for so long that its outcome is unknown.
  */
 export type EditRefusal = 'deleted' | 'gone' | 'too-long' | 'full' | 'unknown'
 
 export type Notice =
-  /** `lend`: others are connected, and `{ do: 'fresh-copy' }` works. `mends`: after a reload the page goes on with what is stored. */
+  /**
+   * The node has stopped. `lend`: peers are connected, so `{ do: 'fresh-copy' }` works. `mends`: a reload continues from the stored data.
+   */
   | { readonly is: 'stopped'; readonly lend: boolean; readonly mends?: boolean }
-  /** What cannot be stored: new `edits`; the `copy` that others sent, since the page opened; or no `list` can be shown at all. */
+  /**
+   * The quota is exhausted. `lacks` is what cannot be stored: new `edits`; the `copy` that peers sent since the page opened; or the `list`,
+   * which cannot be shown at all.
+   */
   | { readonly is: 'no-room'; readonly lacks: 'edits' | 'copy' | 'list' }
   /**
    * Nothing can be agreed before `missing` of the tabs `whom` are connected. `kept`: the number of own edits that are waiting, or null if
@@ -154,7 +160,7 @@ export type Notice =
       readonly missing: number
       readonly kept: number | null
       readonly whom: readonly Tab[]
-      /** Nothing is stored here. At this address, the browser could go on with the list. */
+      /** Set if this tab stores nothing: the https URL at which the browser could store the list. */
       readonly byHttps?: string
     }
   /**
@@ -162,11 +168,11 @@ export type Notice =
    * for each tab.
    */
   | { readonly is: 'read-along'; readonly missing: readonly Person[]; readonly needed: number }
-  /** Somebody is in the room, but no connection comes up. `unstored`: waiting edits are lost with this tab. */
+  /** A peer is in the room, but no connection comes up. `unstored`: pending edits are lost when this tab closes. */
   | { readonly is: 'apart'; readonly unstored?: true; readonly obstacle?: IceProblem }
   /** This browser has no WebRTC, or it is switched off. */
   | { readonly is: 'no-links'; readonly unstored?: true }
-  /** On a practice list: this person's cluster panel causes faults in this tab. */
+  /** On a practice list: the cluster panel of the person named `by` is injecting faults into this tab. */
   | { readonly is: 'lab'; readonly by: string }
   /** Others use a newer protocol. This tab must be reloaded to connect. */
   | { readonly is: 'too-old' }
@@ -175,15 +181,15 @@ export type Notice =
   | { readonly is: 'no-storage' }
   /** The signaling server cannot be reached, but `others` tabs are connected. */
   | { readonly is: 'no-introductions'; readonly others: number }
-  /** The server has a newer page. This one goes on working. */
+  /** The server has a newer build. This page keeps working. */
   | { readonly is: 'newer' }
   /** On a practice list: what to do next with one's own tabs. */
   | ({ readonly is: 'own-tabs' } & OwnTabsStep)
   /** Another tab of this browser has the list open. Shown once in each browser. */
   | { readonly is: 'twin' }
   /**
-   * The user has no name, and has just opened the link of a list (`by` null), or `by` is there now, too. Shown until they answer or change
-   * something, once in each browser.
+   * Asks for a name: the user has none, and has just opened a share link (`by` is null) or been joined by `by`. Shown once per browser,
+   * until they answer or change something.
    */
   | { readonly is: 'opened'; readonly me: Person; readonly by: Person | null }
 
@@ -192,54 +198,54 @@ export type Toast = { readonly id: ToastId } & (
   | { readonly is: 'deleted' | 'brought-back'; readonly text: string }
   /** `added`: several items were pasted, or more than 20 were added at once. */
   | { readonly is: 'added' | 'deleted-done' | 'unticked'; readonly count: number }
-  /** The user has this item now, for which they had to wait. */
+  /** The user's take of this item was agreed after a noticeable wait. */
   | { readonly is: 'taken'; readonly text: string }
-  /** The user had wanted this item, too. */
+  /** An item that the user had also tried to take is free again. */
   | { readonly is: 'given-back'; readonly by: Person | null; readonly text: string }
-  /** Somebody renamed the list, perhaps without having seen the user's name for it (`mine`). */
+  /** Another user renamed the list, perhaps without having seen this user's name for it (`mine`). */
   | { readonly is: 'renamed'; readonly by: Person | null; readonly mine: string }
-  /** After a time without majority: "In touch again. Your 3 edits are agreed". `withOthers` false: the list went on without them. */
+  /** The majority is back, and the `agreed` edits made without it are now agreed. `withOthers` is false if no other tab is connected. */
   | { readonly is: 'in-touch-again'; readonly agreed: number; readonly withOthers: boolean }
-  /** So many changes without words of their own waited so long that nobody can say whether they were agreed. */
+  /** `count` changes that carry no text were pending for so long that their outcome is unknown. */
   | { readonly is: 'unsure'; readonly count: number }
   /** The user's actions did not apply to `count` items, because others changed the list first. `texts`: those of the first few. */
   | { readonly is: 'left-alone'; readonly count: number; readonly texts: readonly string[] }
-  /** `full`: the list has no room for what Undo or Redo would bring back. */
+  /** `full`: the items that Undo or Redo would restore exceed the list's item limit. */
   | { readonly is: 'undone' | 'redone' | 'nothing-to-undo' | 'nothing-to-redo' | 'full' }
 )
 
 /** Everything that the page can ask for. There is no answer; the next screen shows the result. */
 export type Action =
   // On the front page.
-  /** `name` is trimmed and not empty. Leads to the address of the new list. `practice`: faults can be caused in its tabs. */
+  /** Creates a list and navigates to it. `name` is trimmed and not empty. `practice` allows fault injection in its tabs. */
   | { readonly do: 'create'; readonly name: string; readonly practice?: boolean }
   /** New lists with these items, the first one on top. */
   | { readonly do: 'create-all'; readonly lists: readonly ListCopy[] }
-  /** The pasted text. Leads to that list's address, or sets `problem`. `toRename`: its name is then being edited. */
+  /** Navigates to the list in the pasted text `link`, or sets `problem`. With `toRename`, the list opens with its name being edited. */
   | { readonly do: 'open'; readonly link: string; readonly toRename?: true }
-  /** Sent after the user has confirmed. From a list's page, it leads to the front page. */
+  /** Deletes this browser's copy of a list, after the user has confirmed. From a list's page, it navigates to the front page. */
   | { readonly do: 'forget'; readonly list: ListId | null }
   // On a list.
   | Add
   /**
-   * The first is what item `id` says from now on (and if it is done, so is the item), the others come below it. One step for Undo.
-   * `isSplit`: by Enter within its words.
+   * The first of `items` replaces the text of item `id` (and ticks it, if done); the others are added below. One undo step. `isSplit`: the
+   * user pressed Enter inside the text.
    */
   | (Saw & { readonly do: 'paste'; readonly id: ItemId; readonly items: readonly NewItem[]; readonly isSplit?: true })
-  /** Item `to` says `text` from now on, which has the words of item `id`, and that goes. `below`: its text. One step for Undo. */
+  /** Merges item `id`, whose text is `below`, into item `to`, whose text becomes `text`. Item `id` is deleted. One undo step. */
   | (Saw & { readonly do: 'join'; readonly id: ItemId; readonly below: string; readonly to: ItemId; readonly text: string })
   | (Saw & { readonly do: 'edit'; readonly id: ItemId; readonly text: string })
-  /** Where the user types, for the others to see. Null once they stop. */
+  /** The user's caret, to be shown in other tabs. Null once they stop typing. */
   | { readonly do: 'caret'; readonly at: Caret | null }
   | { readonly do: 'check'; readonly id: ItemId; readonly done: boolean }
-  /** `from`: the take of whoever has it now, as the user saw it. Null if nobody had it. */
+  /** `from` is the id of the current take as the user saw it, or null if the item was free. */
   | { readonly do: 'take' | 'give-back'; readonly id: ItemId; readonly from: string | null }
-  /** "Fine": the user has read who was first. */
+  /** "Fine": the user has seen who took the item first. */
   | { readonly do: 'seen-first'; readonly id: ItemId }
   | { readonly do: 'move'; readonly id: ItemId; readonly after: ItemId | null }
   /** `was`: the text that the user saw, if the row was being edited. */
   | { readonly do: 'delete'; readonly id: ItemId; readonly was?: string }
-  /** `text`: an earlier one, which the item gets again, deleted or not. */
+  /** Restores a deleted item. With `text`, sets this earlier text, whether or not the item is deleted. */
   | { readonly do: 'bring-back'; readonly id: ItemId; readonly text?: string }
   /** Submits a refused command again, as a new item if the old one is gone. */
   | { readonly do: 'again'; readonly id: ItemId }
@@ -253,19 +259,19 @@ export type Action =
   | { readonly do: 'redo' }
   /** All done items, including hidden ones. One undo reverts it. */
   | { readonly do: 'untick-done' | 'delete-done' }
-  /** Submits again what this toast was about. */
+  /** Resubmits the commands that this toast was about. */
   | { readonly do: 'send-again'; readonly toast: ToastId }
   | { readonly do: 'dismiss-toast'; readonly toast: ToastId }
   | { readonly do: 'dismiss-notice'; readonly notice: Notice['is'] }
   | GoingOnAction
-  /** Ends the faults that somebody's cluster panel causes in this tab. */
+  /** Ends the faults that a cluster panel injects into this tab. */
   | { readonly do: 'end-lab' }
   /** Opens or closes the cluster panel. Opening adds a history entry, and closing goes back if we added one. */
   | { readonly do: 'panel'; readonly open: boolean; readonly whole?: boolean }
   /** Deletes the stored copy and gets a fresh one from the others. */
   | { readonly do: 'fresh-copy' }
   | { readonly do: 'reload' }
-  /** The name that others see. Empty: be called by the flag again. */
+  /** Sets the name that others see. If it is empty, the user is called by their flag again. */
   | { readonly do: 'call-me'; readonly name: string }
 
 // The cluster, as the page sees it.
@@ -276,75 +282,75 @@ export type Action =
  */
 export interface ClusterView {
   readonly tabs: readonly Tab[]
-  /** What tells a tab from others of its person, also a closed one, by its node. */
+  /** The badge that distinguishes a tab, open or closed, from its person's other tabs, by node id. */
   readonly boatOf?: (node: string, person: Person) => BoatLook
   /** How many of `tabs` are connected, including this one. */
   readonly inTouch: number
   readonly leader: TabId | null
-  /** Why some are connected indirectly or not at all, if known. */
+  /** Why some tabs are connected only by relay or not at all, if known. */
   readonly obstacle?: IceProblem | null
-  /** How many own edits are under way. */
+  /** The number of this tab's pending edits. */
   readonly sending: number
   /**
    * `agree`: a leader is connected. `choosing`: there is none yet, but a majority is connected. `too-few`: no majority is connected.
    * `alone`: this tab is the whole cluster. Changes at once; the page adds delays.
    */
   readonly mood: 'agree' | 'choosing' | 'too-few' | 'alone'
-  /** Nobody uses any tab, so the leader is heard every five seconds only. */
+  /** True if the cluster is idle: no tab is in use, so the leader sends a heartbeat only every five seconds. */
   readonly rests?: boolean
 }
 
 /** Why direct connections do not come up. `server`: the name and port of the STUN or TURN server that does not work. */
 export type IceProblem = { readonly is: 'off' | 'hidden' } | { readonly is: 'udp' | 'turn-refused' | 'turn-away'; readonly server: string }
 
-// What the page knows about going on without a device that is gone, and about its return.
+// Recovery: forcing a new cluster without a lost device, and reconciling when it returns.
 
 export interface RecoveryView {
   /** Null while there is a leader, because everything can then be agreed. */
   readonly copy: OwnCopy | null
   /** Set if `{ do: 'go-on' }` works now. Null if there is no need, or if no connected tab has a copy. */
   readonly offer: Offer | null
-  /** The button was pressed here. Within seconds the list goes on, or `offer` is set again. */
+  /** The user has asked this tab to force a new cluster. Within seconds that succeeds, or `offer` is set again. */
   readonly isUnderWay: boolean
-  /** Changes on both sides that nobody has decided yet, oldest first. */
+  /** Unresolved conflicts between changes in both clusters, oldest first. */
   readonly conflicts: readonly ShownConflict[]
   /** A device came back. Set until `{ do: 'seen-back' }`. */
   readonly back: DeviceBack | null
 }
 
-/** This browser's copy of the list. Edits are stored and wait. */
+/** This browser's copy of a leaderless list. Edits are stored and stay pending. */
 export interface OwnCopy {
-  /** When something in it was last agreed. Null if that is not known. */
+  /** When a change to this copy was last agreed. Null if unknown. */
   readonly asOf: Millis | null
   /** The devices without which nothing can be agreed, as far as they are known. */
   readonly waitsFor: readonly Tab[]
 }
 
 export interface Offer {
-  /** Nothing can be agreed without these. `lastHere` says when each was last connected. Empty if they are unknown. */
+  /** The voters without which nothing can be agreed. `lastHere` says when each was last connected. Empty if they are unknown. */
   readonly missing: readonly Tab[]
   /**
-   * Show a notice: they have been away for a day, or somebody without a copy is waiting (perhaps in this tab). Otherwise the offer is
-   * only behind "Who?".
+   * True if the offer deserves a notice: the missing voters have been away for a day, or a tab without a copy (perhaps this one) is
+   * waiting. Otherwise the offer appears only behind "Who?".
    */
   readonly isDue: boolean
 }
 
 /**
- * Something was changed on both sides. The list keeps its version until `{ do: 'use-that', conflict: id }`, or for good after `{ do: 'fine',
- * conflict: id }`. `item` is on the list, or was deleted there. `isOfOthers`: the version that was not kept is that of somebody who is away.
+ * A value that was changed in both clusters. The list keeps its version until `{ do: 'use-that', conflict: id }`, or for good after `{ do:
+ * 'fine', conflict: id }`. `item` is on the list, or was deleted there. `isOfOthers`: the losing version belongs to an absent user.
  */
 export type ShownConflict = { readonly id: string; readonly isOfOthers?: boolean } & (
   | { readonly is: 'name'; readonly had: string }
   | { readonly is: 'text'; readonly item: ItemId; readonly had: string }
   | { readonly is: 'done'; readonly item: ItemId; readonly text: string; readonly had: boolean }
-  /** It was in another place. */
+  /** The item had another position in this browser. */
   | { readonly is: 'place'; readonly item: ItemId; readonly text: string }
-  /** The user had taken it, and somebody else has it now, or has given it back since (`isFree`). */
+  /** The user had taken the item, and another user holds it now, or has since given it back (`isFree`). */
   | { readonly is: 'taken'; readonly item: ItemId; readonly text: string; readonly isFree?: boolean }
-  /** It was deleted in this browser and changed elsewhere. */
+  /** The item was deleted in this browser and changed elsewhere. */
   | { readonly is: 'deleted'; readonly item: ItemId; readonly text: string }
-  /** It was changed in this browser and deleted elsewhere. */
+  /** The item was changed in this browser and deleted elsewhere. */
   | { readonly is: 'gone'; readonly had: string }
 )
 
@@ -352,24 +358,24 @@ export interface DeviceBack {
   /** The person whose device is back. `me` if it is this browser. Null if unknown. */
   readonly who: Person | null
   readonly me: boolean
-  /** How many of its changes were added to the list. */
+  /** How many of the device's changes were merged into the list. */
   readonly changes: number
 }
 
-/** Notices about this, in addition to the ones in view.ts. */
+/** Notices about recovery, in addition to those in `Notice`. */
 export type GoingOnNotice =
   /** `kept`: the number of own edits that are waiting. */
   | { readonly is: 'go-on'; readonly missing: readonly Tab[]; readonly kept: number }
-  /** Replaces `read-along` if the reader may decide to go on. */
+  /** Replaces `read-along` if a user without a copy may force a new cluster. */
   | { readonly is: 'newcomer'; readonly missing: readonly Tab[] }
   /** `device`: the kind of device that is back, if known. `conflicts`: how many changes have to be decided here. */
   | { readonly is: 'back'; readonly back: DeviceBack; readonly device: string | null; readonly conflicts: number }
 
-/** Whether the signaling server keeps the list. `problem`: why it did not do what it was asked last. */
+/** Whether the signaling server runs a keeper for the list. `problem` is why the last Keep or Stop request failed. */
 export interface ServerCopy {
   /**
-   * `lost`: it does not, and the list waits for the vote of a keeper. `stuck`: it does, and the list has no majority. `away`: it does, and
-   * its keeper is not connected.
+   * `lost`: the server does not keep the list, which still needs a keeper's vote. `stuck`: the server keeps it, but there is no majority.
+   * `away`: the server keeps it, but the keeper is not connected.
    */
   readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going'
   readonly problem: 'full' | 'failed' | 'notDeleted' | null
@@ -380,15 +386,16 @@ export interface ServerCopy {
 export type GoingOnAction =
   /** Asks the signaling server to keep the list, or to forget it. */
   | { readonly do: 'keep-on-server'; readonly on: boolean }
-  /** Sent after the user has confirmed to go on without the missing devices. */
+  /** Forces a new cluster without the missing devices. Sent after the user has confirmed. */
   | { readonly do: 'go-on' }
   | { readonly do: 'use-that' | 'fine'; readonly conflict: string }
   | { readonly do: 'seen-back' }
 
-// What to do with one's own tabs, on a practice list, to see an election in them.
+// The guide on a practice list, which shows the user an election among their own tabs.
 
 /**
- * `open` so many more tabs, `look` at the boats, `close` the leader's tab (`isThis`: this one). `done`: another tab leads now.
+ * `open`: open `more` tabs. `look`: open the cluster panel. `close`: close the leader's tab (`isThis` if it is this one). `done`: another
+ * tab leads now.
  */
 export type OwnTabsStep =
   | { readonly step: 'open'; readonly more: number }
@@ -396,7 +403,7 @@ export type OwnTabsStep =
   | { readonly step: 'close'; readonly isThis: boolean }
   | { readonly step: 'done' }
 
-/** A person on the page: a name, and a flag for people without one. */
+/** The id of a person, who is shown by a name or, without one, by a flag. */
 export type PersonId = string
 
 export type Hue = 'cobalt' | 'vermilion' | 'viridian' | 'ochre' | 'plum' | 'rose' | 'umber' | 'slate'
@@ -413,27 +420,27 @@ export interface Person {
   readonly flag: Flag
 }
 
-/** Who has an item. */
+/** The holder of a taken item. */
 export interface Holder {
-  /** The name of the take, which whoever takes it over or gives it back sends with the wish. */
+  /** The id of the take command. An action that takes the item over or gives it back passes it as `from`. */
   readonly take: string
   /** Null if unknown. */
   readonly by: Person | null
   readonly me: boolean
   /** The user's own take, which is not agreed yet. */
   readonly asked: boolean
-  /** The user wanted it, too, and this person was first. Until `seen-first`. */
+  /** True if this holder won a race against the user's own take. Set until `seen-first`. */
   readonly wasFirst: boolean
 }
 
-// A tab of the cluster, as the page sees it.
+// Tabs of the cluster, and basic ids.
 
 export type ItemId = string
 export type TabId = string
 /** Milliseconds since 1970, as `Date.now()` gives them. */
 export type Millis = number
 
-/** What tells several tabs of one person apart. */
+/** The colour and number that distinguish several tabs of one person. */
 export interface BoatLook {
   readonly hue: Hue
   /** In the order of opening. Null if there is only one. */
@@ -445,12 +452,12 @@ export interface Tab {
   /** Derived from the tab's main node, so it is the same in every tab, after a reload, and when the tab is lost. */
   readonly code: string
   readonly person: Person
-  /** Missing if nothing tells it from other tabs of this person. */
+  /** Absent if the tab needs no badge to distinguish it from this person's other tabs. */
   readonly boat?: BoatLook
   /** "computer", "phone", or "server" for a keeper. Null if unknown. */
   readonly device: string | null
   readonly me: boolean
-  /** The tab is in this browser, as `me` is. */
+  /** True if the tab belongs to this browser. */
   readonly mine: boolean
   /** For a lost tab: when it was last connected. Null if it never was connected to this browser. */
   readonly lastHere: Millis | null
@@ -458,9 +465,9 @@ export interface Tab {
   /** False for a learner, which stores the list but has no vote. */
   readonly voter: boolean
   readonly reach: 'up' | 'lost'
-  /** `straight`, over another tab, or over the signaling server. */
+  /** The path to the tab: direct, relayed by the signaling server, or relayed by another tab. */
   readonly way: 'straight' | 'server' | { readonly over: TabId }
-  /** Null if this tab does not know it. */
+  /** The tab's Raft term. Null if unknown here. */
   readonly term: number | null
   readonly log: { readonly lastIndex: number; readonly commitIndex: number } | null
 }
@@ -477,11 +484,11 @@ export interface Caret {
   readonly at: number
 }
 
-/** Somebody who is typing in another tab. Their text may differ from the one on the list. */
+/** A user who is typing in another tab. Their text may differ from the list's. */
 export interface Typist extends Caret {
   readonly tab: TabId
   readonly by: Person
-  /** The user, in another tab. */
+  /** True if it is this user, in another tab. */
   readonly me: boolean
 }
 
@@ -489,7 +496,7 @@ export interface Typist extends Caret {
 
 export interface ListSummary extends Elsewhere {
   readonly id: string
-  /** The whole link, with the secret in the fragment. Share copies it, and the row leads to it. */
+  /** The share link, with the secret in the fragment. Share copies it, and the row links to it. */
   readonly link: string
   readonly name: string
   readonly items: number
@@ -499,14 +506,14 @@ export interface ListSummary extends Elsewhere {
   readonly agreedAt: Millis | null
   /** The tabs that had the list when this browser last saw them, including its own. Those that are not connected are drawn as outlines. */
   readonly boats: readonly SummaryBoat[]
-  /** Somebody who is known to have newer entries than this browser, and is not connected. */
+  /** A disconnected person who is known to have newer entries than this browser. */
   readonly latest: Person | null
 }
 
 /** Other people who have or had a copy of a list, as far as this browser knows. */
 export interface Elsewhere {
   readonly others: readonly Person[]
-  /** It is known that nobody else ever had it. */
+  /** True if it is known that no other browser ever had the list. */
   readonly onlyHere: boolean
 }
 
@@ -517,13 +524,13 @@ export interface SummaryBoat {
   readonly inTouch: boolean
 }
 
-/** What a saved copy has of a list. */
+/** The contents of an exported list. */
 export interface ListCopy {
   readonly name: string
   readonly items: readonly NewItem[]
 }
 
-// The types of changes by others, and of new items.
+// The activity feed, new items and item history.
 
 export interface ActivityEntry {
   readonly number: number
@@ -542,24 +549,24 @@ export interface NewItem {
   readonly done: boolean
 }
 
-/** `after` null: at the start. Texts are trimmed, not empty and in order. They become neighbours, and one undo removes them. */
+/** Adds consecutive items as one undo step, at the start if `after` is null. Texts are trimmed, not empty and in order. */
 export interface Add {
   readonly do: 'add'
   readonly after: string | null
   readonly items: readonly NewItem[]
-  /** Below the items that were added just before, which the page has not seen yet. */
+  /** Adds below the most recently added items, which the UI has not rendered yet. */
   readonly follows?: boolean
-  /** A list was pasted into a field with this text, which is part of the items now. Undo returns it. */
+  /** The text of the field into which a list was pasted, now part of the items. Undo returns it to the field. */
   readonly stood?: string
 }
 
-/** A text that stood in a field before a list was pasted there. Undo has taken the list back. The numbers increase. */
+/** A field's text from before a paste, returned to the field by Undo. The numbers increase. */
 export interface Returned {
   readonly number: number
   readonly text: string
 }
 
-/** The text that the user began to change, and its revision. Changes that others have made since are merged. */
+/** The text and revision that the user began to edit. Changes that others have made since are merged. */
 export interface Saw {
   readonly revision: number
   readonly was: string
@@ -574,28 +581,28 @@ export interface DeletedItem {
   readonly at: number | null
 }
 
-/** Somebody's part in an item. */
+/** A person's contribution to an item. */
 export interface Did {
   readonly by: Person
   readonly did: 'added' | 'edited' | 'finished' | 'reopened'
 }
 
-/** What somebody did to an item. */
+/** One event in an item's history. */
 export interface ItemDeed {
   /** Null if unknown. */
   readonly by: Person | null
-  /** `earlier`: nobody knows any more who wrote this text. */
+  /** `earlier`: an old text whose author is no longer known. */
   readonly did: 'added' | 'edited' | 'finished' | 'reopened' | 'deleted' | 'restored' | 'took' | 'returned' | 'earlier'
   /** In ms since 1970, by the clock of that person's device. Null if unknown. */
   readonly at: number | null
-  /** What the item said from then on. Null if its text stayed. */
+  /** The item's text after this event. Null if the text did not change. */
   readonly text: string | null
 }
 
-/** Items that are not agreed yet have none. */
+/** The history of an agreed item. Pending items have none. */
 export interface ItemHistory {
   /** The newest first. */
   readonly deeds: readonly ItemDeed[]
-  /** False if there was more. */
+  /** False if older events were dropped. */
   readonly isWhole: boolean
 }

@@ -8,14 +8,14 @@ export type * from '../shared/host/ports.ts'
 export type { Status } from '../shared/host/status.ts'
 export type { Applied, CommandContext, StateMachine as Machine } from '../shared/replica/state-machine.ts'
 
-// A disk and a network for nodes in a single process, for tests and first steps.
+// An in-memory disk and network for nodes in a single process, for tests and experiments.
 
-/** Its contents are lost when the process ends. */
+/** Creates a `Disk` whose contents are lost when the process ends. */
 export function memoryDisk(): Disk {
   return new MemoryDisk()
 }
 
-/** Every node that joins is linked to every other. */
+/** Creates an in-process network. `join(id)` returns a node's `Transport`, connected to every other node that has joined. */
 export function memoryNetwork(): { join(node: string): Transport } {
   const net = new MemoryNet()
   return { join: (node) => net.open(node) }

@@ -20,49 +20,54 @@ export interface NodeOptions<R> {
   readonly id: string
   readonly machine: StateMachine<R>
   readonly disk: Disk
-  /** The transport knows this node by its id. */
+  /** The node's address on this transport must equal `id`. */
   readonly transport: Transport
 }
 
 export interface RunningNode<R> {
   /**
-   * Resolves with the machine's result. The command is applied once, even if messages are lost or sent again. Waits while no majority is
-   * connected.
+   * Resolves with the state machine's result. The command is applied exactly once, even if messages are lost or resent. Waits while no
+   * majority is connected. Rejects with a RangeError if the command is too large for a log entry, and with an Error if the node stops or
+   * was disconnected for so long that the outcome is unknown.
    */
   propose(command: Uint8Array): Promise<R>
-  /** Resolves with what `look` returns once this node has applied everything that was agreed anywhere before this call. */
+  /**
+   * A linearizable read: calls `look` once this node has applied everything that was agreed anywhere before this call, and resolves with
+   * its result. Rejects if the node stops.
+   */
   read<T>(look: () => T): Promise<T>
   status(): Status
-  /** Resolves with the reason: `left` after `stop()`, otherwise what went wrong. */
+  /** Resolves when the node stops, with the reason: `left` after `stop()`, otherwise the kind of failure. */
   readonly stopped: Promise<string>
-  /** Says farewell to the others, so that they elect another leader at once. */
+  /** Stops the node and sends a farewell, so that its peers can elect another leader at once. */
   stop(): void
 }
 
 /**
- * The first start of a node, once in its life. `voters` are the nodes that found the cluster, the same in each of them. Without `voters`,
- * the node joins the cluster of the first member that it meets.
+ * Creates a node on `disk` and starts it. Call once per node id. `voters` are the ids of the cluster's initial voters, the same in each of
+ * them. Without `voters`, waits for a connection to a member and joins its cluster. Rejects if `voters` lacks `id` (RangeError), if the
+ * node is already on the disk, or if the disk fails.
  */
 export async function createNode<R>(options: NodeOptions<R> & { readonly voters?: readonly string[] }): Promise<RunningNode<R>> {
   const { id, disk, voters } = options
-  const minting = { node: id, machine: id, nonce: crypto.randomUUID(), at: Date.now() }
+  const identity = { node: id, machine: id, nonce: crypto.randomUUID(), at: Date.now() }
   if (voters === undefined) {
     const node = new EmbeddedNode(options)
-    return node.run(aliveIn(await mint(disk, { ...minting, cluster: await node.met }), id))
+    return node.run(openedOrThrow(await mint(disk, { ...identity, cluster: await node.met }), id))
   }
   if (!voters.includes(id)) throw new RangeError(`${id} is not among the voters that found the cluster`)
-  const founder = await create(disk, { ...minting, cluster: clusterOf(voters) }, foundingState(voters))
-  return new EmbeddedNode(options).run(aliveIn(founder, id))
+  const created = await create(disk, { ...identity, cluster: clusterOf(voters) }, foundingState(voters))
+  return new EmbeddedNode(options).run(openedOrThrow(created, id))
 }
 
-/** Every later start. Continues with what the disk has of this node. */
+/** Restarts a node from its state on `disk`. Rejects if the node is not on the disk or cannot be read. */
 export async function openNode<R>(options: NodeOptions<R>): Promise<RunningNode<R>> {
   const { id, disk } = options
   const opened = await reopen(disk, id, crypto.randomUUID(), 0)
-  return new EmbeddedNode(options).run(aliveIn(opened, id))
+  return new EmbeddedNode(options).run(openedOrThrow(opened, id))
 }
 
-function aliveIn(stored: Result<OpenedNode, OpenError<unknown>>, id: string): OpenedNode {
+function openedOrThrow(stored: Result<OpenedNode, OpenError<unknown>>, id: string): OpenedNode {
   if (stored.ok) return stored.value
   const { type } = stored.error
   const why =
@@ -75,7 +80,7 @@ function aliveIn(stored: Result<OpenedNode, OpenError<unknown>>, id: string): Op
 }
 
 class EmbeddedNode<R> implements RunningNode<R> {
-  /** The cluster of the first member that it meets. */
+  /** Resolves with the cluster id of the first member that this node connects to. */
   readonly met: Promise<ClusterId>
   readonly stopped: Promise<string>
   readonly #clock = systemClock()
@@ -84,10 +89,10 @@ class EmbeddedNode<R> implements RunningNode<R> {
   #upToDate: Promise<unknown> | null = null
 
   constructor({ id, machine, transport }: NodeOptions<R>) {
-    let meet: (cluster: ClusterId) => void
-    let end: (why: string) => void
-    this.met = new Promise((resolve) => (meet = resolve))
-    this.stopped = new Promise((resolve) => (end = resolve))
+    let resolveCluster: (cluster: ClusterId) => void
+    let resolveStopped: (why: string) => void
+    this.met = new Promise((resolve) => (resolveCluster = resolve))
+    this.stopped = new Promise((resolve) => (resolveStopped = resolve))
     const who = { tab: id, machine: id, person: { id, name: id }, build: 'flotilla/host', votes: true }
     const replica = new HostedReplica(machine, REPLICATION)
     this.#host = new Host(
@@ -96,10 +101,10 @@ class EmbeddedNode<R> implements RunningNode<R> {
       {
         changed() {},
         removed() {},
-        clusterDiscovered: (cluster) => meet(cluster),
+        clusterDiscovered: (cluster) => resolveCluster(cluster),
         stopped: (_, { why }) => {
           this.#clock.close()
-          end(why)
+          resolveStopped(why)
         },
       },
     )
@@ -112,7 +117,7 @@ class EmbeddedNode<R> implements RunningNode<R> {
 
   async propose(command: Uint8Array): Promise<R> {
     if (command.length > LIMITS.entryBytes) throw new RangeError(`a command has at most ${LIMITS.entryBytes} bytes`)
-    // A node knows which sessions were forgotten only when it is up to date, so the first command waits for that.
+    // A node knows which sessions have expired only when it is up to date, so the first command waits for a linearizable read.
     await (this.#upToDate ??= this.read(() => null))
     const result: unknown = await this.#unlessStopped(this.#proposals.submit(command.slice(), this.#clock.wall()))
     if (result === UNKNOWN) throw new Error('this node was out of touch for so long that nobody knows whether the command was applied')
@@ -131,7 +136,7 @@ class EmbeddedNode<R> implements RunningNode<R> {
     this.#host.leave()
   }
 
-  /** Sends waiting commands and reads, and rejects if the node stops. */
+  /** Sends the queued commands and reads, and awaits `answer`. Rejects if the node stops first. */
   #unlessStopped<T>(answer: Promise<T>): Promise<T> {
     this.#host.resting.use()
     this.#host.propose()

@@ -11,8 +11,8 @@ export { step } from '../shared/raft/step.ts'
 export type { Input, Outgoing, Output, Step } from '../shared/raft/step.ts'
 export type { Body, Command, Configuration, Entry, Member, Moment, Snapshot } from '../shared/raft/types.ts'
 
-/** The first state of each node that founds a cluster: `start(id, founding(voters), SETTINGS, moment)`. */
+/** The initial durable state of each of a new cluster's `voters` (node ids): `start(id, founding(voters), SETTINGS, moment)`. */
 export function founding(voters: readonly string[]): Durable {
-  const { term, ...born } = foundingState(voters)
-  return { currentTerm: term, ...born }
+  const { term, ...initial } = foundingState(voters)
+  return { currentTerm: term, ...initial }
 }

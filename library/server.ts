@@ -1,3 +1,3 @@
-/** `flotilla/server`: introduces the tabs of rooms, beside the routes of an app's own HTTP server. */
+/** `flotilla/server`: adds signaling for rooms to an app's own HTTP server. */
 export { attachSignaling } from '../server/attach.ts'
 export type { AttachedSignaling, SignalingOptions } from '../server/attach.ts'

@@ -1,35 +1,34 @@
-/** What others did since this page opened. */
+/** The activity feed: changes made by others since this page opened. */
 import type { Command } from '../../shared/list/commands.ts'
 import type { ItemId, ActivityEntry, Person } from '../view.ts'
 
-const NEWS_MAX = 50
+const MAX_ENTRIES = 50
 
 export class NewsOfOthers {
   #all: readonly ActivityEntry[] = []
   #count = 0
 
-  /** The newest is last. */
+  /** Oldest entry first. */
   get all(): readonly ActivityEntry[] {
     return this.#all
   }
 
-  /** `text`: the text of the item. Null while the tab moves to another cluster, if the shown copy does not have the item yet. */
+  /** `text` is the item's text. It is null while the tab switches clusters, if the displayed copy does not have the item yet. */
   add(
     command: Command,
     { by, item, text }: { readonly by: Person | null; readonly item: ItemId | null; readonly text: string | null },
   ): void {
-    const did = deedOf(command)
+    const did = verbOf(command)
     if (did === null) return
     const what = command.type === 'rename' ? command.name : (text ?? ('text' in command ? command.text : null))
     if (what === null) return
-    this.#all = [...this.#all, { number: ++this.#count, by, did, item, what }].slice(-NEWS_MAX)
+    this.#all = [...this.#all, { number: ++this.#count, by, did, item, what }].slice(-MAX_ENTRIES)
   }
 }
 
-// Describes somebody's command for the page.
 
-/** Null if there is nothing to tell. */
-function deedOf(command: Command): ActivityEntry['did'] | null {
+/** The feed's verb for a command. Null for commands that the feed omits. */
+function verbOf(command: Command): ActivityEntry['did'] | null {
   const did = {
     add: 'added',
     edit: 'edited',

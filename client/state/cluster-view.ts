@@ -12,21 +12,24 @@ const CODE_LENGTH = 4
 
 type Open = Pick<OpenList, 'client' | 'wayTo' | 'obstacle' | 'faults'>
 
-/** On a practice list, tabs may be cut off though their links are up. They count as out of touch. */
+/**
+ * The client's status with injected faults applied: on a practice list, a tab that is cut off counts as disconnected although its peer link
+ * is up.
+ */
 export function statusIn({ client: { status }, faults }: Pick<Open, 'client' | 'faults'>): Status {
   const cut = faults?.cut ?? []
   if (cut.length === 0) return status
   const peers = status.peers.filter(({ tab }) => !cut.includes(tab))
-  const there = new Set([...status.hosted, ...peers.flatMap(({ nodes }) => nodes)])
-  return { ...status, peers, majority: 2 * status.voters.filter((node) => there.has(node)).length > status.voters.length }
+  const reachable = new Set([...status.hosted, ...peers.flatMap(({ nodes }) => nodes)])
+  return { ...status, peers, majority: 2 * status.voters.filter((node) => reachable.has(node)).length > status.voters.length }
 }
 
 export function fleetOf(open: Open, status: Status, people: People, me: Known): ClusterView {
   const { tab, voters, learners, leader, hosted } = status
-  const company = companyOf(open.client)
+  const connected = companyOf(open.client)
   const { boats } = people
-  const inCluster = company.tabs.filter(({ isInCluster, nodes }) => isInCluster && nodes.length > 0)
-  const linked = [...hosted, ...company.tabs.flatMap(({ nodes }) => nodes)]
+  const inCluster = connected.tabs.filter(({ isInCluster, nodes }) => isInCluster && nodes.length > 0)
+  const linked = [...hosted, ...connected.tabs.flatMap(({ nodes }) => nodes)]
   const away = voters.filter((node) => !linked.includes(node))
   boats.follow((mark) => membershipsAfter(open.client, mark))
   for (const { id, nodes, person } of inCluster) boats.note(nodes[0] ?? id, person.id)
@@ -37,11 +40,11 @@ export function fleetOf(open: Open, status: Status, people: People, me: Known): 
     code: codeOf(status.id ?? tab),
     person: people.person(me),
     ...(status.id === null ? {} : { boat: boats.of(status.id, people.person(me)) }),
-    device: company.own.device,
+    device: connected.own.device,
     me: true,
     mine: true,
     lastHere: null,
-    role: company.own.leads ? 'leader' : status.role,
+    role: connected.own.leads ? 'leader' : status.role,
     voter: isVoter(hosted),
     reach: 'up',
     way: 'straight',
@@ -96,7 +99,10 @@ function roleOf(report: NodeReport | undefined): Tab['role'] {
   return report?.role === 'candidate' ? 'candidate' : 'follower'
 }
 
-/** The missing voters, as told by somebody who has the list. Those whose person nobody here knows are left out, because any name would be wrong. */
+/**
+ * The missing voters, as reported by a peer that has the list. Voters whose person is unknown here are omitted, because any name would be
+ * wrong.
+ */
 export function missingTabs(nodes: Missing['nodes'], people: People, me: Known): readonly Tab[] {
   return nodes.flatMap(({ node, person }) => {
     const [tab] = person === null && people.memberOf(node) === null ? [] : lostTabs([node], people, me)

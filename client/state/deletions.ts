@@ -1,6 +1,6 @@
 /**
- * What this page deleted. A list remembers only its newest deleted items (LIMITS.tombstones), so an undo adds the others again, as new
- * items in their old places. Earlier steps of Undo then apply to the new ones.
+ * Remembers the items that this page deleted, for undo. A list retains only its newest tombstones (LIMITS.tombstones), so undo re-adds
+ * older items as new items in their old places. Earlier undo steps are then redirected to the new ids.
  */
 import { END, sessionOf } from '../../shared/list/commands.ts'
 import type { Anchor, Command, CommandId, ItemId } from '../../shared/list/commands.ts'
@@ -20,16 +20,16 @@ export type Submit = (command: Command) => CommandId | null
 
 export class Deletions {
   readonly #deleted = new Map<ItemId, Deleted>()
-  /** For each command that set a value of a forgotten item, the one that set it again. */
-  readonly #again = new Map<CommandId, CommandId>()
+  /** For items re-added after their tombstone was dropped: maps each command that set a value to the command that set it again. */
+  readonly #replacements = new Map<CommandId, CommandId>()
   readonly #isOwn: (session: string) => boolean
 
-  /** `isOwn`: whether this page gave the commands of a session. Only own takes can be repeated. */
+  /** `isOwn` tests whether a session belongs to this page. Only this page's own takes can be repeated. */
   constructor(isOwn: (session: string) => boolean) {
     this.#isOwn = isOwn
   }
 
-  /** This item is about to be deleted or restored. */
+  /** Records an item's state. Call just before it is deleted or restored. */
   remember({ item, setBy, previous }: Slot): void {
     this.#deleted.set(item.id, { item, setBy, above: previous?.item.id ?? null })
   }
@@ -38,16 +38,16 @@ export class Deletions {
     return this.#deleted.get(id)?.item.text ?? null
   }
 
-  /** Carries out a step of Undo or Redo. `list` always has the commands submitted so far. */
+  /** Submits an undo or redo step. `list` must always reflect the commands submitted so far. */
   carryOut(step: readonly Command[], list: List, submit: Submit): void {
     const forgotten = new Set(
       step.flatMap((command) => (command.type === 'restore' && this.#isForgotten(command.id, list) ? command.id : [])),
     )
     for (const id of forgotten) if (this.#isForgotten(id, list)) this.#addWithThoseAbove(id, forgotten, list, submit)
-    for (const command of step) if (command.type !== 'restore' || !forgotten.has(command.id)) submit(this.#renamed(command))
+    for (const command of step) if (command.type !== 'restore' || !forgotten.has(command.id)) submit(this.#withNewestIds(command))
   }
 
-  /** Whether the list has room for all items that this step brings back. */
+  /** Whether the list stays within LIMITS.items after this step restores its items. */
   hasRoom(step: readonly Command[], list: List): boolean {
     const isHere = (id: ItemId): boolean => list.order.find(this.#newest(id))?.deleted === false
     const back = step.filter((command) => command.type === 'restore' && !isHere(command.id)).length
@@ -59,14 +59,14 @@ export class Deletions {
     return this.#deleted.has(id) && list.order.find(this.#newest(id)) === null
   }
 
-  /** Neighbours that are missing, too, are added first, so that each item finds the one above it. */
+  /** Re-adds the missing items above this one first, so that each item's anchor exists. */
   #addWithThoseAbove(id: ItemId, forgotten: ReadonlySet<ItemId>, list: List, submit: Submit): void {
     const missing: Deleted[] = []
     let above: Anchor = id
     while (above !== null && above !== END && list.order.find(this.#newest(above)) === null) {
       const deleted = this.#deleted.get(above)
       if (deleted !== undefined && forgotten.has(above)) missing.push(deleted)
-      // Somebody else deleted the item above.
+      // The item above was not deleted by this page, so its position is unknown.
       above = deleted === undefined ? END : deleted.above
     }
     let after = above === null ? null : this.#newest(above)
@@ -79,21 +79,21 @@ export class Deletions {
     const ticked = done ? submit({ type: 'check', id: added, done }) : null
     const isMine = holder !== undefined && this.#isOwn(sessionOf(holder)?.[0] ?? '')
     const taken = isMine ? submit({ type: 'take', id: added, taken: true, from: null }) : null
-    for (const by of Object.values(setBy)) this.#again.set(by, added)
-    if (ticked !== null) this.#again.set(setBy.done, ticked)
-    if (taken !== null) this.#again.set(setBy.holder, taken)
-    this.#again.set(id, added)
+    for (const by of Object.values(setBy)) this.#replacements.set(by, added)
+    if (ticked !== null) this.#replacements.set(setBy.done, ticked)
+    if (taken !== null) this.#replacements.set(setBy.holder, taken)
+    this.#replacements.set(id, added)
     return added
   }
 
   #newest(id: CommandId): CommandId {
     let newest = id
-    for (let next = this.#again.get(id); next !== undefined; next = this.#again.get(next)) newest = next
+    for (let next = this.#replacements.get(id); next !== undefined; next = this.#replacements.get(next)) newest = next
     return newest
   }
 
-  /** The command with the newest ids of its items, and of the commands that it reverts. */
-  #renamed(command: Command): Command {
+  /** The command with its item ids and reverted command ids mapped to those of the re-added items. */
+  #withNewestIds(command: Command): Command {
     const newest = <Id extends CommandId | null>(id: Id): Id | CommandId => (id === null ? id : this.#newest(id))
     const renamed = { ...command }
     if ('id' in renamed) Object.assign(renamed, { id: newest(renamed.id) })

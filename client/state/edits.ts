@@ -20,10 +20,10 @@ import { Refusals, shown } from './refused-edits.ts'
 /** The most steps that can be undone. */
 const UNDO_MAX = 200
 /** If this many items are added at once, a toast offers to undo them together. For pasted items, two are enough. */
-const MANY = 20
-/** How many items that were left alone a toast names. */
+const BULK_ADD_THRESHOLD = 20
+/** The maximum number of item texts quoted in a `left-alone` toast. */
 const NAMED_MAX = 3
-/** Toasts that the user did not cause. They do not replace one about items that were left alone. */
+/** Toasts that the user did not cause. They do not replace a `left-alone` toast. */
 const UNPROMPTED: ReadonlySet<Toast['is']> = new Set(['in-touch-again', 'taken', 'given-back', 'renamed', 'unsure'])
 
 /** One undo step: commands in the order in which to submit them. */
@@ -33,7 +33,7 @@ interface UndoStep {
   readonly toast: ToastId | null
   /** The text of the field into which these items were pasted. */
   readonly stood?: string | null
-  /** The rows between which a join or a split moves text. See `#inTurn`. */
+  /** The rows between which a join or a split moves text. See `#submitSequence`. */
   readonly rows?: readonly ItemId[]
 }
 
@@ -47,7 +47,7 @@ export class Edits {
   readonly #refused: Refusals
   readonly #deletions: Deletions
   #toasts: Toast[] = []
-  /** Commands of which nobody knows whether they were applied. Kept while a toast tells about them. */
+  /** Commands with an unknown outcome. Retained for resending while the `unsure` toast is shown. */
   readonly #unsure: Command[] = []
   /** The texts of the items that the current `left-alone` toast is about. */
   readonly #leftAlone = new Map<ItemId, string>()
@@ -68,7 +68,7 @@ export class Edits {
   }
 
   get toasts(): readonly Toast[] {
-    if (this.#toasts.some((toast) => toast.is === 'deleted' && this.#isBack(toast.id))) this.outdate('deleted')
+    if (this.#toasts.some((toast) => toast.is === 'deleted' && this.#isRestored(toast.id))) this.outdate('deleted')
     return this.#toasts
   }
 
@@ -84,7 +84,7 @@ export class Edits {
     return this.#redo.at(-1)?.words ?? null
   }
 
-  /** The agreed list with own pending commands applied, and the items that these are about. Cached while nothing changes. */
+  /** The agreed list with this page's pending commands applied, and the items that those commands affect. Memoized. */
   look(): { readonly overlay: OptimisticList; readonly own: readonly OwnEdit[] } {
     const { replica, proposals } = this.#client
     const key = `${replica.lastApplied} ${proposals.nextSeq} ${proposals.count}`
@@ -99,39 +99,43 @@ export class Edits {
     return { overlay: this.#overlay.value, own: this.#overlay.own }
   }
 
-  /** `stood`: the text of the field into which these items were pasted. `follows`: below the ones that were added last. */
+  /**
+   * `stood` is the previous text of the field into which the items were pasted. With `follows`, they go below the most recently added item.
+   */
   add(after: ItemId | null, items: readonly NewItem[], stood: string | null = null, follows = false): void {
     const isThere = follows && this.look().overlay.list.order.find(this.#added ?? '') !== null
-    const backs = this.#inTurn((submit) => (this.#added = addAll(submit, isThere ? this.#added : after, items)))
-    const toast = items.length > (stood === null ? MANY : 1) ? this.toast({ is: 'added', count: items.length }) : null
-    this.#remember(backs, 'add', toast, { stood })
+    const inverses = this.#submitSequence((submit) => (this.#added = addAll(submit, isThere ? this.#added : after, items)))
+    const toast = items.length > (stood === null ? BULK_ADD_THRESHOLD : 1) ? this.toast({ is: 'added', count: items.length }) : null
+    this.#pushUndo(inverses, 'add', toast, { stood })
   }
 
-  /** The first one replaces the text of the item, and the others are added below it. `isSplit`: they were one line. */
+  /**
+   * The first pasted item replaces the text of item `id`, and the others are added below it. `isSplit` means that the user split one line.
+   */
   paste(id: ItemId, { revision, was }: Saw, [first, ...more]: readonly NewItem[], isSplit = false): void {
     if (first === undefined) return
-    const backs = this.#inTurn((submit, list) => {
+    const inverses = this.#submitSequence((submit, list) => {
       // A split has no new text, so it must not overwrite what others wrote.
       submit({ type: 'edit', id, revision, was, text: first.text, ...(isSplit && unlessChanged(list, id, 'text')) })
       if (first.done) submit({ type: 'check', id, done: true })
       this.#added = addAll(submit, id, more)
     })
     const toast = more.length > 0 && !isSplit ? this.toast({ is: 'added', count: more.length }) : null
-    this.#remember(backs, 'edit', toast, { rows: isSplit && this.#added !== null ? [id, this.#added] : [] })
+    this.#pushUndo(inverses, 'edit', toast, { rows: isSplit && this.#added !== null ? [id, this.#added] : [] })
   }
 
   join({ id, below, to, revision, was, text }: Omit<Extract<Action, { do: 'join' }>, 'do'>): void {
     const rows = [to, id]
-    const backs = this.#inTurn((submit) => {
+    const inverses = this.#submitSequence((submit) => {
       submit({ type: 'edit', id: to, revision, was, text, if: [conditionOf({ id, text: below, done: false })] })
       submit({ type: 'delete', id })
     }, rows)
-    this.#remember(backs, 'edit', null, { rows })
+    this.#pushUndo(inverses, 'edit', null, { rows })
   }
 
-  do(command: Command, words: string): void {
+  do(command: Command, label: string): void {
     const { back } = this.#submit(command, this.look().overlay.list)
-    this.#remember(back === null ? [] : [back], words, null)
+    this.#pushUndo(back === null ? [] : [back], label, null)
   }
 
   /** `was`: the text that the user saw, if it may differ from the list's. */
@@ -140,35 +144,35 @@ export class Edits {
     const text = was ?? item?.text ?? ''
     const seen = conditionOf({ id, text, done: item?.done === true })
     const { back } = this.#submit({ type: 'delete', id, if: [seen] }, this.look().overlay.list)
-    if (back !== null) this.#remember([back], 'delete', this.toast({ is: 'deleted', text }))
+    if (back !== null) this.#pushUndo([back], 'delete', this.toast({ is: 'deleted', text }))
   }
 
   allDone(what: 'untick-done' | 'delete-done'): void {
     const done = this.look().overlay.items.filter((item) => item.done)
     if (done.length === 0) return
     const isDeleted = what === 'delete-done'
-    const backs = this.#inTurn((submit, list) => {
+    const inverses = this.#submitSequence((submit, list) => {
       for (const { id } of done)
         submit(isDeleted ? { type: 'delete', id } : { type: 'check', id, done: false, ...unlessChanged(list, id, 'done') })
     })
     const toast = this.toast({ is: isDeleted ? 'deleted-done' : 'unticked', count: done.length })
-    this.#remember(backs, isDeleted ? 'delete' : 'check', toast)
+    this.#pushUndo(inverses, isDeleted ? 'delete' : 'check', toast)
   }
 
   /** Undoes the newest step, or the one that this toast is about. */
   undo(of: ToastId | null): void {
     const at = of === null ? this.#undo.length - 1 : this.#undo.findIndex(({ toast }) => toast === of)
     if (of !== null) this.dismissToast(of)
-    const isUndone = this.#goBack(this.#undo, at, this.#redo)
+    const isUndone = this.#revertStep(this.#undo, at, this.#redo)
     this.toast({ is: isUndone === null ? 'nothing-to-undo' : isUndone ? 'undone' : 'full' })
   }
 
   redo(): void {
-    const isRedone = this.#goBack(this.#redo, this.#redo.length - 1, this.#undo)
+    const isRedone = this.#revertStep(this.#redo, this.#redo.length - 1, this.#undo)
     this.toast({ is: isRedone === null ? 'nothing-to-redo' : isRedone ? 'redone' : 'full' })
   }
 
-  /** Changes the list to what another copy of it had. */
+  /** Applies commands that adopt the values of another copy of the list. Edits are rebased on the item's current revision. */
   use(commands: readonly Command[]): void {
     const { order } = this.look().overlay.list
     const newest = commands.map((command) => {
@@ -180,8 +184,8 @@ export class Edits {
 
   /** Submits several commands as one step for Undo. */
   together(commands: readonly Command[], toast: ToastId | null = null): void {
-    const backs = this.#inTurn((submit) => commands.forEach(submit))
-    this.#remember(backs, 'edit', toast)
+    const inverses = this.#submitSequence((submit) => commands.forEach(submit))
+    this.#pushUndo(inverses, 'edit', toast)
   }
 
   /** Submits a refused command again. If its item no longer exists, the text becomes a new item. */
@@ -207,7 +211,7 @@ export class Edits {
 
   toast(toast: NewToast): ToastId {
     const id = this.#nextToast++
-    // Only the last toast is shown. A toast about lost edits stays until the user has seen it, because nothing else tells about them.
+    // Only the newest toast is shown, except that a toast about lost edits stays until dismissed, because nothing else reports them.
     const added = { ...toast, id }
     const unsure = toast.is === 'unsure' ? added : this.#toasts.find(({ is }) => is === 'unsure')
     const leftAlone = toast.is === 'left-alone' ? added : this.#toasts.find(({ is }) => is === 'left-alone' && UNPROMPTED.has(toast.is))
@@ -226,7 +230,7 @@ export class Edits {
     this.#toasts = this.#toasts.filter((toast) => toast.id !== id)
   }
 
-  /** The result of an own command. Typed text that was refused stays on the page until the user has seen it. */
+  /** Handles the result of one of this page's commands. Refused text stays on the page until the user dismisses it. */
   settled({ session, seq, bytes }: PendingCommand, result: CommandResult): void {
     if (result.ok) return
     const command = this.#client.replica.readOwn(bytes)
@@ -235,13 +239,13 @@ export class Edits {
     const id = commandId(session, seq)
     // Below level 5 the sender skips a command whose condition fails.
     const isOutdated = result.reason === 'changed' || (result.reason === 'skipped' && command.if !== undefined)
-    if (isOutdated) this.#leaveAlone(command, id)
-    if (result.reason === 'unknown' && command.type !== 'add' && command.type !== 'edit') this.#ask(command)
+    if (isOutdated) this.#reportLeftAlone(command, id)
+    if (result.reason === 'unknown' && command.type !== 'add' && command.type !== 'edit') this.#reportUnsure(command)
     if (why !== null) this.#refuse(command, id, why)
   }
 
-  /** One toast for all items that were left alone. `Takes` tells who was first to take an item. */
-  #leaveAlone(command: Command, id: CommandId): void {
+  /** Adds the item to the single `left-alone` toast. A lost race to take an item is reported by `Takes` instead. */
+  #reportLeftAlone(command: Command, id: CommandId): void {
     this.#unapplied.add(id)
     if (command.type === 'take' && command.back === undefined) return
     const slot = 'id' in command ? this.#client.replica.agreed.order.find(command.id) : null
@@ -254,14 +258,14 @@ export class Edits {
     this.toast({ is: 'left-alone', count: this.#leftAlone.size, texts: [...this.#leftAlone.values()].slice(0, NAMED_MAX) })
   }
 
-  /** True if somebody has restored what this toast says is deleted. */
-  #isBack(toast: ToastId): boolean {
+  /** True if the item that this `deleted` toast is about has been restored. */
+  #isRestored(toast: ToastId): boolean {
     const deleted = this.#undo.find((step) => step.toast === toast)?.commands[0]
     return deleted?.type === 'restore' && this.look().overlay.items.some(({ id }) => id === deleted.id)
   }
 
-  /** One toast for all of them. */
-  #ask(command: Command): void {
+  /** Adds a command with an unknown outcome to the single `unsure` toast. */
+  #reportUnsure(command: Command): void {
     const asked = this.#toasts.find(({ is }) => is === 'unsure')
     this.#toasts = this.#toasts.filter((toast) => toast !== asked)
     this.#unsure.push(command)
@@ -281,25 +285,25 @@ export class Edits {
   }
 
   /**
-   * Submits commands that build on each other. Returns the undo of all of them, in the order in which to submit it. With `rows`, each
-   * command requires these rows to be as the one before leaves them, so a row is deleted only once its text is in the other.
+   * Submits commands that build on each other, and returns their inverses in the order in which to submit them. With `rows`, each command
+   * is conditional on these rows being as the previous command left them, so a row is deleted only once its text is in the other row.
    */
-  #inTurn(give: (submit: Submit, list: List) => void, rows: readonly ItemId[] = []): readonly Command[] {
-    // Each command needs the list as the previous ones leave it. Calling `look` for each would recompute thousands of items thousands of
+  #submitSequence(build: (submit: Submit, list: List) => void, rows: readonly ItemId[] = []): readonly Command[] {
+    // Each command needs the list as the previous ones leave it. Calling `view` for each would recompute thousands of items thousands of
     // times.
     const list = this.look().overlay.list.clone()
-    const backs: Command[] = []
+    const inverses: Command[] = []
     let isBroken = false
-    give((wanted) => {
+    build((wanted) => {
       if (isBroken) return null
-      const command = requiring(rows, wanted, list)
+      const command = withRowConditions(rows, wanted, list)
       const { id, back } = this.#submit(command, list)
       const isApplied = id !== null && list.apply(this.#client.replica.level, command, { id }).ok
       isBroken = !isApplied && rows.length > 0
-      if (back !== null) backs.push(back)
+      if (back !== null) inverses.push(back)
       return id
     }, list)
-    return backs.toReversed()
+    return inverses.toReversed()
   }
 
   /** `before`: the list as the user sees it. */
@@ -307,52 +311,57 @@ export class Edits {
     const command = forLevel(this.#client.replica.level, guarded(wanted, before))
     const given = this.#client.enqueue(bytesOf(command, this.#client.replica.level))
     if (given === null) {
-      // This command has no number, so its row needs an id that no item can have, and no refused text of an earlier page.
+      // The command got no sequence number, so its row needs an id that cannot collide with an item or with a refused text from an earlier
+      // page load.
       this.#refuse(command, `unsent.${crypto.getRandomValues(new Uint32Array(3)).join('')}`, 'too-long')
       return { id: null, back: null }
     }
     const id = commandId(given.session, given.seq)
     const slot = command.type === 'delete' || command.type === 'restore' ? before.order.find(command.id) : null
     if (slot !== null) this.#deletions.remember(slot)
-    // Nothing is applied before its save is done, so `before` is still what the user saw.
+    // A command is applied only after it is persisted, so `before` is still what the user saw.
     const back = inverse(before, command, id)
     return { id, back: back === null ? null : guarded(back, before) }
   }
 
-  #remember(commands: readonly Command[], words: string, toast: ToastId | null, more: Pick<UndoStep, 'stood' | 'rows'> = {}): void {
+  #pushUndo(commands: readonly Command[], label: string, toast: ToastId | null, more: Pick<UndoStep, 'stood' | 'rows'> = {}): void {
     if (commands.length === 0) return
     this.outdate('nothing-to-undo')
-    this.#undo.push({ commands, words, toast, ...more })
+    this.#undo.push({ commands, words: label, toast, ...more })
     if (this.#undo.length > UNDO_MAX) this.#undo.shift()
     this.#redo = []
   }
 
-  /** Reverts a step, and leaves the opposite one in `to`. False if the list has no room for it, and null if there is none. */
-  #goBack(from: UndoStep[], at: number, to: UndoStep[]): boolean | null {
+  /**
+   * Reverts a step and pushes its inverse onto `to`. Returns false if the item limit prevents it, and null if there is nothing to revert.
+   */
+  #revertStep(from: UndoStep[], at: number, to: UndoStep[]): boolean | null {
     const step = from[at]
     if (step === undefined) return null
-    const { words, stood = null, rows = [] } = step
+    const { words: label, stood = null, rows = [] } = step
     const applied = step.commands.filter((command) => !('back' in command && this.#unapplied.has(command.back?.from ?? '')))
     const commands = rows.length === 0 ? applied : applied.toSorted((a, b) => Number(a.type === 'delete') - Number(b.type === 'delete'))
     if (!this.#deletions.hasRoom(commands, this.look().overlay.list)) return false
     from.splice(at, 1)
     if (commands.length === 0) return null
-    const backs = this.#inTurn((submit, list) => this.#deletions.carryOut(commands, list, submit), rows)
-    to.push({ commands: backs, words, toast: null, rows })
+    const inverses = this.#submitSequence((submit, list) => this.#deletions.carryOut(commands, list, submit), rows)
+    to.push({ commands: inverses, words: label, toast: null, rows })
     if (stood !== null)
       this.returned = [...this.returned, { number: (this.returned.at(-1)?.number ?? 0) + 1, text: stood }].slice(-UNDO_MAX)
     return true
   }
 }
 
-/** Every delete applies only to the item as the user saw it. One in an undo step gets its condition when the step is created. */
+/**
+ * Makes a delete conditional on the item being as the user saw it. A delete in an undo step gets its condition when the step is created.
+ */
 function guarded(command: Command, seen: List): Command {
   if (command.type !== 'delete' || command.untouched === true || command.if !== undefined) return command
   const slot = seen.order.find(command.id)
   return slot === null ? command : { ...command, if: [conditionOf(slot.item)] }
 }
 
-function requiring(rows: readonly ItemId[], command: Command, seen: List): Command {
+function withRowConditions(rows: readonly ItemId[], command: Command, seen: List): Command {
   const conditions = rows.flatMap((id) => {
     const slot = seen.order.find(id)
     return slot === null || slot.deleted ? [] : [conditionOf(slot.item)]
@@ -360,7 +369,10 @@ function requiring(rows: readonly ItemId[], command: Command, seen: List): Comma
   return conditions.length === 0 ? command : { ...command, if: [...(command.if ?? []), ...conditions] }
 }
 
-/** The guard that undos have, which every level checks. It also notices a tick that was removed and set again. */
+/**
+ * Guards a command with the `back` condition of undo commands, which every level checks. Unlike a comparison of values, it also detects a
+ * tick that was removed and set again.
+ */
 function unlessChanged(seen: List, id: ItemId, what: 'text' | 'done'): { readonly back?: Back } {
   const slot = seen.order.find(id)
   return slot === null ? {} : { back: { from: slot.setBy[what], to: null } }

@@ -1,4 +1,4 @@
-/** The lists of this browser, for the front page. */
+/** Builds the front page's summaries of the lists stored in this browser. */
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import { nodesThatAre } from '../../shared/supervisor/node-state.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
@@ -42,7 +42,7 @@ export function linkTo(secret: string): string {
   return `${location.origin}${location.pathname}#${secret}`
 }
 
-/** Before anything was read. */
+/** The front page before the registry has been read. */
 export const EMPTY_FRONT: FrontScreen = {
   at: 'front',
   me: personOf({ id: 'nobody', name: '' }),
@@ -51,9 +51,9 @@ export const EMPTY_FRONT: FrontScreen = {
   copyOf: () => Promise.resolve(null),
 }
 
-export function whyNotFounded(founded: Awaited<ReturnType<Lists['createList']>>): FrontProblem | null {
-  if (founded.ok) return null
-  if (founded.error.type !== 'guest') return 'no-room'
-  // On a secure page, only a setting of the browser makes a guest.
+export function whyNotFounded(created: Awaited<ReturnType<Lists['createList']>>): FrontProblem | null {
+  if (created.ok) return null
+  if (created.error.type !== 'guest') return 'no-room'
+  // In a secure context, a tab is a guest only if a browser setting blocks storage.
   return globalThis.isSecureContext ? 'no-storage' : 'guest'
 }

@@ -1,4 +1,4 @@
-/** What the list remembers of one item, as the page tells it. */
+/** Turns the list's record of an item's changes into the history that the page shows. */
 import type { Command, CommandId } from '../../shared/list/commands.ts'
 import { changedBy, type Setters, type Slot } from '../../shared/list/order.ts'
 import type { ListHistory } from '../../shared/list/history.ts'
@@ -24,7 +24,7 @@ export function historyOf(slot: Slot, past: ListHistory, personOf: (command: Com
   const deeds: ItemDeed[] = []
   let text = now
   for (const { did, by, at, was } of known.toReversed()) {
-    // Somebody changed it back before anybody else saw it.
+    // Skip an edit that was changed back to the same text.
     if (was !== text) deeds.push({ did, by: personOf(by), at: timeOf(at), text: was === null ? null : text })
     text = was ?? text
   }
@@ -60,12 +60,12 @@ function stateOf({ item, deleted }: Slot, what: Exclude<keyof Setters, 'place'>)
   return item.holder === undefined ? 'returned' : 'took'
 }
 
-/** The clock of another device may be ahead. */
+/** Converts log minutes to a timestamp. Capped at now, because another device's clock may be ahead. */
 function timeOf(minutes: number | null): Millis | null {
   return minutes === null ? null : Math.min(minutes * MINUTE_MS, Date.now())
 }
 
-// Who made the items as they are, as the list remembers it: their words, their ticks, and deletions.
+// Attribution: who added, edited, ticked and deleted each item.
 
 export type WhoDidWhat = Pick<View, 'deletedBy' | 'deleted' | 'did' | 'history'>
 

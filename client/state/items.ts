@@ -1,4 +1,4 @@
-/** The items as the page draws them: agreed, pending or refused. Each stays the same object while nothing about it changes. */
+/** The items as the page renders them: agreed, pending or refused. Unchanged items keep their object identity. */
 import type { StoredIn } from '../../shared/list-client/queries.ts'
 import type { Index } from '../../shared/raft/types.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
@@ -22,7 +22,7 @@ export interface RefusedItem {
   readonly after: ItemId | null
 }
 
-/** Who has the items. `version` changes whenever a holder may look different. */
+/** Resolves a take to its holder. `version` changes whenever a holder may render differently. */
 interface Holders {
   readonly version: number
   holderBy(take: CommandId): Holder
@@ -35,9 +35,9 @@ export class Items {
   #pending = new Map<ItemId, Item>()
   /** The log index of each item's last change, for changes applied while the page was open. */
   readonly #changedAt = new Map<ItemId, Index>()
-  /** All other items changed at or before this index. */
+  /** Items that are not in `#changedAt` last changed at or before this index. */
   #replayed: Index
-  #settled: { readonly of: readonly ListItem[]; readonly version: number; readonly items: readonly Item[] } | null = null
+  #cache: { readonly of: readonly ListItem[]; readonly version: number; readonly items: readonly Item[] } | null = null
 
   /** `replayed`: the index up to which the log was applied before this object was created. */
   constructor(replayed: Index, holders: Holders) {
@@ -45,18 +45,18 @@ export class Items {
     this.#holders = holders
   }
 
-  /** The list continues in another log, which was applied up to this index. */
+  /** Resets the indexes after a cluster switch. The new log is applied up to `replayed`. */
   moved(replayed: Index): void {
     this.#replayed = replayed
     this.#changedAt.clear()
   }
 
-  /** An agreed change of this item was applied. */
+  /** Records the log index of an agreed change to an item. */
   changed(item: ItemId, index: Index): void {
     this.#changedAt.set(item, index)
   }
 
-  /** In how many voters' tabs the item is stored, never too high. Null while the progress of the voters is unknown. */
+  /** A lower bound on the number of voters that store the item's last change. Null while the voters' progress is unknown. */
   stored(item: ItemId, log: StoredIn | null): Stored | null {
     if (log === null || log.upTo.length === 0) return null
     const index = this.#changedAt.get(item) ?? this.#replayed
@@ -65,25 +65,25 @@ export class Items {
 
   draw(overlay: OptimisticList, edits: readonly OwnEdit[], log: StoredIn | null, refused: readonly RefusedItem[]): readonly Item[] {
     // Usually nothing is pending. The same array is then returned, so that no rows are compared.
-    const isAtRest = edits.length === 0 && refused.length === 0
+    const isAllAgreed = edits.length === 0 && refused.length === 0
     const { version } = this.#holders
-    if (isAtRest && this.#settled?.of === overlay.items && this.#settled.version === version) return this.#settled.items
-    const standings = standingsOf(edits, log)
+    if (isAllAgreed && this.#cache?.of === overlay.items && this.#cache.version === version) return this.#cache.items
+    const statuses = pendingStatuses(edits, log)
     const asked = new Set(edits.map(({ pending: { session, seq } }) => commandId(session, seq)))
     const pending = new Map<ItemId, Item>()
     const items = overlay.items.map((item) => {
-      const standing = standings.get(item.id)
+      const standing = statuses.get(item.id)
       if (standing === undefined) return this.#agreedItem(item)
-      const drawn = this.#same(this.#pending.get(item.id), item, standing, asked)
-      pending.set(item.id, drawn)
-      return drawn
+      const built = this.#pendingItem(this.#pending.get(item.id), item, standing, asked)
+      pending.set(item.id, built)
+      return built
     })
     this.#pending = pending
-    if (isAtRest) this.#settled = { of: overlay.items, version, items }
+    if (isAllAgreed) this.#cache = { of: overlay.items, version, items }
     return withRefused(items, refused)
   }
 
-  /** Adds to these items the user's own texts that others replaced. Items that do not change stay the same objects. */
+  /** Attaches the user's overwritten texts to their items, as `other`. Unchanged items keep their object identity. */
   withOthers(
     items: readonly Item[],
     others: ReadonlyMap<ItemId, { readonly text: string; readonly session: string }>,
@@ -96,9 +96,9 @@ export class Items {
       const by = personOf(other.session)
       const before = this.#withOther.get(item)
       if (before?.other?.text === other.text && before.other.by?.name === by?.name) return before
-      const drawn: Item = { ...item, other: { text: other.text, by } }
-      this.#withOther.set(item, drawn)
-      return drawn
+      const built: Item = { ...item, other: { text: other.text, by } }
+      this.#withOther.set(item, built)
+      return built
     })
   }
 
@@ -107,17 +107,17 @@ export class Items {
     const holder = item.holder === undefined ? undefined : this.#holders.holderBy(item.holder)
     if (known !== undefined && known.holder === holder) return known
     const { id, text, revision, done } = item
-    const drawn = { id, text, revision, done, standing: AGREED, ...(holder !== undefined && { holder }) }
-    this.#agreed.set(item, drawn)
-    return drawn
+    const built = { id, text, revision, done, standing: AGREED, ...(holder !== undefined && { holder }) }
+    this.#agreed.set(item, built)
+    return built
   }
 
-  /** `asked`: the commands that are not agreed yet. */
-  #same(before: Item | undefined, item: ListItem, standing: ItemStatus, asked: ReadonlySet<CommandId>): Item {
+  /** Builds a pending item, reusing `before` if it is equal. `asked` holds the ids of commands that are not yet agreed. */
+  #pendingItem(before: Item | undefined, item: ListItem, standing: ItemStatus, asked: ReadonlySet<CommandId>): Item {
     const { id, text, revision, done, holder: take } = item
     const holder = take === undefined ? {} : { holder: { ...this.#holders.holderBy(take), asked: asked.has(take) } }
-    const drawn = { id, text, revision, done, standing, ...holder }
-    return before !== undefined && JSON.stringify(before) === JSON.stringify(drawn) ? before : drawn
+    const built = { id, text, revision, done, standing, ...holder }
+    return before !== undefined && JSON.stringify(before) === JSON.stringify(built) ? before : built
   }
 }
 
@@ -127,21 +127,21 @@ export function subjectOf(command: Command, id: string): ItemId | null {
   return 'id' in command ? command.id : null
 }
 
-/** For each item with pending edits: since when, and in how many voters' tabs the newest edit is stored. */
-function standingsOf(edits: readonly OwnEdit[], log: StoredIn | null): ReadonlyMap<ItemId, ItemStatus> {
-  const standings = new Map<ItemId, ItemStatus>()
-  if (edits.length === 0) return standings
+/** The status of each item with pending edits: since when it is pending, and how many voters store its newest edit. */
+function pendingStatuses(edits: readonly OwnEdit[], log: StoredIn | null): ReadonlyMap<ItemId, ItemStatus> {
+  const statuses = new Map<ItemId, ItemStatus>()
+  if (edits.length === 0) return statuses
   const of = log?.voters ?? 1
   const places = log?.places()
   for (const { item, pending } of edits) {
     const index = places?.get(commandId(pending.session, pending.seq))
     // The edit is in no log yet, so it is stored only in this tab's outbox.
     const storedIn = log === null || index === undefined ? 1 : Math.max(votersWith(log, index), 1)
-    const before = standings.get(item)
+    const before = statuses.get(item)
     const since = before?.is === 'pending' ? before.since : pending.since
-    standings.set(item, { is: 'pending', since, storedIn, needed: majorityOf(of), of })
+    statuses.set(item, { is: 'pending', since, storedIn, needed: majorityOf(of), of })
   }
-  return standings
+  return statuses
 }
 
 const votersWith = ({ upTo }: StoredIn, index: Index): number => upTo.filter((stored) => stored >= index).length

@@ -1,4 +1,4 @@
-/** How far this tab has come with a list: looks for somebody who has it, waits for them, copies it, has it. */
+/** Tracks how far this tab is in joining a list: searching for a peer that has it, waiting, copying, or done. */
 import { companyOf, ownCopy } from '../../shared/list-client/queries.ts'
 import type { ListClientApi, CopyProgress } from '../../shared/list-client/queries.ts'
 import type { OpenList } from '../tab/open-list.ts'
@@ -7,44 +7,49 @@ import type { Alone, Notice } from '../view.ts'
 import type { People } from './people.ts'
 import { Reading, type Missing, type ReadingPage } from './legacy-preview.ts'
 
-/** After this time without an answer, the page says that nobody with this list is here. */
+/** After this time without an answer, the page reports that no peer with this list is online. */
 const WAITING_AFTER_MS = 4_000
-/** On a slow network it takes five round trips and the code of the links before the signaling server has introduced this tab. */
+/**
+ * Time before the page reports the signaling server as unreachable. On a slow network, connecting takes five round trips plus loading the
+ * mesh code.
+ */
 const NO_SERVER_AFTER_MS = 8_000
 
 export type ArrivalStage =
   | { readonly at: 'looking' }
   | { readonly at: 'waiting'; readonly why: Alone }
   | { readonly at: 'here' }
-  /** A tab up to protocol 6 lent what it has, to be shown only. `missing` is null once there is a leader. This ends with protocol 6. */
+  /**
+   * A read-only preview lent by a tab of protocol 6 or older. `missing` is null once there is a leader. Remove together with protocol 6.
+   */
   | { readonly at: 'reading'; readonly page: ReadingPage; readonly missing: Missing | null }
-  /** `share` from 0 to 1. */
+  /** `share` is the copied fraction, from 0 to 1. */
   | { readonly at: 'copying'; readonly from: Person; readonly share: number }
 
 export class JoinProgress {
   readonly #client: ListClientApi
   readonly #reach: OpenList['reach']
   readonly #hasMetOlder: OpenList['hasMetOlder']
-  /** How far the tab had come when the page was last told. */
+  /** The mesh's connection state at the last `update`. */
   #reached: ReturnType<OpenList['reach']> = 'linked'
-  readonly #bornAt: number
-  readonly #reading: Reading
+  readonly #createdAt: number
+  readonly #preview: Reading
   #isHere = false
 
   constructor({ client, reach, hasMetOlder }: Pick<OpenList, 'reach' | 'hasMetOlder'> & { readonly client: ListClientApi }, now: number) {
     this.#client = client
     this.#reach = reach
     this.#hasMetOlder = hasMetOlder
-    this.#bornAt = now
-    this.#reading = new Reading(client)
+    this.#createdAt = now
+    this.#preview = new Reading(client)
   }
 
-  /** If this tab has no copy: the voters without whom there can be no leader. */
+  /** While this tab has no copy: the absent voters that prevent an election. */
   get missing(): Missing['nodes'] {
-    return this.#isHere ? [] : this.#reading.missing.nodes
+    return this.#isHere ? [] : this.#preview.missing.nodes
   }
 
-  /** The result of the last `look`. Once true, it stays true. */
+  /** Whether the tab has the list, as of the last `update`. Once true, it stays true. */
   get isHere(): boolean {
     return this.#isHere
   }
@@ -52,13 +57,13 @@ export class JoinProgress {
   look(now: number): ArrivalStage {
     const copy = ownCopy(this.#client)
     this.#reached = this.#reach()
-    this.#isHere ||= copy !== null && this.#hasWhatOthersAgreed(copy)
+    this.#isHere ||= copy !== null && this.#isCaughtUp(copy)
     if (this.#isHere) return { at: 'here' }
-    const { page, missing } = this.#reading
+    const { page, missing } = this.#preview
     // The lent list stays visible until the tab's own copy is complete.
     if (page !== null) return { at: 'reading', page, missing: copy?.isLed === true ? null : missing }
     const from = this.#lender()
-    if (copy === null || from === null) return this.#alone(now)
+    if (copy === null || from === null) return this.#stageWithoutSource(now)
     const target = copy.committedElsewhere
     return { at: 'copying', from, share: target === 0 ? 0 : Math.min(this.#client.replica.lastApplied / target, 1) }
   }
@@ -68,15 +73,18 @@ export class JoinProgress {
     return !this.#isHere || this.#reached === 'trying' || this.#reached === 'apart' || this.#reach() === 'trying'
   }
 
-  /** "Nobody is here" is shown only if the signaling server knows nobody else either, or if the connected tabs have nothing. */
-  #alone(now: number): ArrivalStage {
+  /**
+   * The stage while there is no peer to copy from. The reason is 'nobody' only if the signaling server knows no other peer, or the
+   * connected tabs have no copy.
+   */
+  #stageWithoutSource(now: number): ArrivalStage {
     if (this.#reached === 'impossible') return { at: 'waiting', why: 'browser' }
     if (this.#reached === 'apart') return { at: 'waiting', why: 'networks' }
     if (this.#reached === 'full') return { at: 'waiting', why: 'full' }
     const isSoon = this.#reached === 'trying' || this.#lender() !== null
-    const isIntroduced = this.#client.status.signaling === 'up'
-    if (now - this.#bornAt < (isIntroduced ? WAITING_AFTER_MS : NO_SERVER_AFTER_MS) || isSoon) return { at: 'looking' }
-    if (!isIntroduced) return { at: 'waiting', why: 'server' }
+    const isSignalingUp = this.#client.status.signaling === 'up'
+    if (now - this.#createdAt < (isSignalingUp ? WAITING_AFTER_MS : NO_SERVER_AFTER_MS) || isSoon) return { at: 'looking' }
+    if (!isSignalingUp) return { at: 'waiting', why: 'server' }
     return { at: 'waiting', why: this.#hasMetOlder() ? 'older' : 'nobody' }
   }
 
@@ -89,8 +97,8 @@ export class JoinProgress {
     return [{ is: 'read-along', missing: nodes.map(({ node, person }) => people.person(person ?? { id: node, name: '' })), needed }]
   }
 
-  /** A stored list is shown at once, a new copy when it is complete. If there is a leader, this tab must be a member by then. */
-  #hasWhatOthersAgreed({ isLed, isMember, committedElsewhere }: CopyProgress): boolean {
+  /** A stored list is shown at once, a new copy only when it is complete. If there is a leader, this tab must also have become a member. */
+  #isCaughtUp({ isLed, isMember, committedElsewhere }: CopyProgress): boolean {
     const { replica, hadStored } = this.#client
     if (replica.lastApplied === 0) return false
     return hadStored || ((!isLed || (isMember && committedElsewhere > 0)) && replica.lastApplied >= committedElsewhere)

@@ -1,6 +1,6 @@
 /**
- * The list as a tab up to protocol 6 lends it while there is no leader: it can be shown, but not stored. It has a state machine of its own,
- * so that nothing here is treated as agreed. This ends with protocol 6.
+ * A read-only preview of the list, lent by a tab of protocol 6 or older while there is no leader. It is never stored, and has its own state
+ * machine so that nothing in it counts as agreed. Remove together with protocol 6.
  */
 import type { Lent } from '../../shared/host/state-transfer.ts'
 import { companyOf, lentTo, missingOf } from '../../shared/list-client/queries.ts'
@@ -35,10 +35,10 @@ export class Reading {
     this.#client = client
   }
 
-  /** Null until something was lent. */
+  /** Null until a peer has lent a readable state. */
   get page(): ReadingPage | null {
     const { lent } = lentTo(this.#client)
-    if (lent !== null && lent !== this.#lent) this.#take(lent)
+    if (lent !== null && lent !== this.#lent) this.#decode(lent)
     return this.#page
   }
 
@@ -48,8 +48,8 @@ export class Reading {
     return { nodes, needed: Math.max(majorityOf(voters.length) - (voters.length - nodes.length), 1) }
   }
 
-  /** A state of a newer level cannot be read. */
-  #take(lent: Lent): void {
+  /** Decodes a lent state. A state of a newer level cannot be read and is ignored. */
+  #decode(lent: Lent): void {
     this.#lent = lent
     const replica = new ListReplica(REPLICA)
     if (!replica.restore(lent.bytes) || replica.stop !== null || replica.lastApplied !== lent.index) return

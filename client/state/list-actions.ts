@@ -1,4 +1,4 @@
-/** Carries out the wishes about the open list. */
+/** Dispatches the user's actions on the open list. */
 import { moveCaret } from '../../shared/list-client/queries.ts'
 import type { ItemId, Action } from '../view.ts'
 import type { Edits } from './edits.ts'

@@ -1,6 +1,6 @@
 /**
- * What the page needs to open, create, leave and delete lists: the whole cluster. The page loads it beside its first picture, because the
- * front page appears sooner without it.
+ * The API for opening, creating, leaving and deleting lists. It pulls in all the cluster code, so the page loads it lazily: the front page
+ * renders sooner without it.
  */
 import { forgetList } from '../tab/delete-list.ts'
 import { createList } from '../tab/create-list.ts'
@@ -27,9 +27,8 @@ export const lists = {
 }
 export type Lists = typeof lists
 
-// A list for a saved copy, read from what this browser stored, as the list's own page would save it.
 
-/** Null if this browser has no copy that it can read. */
+/** Reads a list from this browser's storage for export, as the list's own page would export it. Null if there is no readable copy. */
 async function storedCopy(browser: Browser, room: string): Promise<ListCopy | null> {
   const list = await storedList({ ...browser, replication: REPLICA }, room)
   return list === null ? null : { name: list.name, items: withRefused(list.items, new Refusals(room).all) }

@@ -1,32 +1,32 @@
-/** What this browser remembers about the open list, for the front page and the next start. */
+/** Writes the open list's registry record, which the front page and the next page load read. */
 import type { ListRecord } from '../../shared/supervisor/ports.ts'
 import type { Browser } from '../tab/browser.ts'
 
-const EVERY_MS = 1_000
+const MIN_INTERVAL_MS = 1_000
 
-/** Without the time of the visit, which is now. */
-type Remembered = Omit<ListRecord, 'visitedAt'>
+/** The record without `visitedAt`, which is set on writing. */
+type RecordFields = Omit<ListRecord, 'visitedAt'>
 
 export class ListMemory {
   readonly #browser: Browser
-  readonly #record: () => Remembered | null
+  readonly #record: () => RecordFields | null
   #written = ''
   #writtenAt = -Infinity
   #timer: ReturnType<typeof setTimeout> | null = null
 
-  constructor(browser: Browser, record: () => Remembered | null) {
+  constructor(browser: Browser, record: () => RecordFields | null) {
     this.#browser = browser
     this.#record = record
   }
 
-  /** May be called often. Writes at most once a second, and always writes the last change. */
+  /** Schedules a throttled write: at most once a second, and the last change is always written. */
   soon(): void {
     if (this.#timer !== null) return
-    const rest = this.#writtenAt + EVERY_MS - this.#browser.clock.now()
-    this.#timer = setTimeout(() => void this.write(), Math.max(rest, 0))
+    const delay = this.#writtenAt + MIN_INTERVAL_MS - this.#browser.clock.now()
+    this.#timer = setTimeout(() => void this.write(), Math.max(delay, 0))
   }
 
-  /** The list was deleted from this browser. */
+  /** Cancels the scheduled write. Call when the list is deleted from this browser. */
   end(): void {
     if (this.#timer !== null) clearTimeout(this.#timer)
   }

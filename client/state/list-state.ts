@@ -49,30 +49,30 @@ export class ListState {
   readonly #browser: Browser
   readonly #items: Items
   readonly #people: People
-  readonly #who: WhoDidWhat
-  /** This browser had no room when the page opened, so the list can only come from other tabs. */
-  readonly #isWithoutRoom: boolean
-  readonly #arrival: JoinProgress
+  readonly #attribution: WhoDidWhat
+  /** The storage quota was exhausted when the page opened, so the list can only come from other tabs. */
+  readonly #isOverQuota: boolean
+  readonly #join: JoinProgress
   readonly #dismissed = new Set<Notice['is']>()
   #me: Known
-  readonly #news = new NewsOfOthers()
+  readonly #activity = new NewsOfOthers()
   /** The name that this user gave the list, as long as it is the current one. */
   #ownName: string | null = null
   #hasReported = false
-  #arrivalNotices: readonly Notice[] = []
+  #joinNotices: readonly Notice[] = []
   readonly #majority = new MajorityWatch()
   readonly #ownTabs = new OwnTabs()
   #agreedAt: number | null
   #onDrained: (() => void) | null = null
 
   private constructor(browser: Browser, open: OpenList, me: Known, record: ListRecord | null, isWithoutRoom: boolean) {
-    this.#isWithoutRoom = isWithoutRoom
+    this.#isOverQuota = isWithoutRoom
     this.#agreedAt = record?.agreedAt ?? null
     this.#people = new People(record ?? {})
     this.#browser = browser
     this.open = open
-    this.#who = whoDidWhat(open.client, this.#people)
-    this.edits = new Edits(open.client, this.#who.deletedBy, new Refusals(open.room))
+    this.#attribution = whoDidWhat(open.client, this.#people)
+    this.edits = new Edits(open.client, this.#attribution.deletedBy, new Refusals(open.room))
     this.goingOn = new GoingOnState(open.client, this.edits, () => browser.clock.now())
     this.#me = me
     this.takes = new Takes({
@@ -84,41 +84,41 @@ export class ListState {
     })
     this.#items = new Items(open.client.replica.lastApplied, this.takes)
     this.replaced = new ReplacedWords(open.room, me.id, (session) => open.client.proposals.isOwn(session))
-    this.#arrival = new JoinProgress(open, browser.clock.now())
+    this.#join = new JoinProgress(open, browser.clock.now())
   }
 
-  /** `tell` is called often, so handle it at most once a frame. */
-  static async of(browser: Browser, secret: string, tell: (event: FlotillaEvent) => void): Promise<ListState> {
+  /** `emit` is called often, so the caller should render at most once a frame. */
+  static async of(browser: Browser, secret: string, emit: (event: FlotillaEvent) => void): Promise<ListState> {
     let state: ListState | null = null
     // Results of edits from before a reload may arrive while the stored log is replayed, before the state object exists.
     const early: (readonly [PendingCommand, CommandResult])[] = []
     const earlier: AppliedCommand[] = []
-    const asked = Promise.all([browser.registry.person(), browser.registry.lists()])
-    asked.catch(() => {}) // Handled below, where `open` can be closed.
-    const told: ListClientEvents = {
+    const registryRead = Promise.all([browser.registry.person(), browser.registry.lists()])
+    registryRead.catch(() => {}) // Handled below, where `open` can be closed.
+    const events: ListClientEvents = {
       settled: (...settled) => void (state === null ? early.push(settled) : state.settled(...settled)),
       applied: (applied) => {
         if (state !== null) state.heard(applied)
         else if (applied.replaced !== null) earlier.push(applied)
-        tell({ type: 'agreed', id: commandId(applied.session, applied.seq), result: applied.result })
+        emit({ type: 'agreed', id: commandId(applied.session, applied.seq), result: applied.result })
       },
       moved: (upTo) => state?.moved(upTo),
       united: (united) => state?.united(united),
       transition: (transition) => {
         // If this tab hosts several nodes, only the main one counts.
         if (state === null || !isMain(state.open.client, transition.node)) return
-        for (const id of commandsReceived(transition)) tell({ type: 'received', id })
+        for (const id of commandsReceived(transition)) emit({ type: 'received', id })
       },
     }
-    const changed = (): void => tell({ type: 'changed' })
-    let open = await openList(browser, secret, changed, told)
+    const changed = (): void => emit({ type: 'changed' })
+    let open = await openList(browser, secret, changed, events)
     const isWithoutRoom = hasNoRoom(open.client.phase)
     if (isWithoutRoom) {
       // The stored list cannot be opened, but other tabs may have it.
       open.leave()
-      open = await openList(withoutRoom(browser), secret, changed, told)
+      open = await openList(withoutRoom(browser), secret, changed, events)
     }
-    const [me, lists] = await asked.catch((error: unknown) => {
+    const [me, lists] = await registryRead.catch((error: unknown) => {
       open.leave()
       throw error
     })
@@ -130,15 +130,15 @@ export class ListState {
 
   /** Whether the view can change without any event. */
   get isRestless(): boolean {
-    return this.#arrival.isRestless || this.#majority.missingSince !== null
+    return this.#join.isRestless || this.#majority.missingSince !== null
   }
 
-  /** What competes with drawing. */
+  /** The cluster's current load, which competes with rendering for the main thread. */
   get work(): { readonly isElecting: boolean; readonly tabs: number } {
     return { isElecting: isElecting(this.open.client), tabs: membersIn(this.open.client).length }
   }
 
-  /** True if the cluster rests because nobody uses the list. */
+  /** True if the cluster is idle because the list is not in use. */
   get isResting(): boolean {
     return isResting(this.open.client)
   }
@@ -162,7 +162,7 @@ export class ListState {
 
   united(united: United): void {
     for (const id of united.changes) this.#items.changed(id, united.index)
-    if (this.#arrival.isHere) this.goingOn.united(united, this.#me.id, this.#people)
+    if (this.#join.isHere) this.goingOn.united(united, this.#me.id, this.#people)
   }
 
   moved(upTo: number): void {
@@ -172,11 +172,11 @@ export class ListState {
 
   callMe(name: string): void {
     this.#me = { ...this.#me, name }
-    this.#browser.registry.setPersonName(name).catch(() => {}) // The name then holds for as long as this tab is open.
+    this.#browser.registry.setPersonName(name).catch(() => {}) // If storing fails, the name lasts until this tab closes.
     callMe(this.open.client, this.#me)
   }
 
-  /** An ordinary edit of the current text. So nobody loses anything, and it can be undone. */
+  /** Restores the user's overwritten text as an ordinary edit, so nothing is lost and it can be undone. */
   useOther(id: string): void {
     const mine = this.replaced.all.get(id)
     const there = this.edits.look().overlay.items.find((item) => item.id === id)
@@ -197,35 +197,35 @@ export class ListState {
     if (!client.isMoving) this.#watchMajority(status.majority, status.pending, now)
     const list = this.#list(now)
     const isLive = list.at === 'here'
-    const fleet = fleetOf(this.open, status, this.#people, this.#me)
+    const cluster = fleetOf(this.open, status, this.#people, this.#me)
     return {
       list,
       me: this.#people.person(this.#me),
-      fleet,
+      fleet: cluster,
       elsewhere: { others: this.#people.others(this.#me), onlyHere: this.#people.isOnlyHere },
-      onServer: this.open.onServer.look(fleet.tabs, isLive),
+      onServer: this.open.onServer.look(cluster.tabs, isLive),
       missed: this.#people.missed(this.#me, this.#browser.clock.wall()),
       notices: noticesOf({
         client,
         status,
-        fleet,
+        fleet: cluster,
         now,
         withoutMajoritySince: isLive ? this.#majority.missingSince : null,
-        isWithoutRoom: this.#isWithoutRoom,
+        isWithoutRoom: this.#isOverQuota,
         isPrivate: this.#browser.isPrivate(),
         isOutdated: this.#browser.newerBuild.isReady(),
         hasList: isLive,
         isTooOld: this.open.isTooOld(),
         heldBy: this.open.faults?.heldBy?.name ?? null,
-        ownTabs: this.open.faults && this.#ownTabs.look(fleet, isPanelOpen),
+        ownTabs: this.open.faults && this.#ownTabs.look(cluster, isPanelOpen),
         unnamed: this.#me.name.trim() === '' ? this.#people.person(this.#me) : null,
-        arriving: this.#arrivalNotices,
+        arriving: this.#joinNotices,
         dismissed: this.#dismissed,
       }),
       goingOn: this.goingOn.view({
         status,
-        fleet,
-        missing: missingTabs(this.#arrival.missing, this.#people, this.#me),
+        fleet: cluster,
+        missing: missingTabs(this.#join.missing, this.#people, this.#me),
         unledSince: this.#majority.missingSince,
         hasList: isLive,
         agreedAt: this.#agreedAt,
@@ -234,25 +234,25 @@ export class ListState {
       }),
       typing: typistsIn(client, this.#people, this.#me),
       stored: (item) => this.#items.stored(item, storedIn(client)),
-      ...this.#who,
+      ...this.#attribution,
       toasts: this.edits.toasts,
       returned: this.edits.returned,
-      news: this.#news.all,
+      news: this.#activity.all,
       can: { edit: isLive, take: isLive && this.takes.can, undo: this.edits.canUndo, redo: this.edits.canRedo },
     }
   }
 
-  /** What the front page and the next start need to know. */
+  /** The registry record for the front page and the next page load. Null until the tab has the list. */
   record(): Omit<ListRecord, 'visitedAt'> | null {
     const { room, secret, client } = this.open
-    if (!this.#arrival.isHere) return null
-    // With pending edits, as the list's own page counts them.
+    if (!this.#join.isHere) return null
+    // Include pending edits, so that the count matches the list's own page.
     const { name, items } = this.edits.look().overlay
     const { members, isOnlyHere: onlyHere } = this.#people
     return { room, secret, name, items: items.length, pending: client.proposals.count, agreedAt: this.#agreedAt, onlyHere, members }
   }
 
-  /** Logs why a node stopped, for people who open the console. The page itself explains what that means for the user. */
+  /** Logs once to the developer console why the node stopped. The page shows the user its own notice. */
   #reportStop(): void {
     const { phase } = this.open.client
     if (phase.at !== 'stopped' || this.#hasReported) return
@@ -268,85 +268,88 @@ export class ListState {
     const items = this.#items.withOthers(drawn, this.replaced.all, (session) => this.#people.ofSession(session))
     const { name } = overlay
     this.#reportStop()
-    if (client.phase.at === 'stopped' && !this.#goesOnInMemory) return { at: 'stopped', name, items }
-    const stage = this.#arrival.look(now)
-    this.#arrivalNotices = this.#arrival.notices(stage, this.#people)
+    if (client.phase.at === 'stopped' && !this.#continuesInMemory) return { at: 'stopped', name, items }
+    const stage = this.#join.look(now)
+    this.#joinNotices = this.#join.notices(stage, this.#people)
     if (stage.at === 'here') this.#agreedAt ??= lastChangeIn(client)
     if (stage.at === 'reading') return { at: 'reading', ...stage.page, from: this.#people.person(stage.page.from) }
     if (stage.at === 'looking' || stage.at === 'waiting') return stage
     return stage.at === 'here' ? { at: 'here', name, items } : { ...stage, from: this.#people.person(stage.from), name, items }
   }
 
-  /** Without room in this browser, edits are kept as long as this tab is open. */
-  get #goesOnInMemory(): boolean {
-    return this.#arrival.isHere && hasNoRoom(this.open.client.phase)
+  /** True if the quota is exhausted and edits continue in memory, until this tab closes. */
+  get #continuesInMemory(): boolean {
+    return this.#join.isHere && hasNoRoom(this.open.client.phase)
   }
 
-  #watchMajority(isThere: boolean, pending: number, now: number): void {
-    if (!isThere) this.edits.outdate('in-touch-again')
-    const agreed = this.#majority.look(isThere, pending, now)
+  #watchMajority(hasMajority: boolean, pending: number, now: number): void {
+    if (!hasMajority) this.edits.outdate('in-touch-again')
+    const agreed = this.#majority.look(hasMajority, pending, now)
     const withOthers = companyOf(this.open.client).tabs.length > 0
     if (agreed > 0) this.edits.toast({ is: 'in-touch-again', agreed, withOthers })
   }
 
-  /** Also of another tab of this user. */
+  /** True for sessions of this tab and of this user's other tabs. */
   #isMine(session: string): boolean {
     return this.open.client.proposals.isOwn(session) || isOf(this.#me.id, session)
   }
 
-  /** A name has no revision, so it is unknown whether the person who replaced it had seen it. The person who gave the old name is told. */
-  #heardName(name: string, session: string): void {
-    if (!this.#arrival.isHere) return
+  /**
+   * Shows a toast if another user replaced the name that this user gave the list. A name has no revision, so it is unknown whether they had
+   * seen it.
+   */
+  #handleRename(name: string, session: string): void {
+    if (!this.#join.isHere) return
     const isMine = this.#isMine(session)
     if (!isMine && this.#ownName !== null && this.#ownName !== name)
       this.edits.toast({ is: 'renamed', by: this.#people.ofSession(session), mine: this.#ownName })
     this.#ownName = isMine ? name : null
   }
 
-  /** Also called while a stored log is replayed. Only later changes are news. */
+  /** Handles an applied command. Also called during replay of a stored log, but only later changes enter the activity feed. */
   heard(applied: AppliedCommand): void {
     const { session, command, result, index } = applied
     this.replaced.heard(applied)
     if (result.ok && result.id !== null) this.#items.changed(result.id, index)
-    if (this.#arrival.isHere) this.#agreedAt = this.#browser.clock.wall()
-    if (command.type === 'rename' && result.ok) this.#heardName(command.name, session)
+    if (this.#join.isHere) this.#agreedAt = this.#browser.clock.wall()
+    if (command.type === 'rename' && result.ok) this.#handleRename(command.name, session)
     const { client } = this.open
-    if (!this.#arrival.isHere || client.proposals.isOwn(session) || !result.ok) return
+    if (!this.#join.isHere || client.proposals.isOwn(session) || !result.ok) return
     this.#people.meetAll(companyOf(client).tabs)
     const text = result.id === null ? null : (client.replica.agreed.order.find(result.id)?.item.text ?? null)
-    this.#news.add(command, { by: this.#people.ofSession(session), item: result.id, text })
+    this.#activity.add(command, { by: this.#people.ofSession(session), item: result.id, text })
     this.takes.heard(applied)
   }
 }
 
-/** Measures how long this tab has been without a majority, and counts the edits that it kept meanwhile. */
+/** Measures how long this tab has been without a majority, and counts the edits queued meanwhile. */
 class MajorityWatch {
   /** Null while a majority is connected. */
   #missingSince: number | null = null
-  #kept = 0
+  #queued = 0
 
   get missingSince(): number | null {
     return this.#missingSince
   }
 
   /**
-   * Once all edits that were kept without a majority are agreed, returns their number. Otherwise 0. `pending`: the number of edits that
-   * are not agreed yet.
+   * Returns the number of edits queued without a majority, once all of them are agreed, and otherwise 0. `pending` is the number of edits
+   * that are not yet agreed.
    */
-  look(isThere: boolean, pending: number, now: number): number {
-    if (!isThere) {
+  look(hasMajority: boolean, pending: number, now: number): number {
+    if (!hasMajority) {
       this.#missingSince ??= now
-      this.#kept = Math.max(this.#kept, pending)
+      this.#queued = Math.max(this.#queued, pending)
       return 0
     }
     this.#missingSince = null
-    const agreed = pending === 0 ? this.#kept : 0
-    if (pending === 0) this.#kept = 0
+    const agreed = pending === 0 ? this.#queued : 0
+    if (pending === 0) this.#queued = 0
     return agreed
   }
 }
 
-/** The commands that a node received in this turn. They may still be replaced. */
+/** The commands that a node appended in this step. They are uncommitted and may still be overwritten. */
 function commandsReceived(transition: Transition): readonly CommandId[] {
   return entriesTaken(transition).flatMap(({ body }) => {
     if (body.type !== 'command') return []
@@ -355,7 +358,7 @@ function commandsReceived(transition: Transition): readonly CommandId[] {
   })
 }
 
-// Who types where in other tabs, as the page shows it.
+// The carets of users in other tabs.
 
 function typistsIn(client: Hosting, people: People, me: { readonly id: string }): readonly Typist[] {
   return theirCarets(client).map(({ tab, person, item, at }) => ({ tab, by: people.person(person), me: person.id === me.id, item, at }))

@@ -1,4 +1,4 @@
-/** What the page must say about the state of things; the page shows one, by rank. */
+/** Computes the notices that apply to the list's current state. The page shows the highest-ranked one. */
 import { canOthersAgree, companyOf, isBehind, type ListClientApi } from '../../shared/list-client/queries.ts'
 import type { Phase } from '../../shared/supervisor/options.ts'
 import type { Status } from '../../shared/host/status.ts'
@@ -16,15 +16,15 @@ export interface NoticeScene {
   readonly now: number
   /** Since when there has been no majority, by the same clock as `now`. Null while there is one. */
   readonly withoutMajoritySince: number | null
-  /** The browser had no room when the page opened. */
+  /** The storage quota was exhausted when the page opened. */
   readonly isWithoutRoom: boolean
   readonly isPrivate: boolean
   readonly isOutdated: boolean
   readonly hasList: boolean
   readonly isTooOld: boolean
-  /** The person who causes faults in this tab for practice. */
+  /** The name of the person who is injecting practice faults into this tab. */
   readonly heldBy: string | null
-  /** The user, if the others call them by their flag. */
+  /** The user, if they have no name and are therefore called by their flag. */
   readonly unnamed: Person | null
   /** Null unless it is a practice list. */
   readonly ownTabs: OwnTabsStep | null
@@ -33,11 +33,11 @@ export interface NoticeScene {
   readonly dismissed: ReadonlySet<Notice['is']>
 }
 
-export function noticesOf(scene: NoticeScene): readonly Notice[] {
-  const { obstacle } = scene.fleet
-  const arriving = scene.arriving.map((notice) => (notice.is === 'apart' && obstacle ? { ...notice, obstacle } : notice))
-  const notices = [...lasting(scene), ...arriving, ...passing(scene).filter(({ is }) => !scene.dismissed.has(is))]
-  if (!isGuest(scene.client)) return notices
+export function noticesOf(input: NoticeScene): readonly Notice[] {
+  const { obstacle } = input.fleet
+  const arriving = input.arriving.map((notice) => (notice.is === 'apart' && obstacle ? { ...notice, obstacle } : notice))
+  const notices = [...persistentNotices(input), ...arriving, ...dismissibleNotices(input).filter(({ is }) => !input.dismissed.has(is))]
+  if (!isGuest(input.client)) return notices
   const byHttps = secureLink()
   return notices.map((notice) => {
     if (notice.is === 'too-few') return { ...notice, kept: null, ...(byHttps === null ? {} : { byHttps }) }
@@ -45,8 +45,8 @@ export function noticesOf(scene: NoticeScene): readonly Notice[] {
   })
 }
 
-/** These stay until somebody acts on them. */
-function lasting({
+/** Notices that cannot be dismissed: they stay until their cause is gone. */
+function persistentNotices({
   client,
   status,
   fleet,
@@ -62,7 +62,7 @@ function lasting({
   const isFull = hasNoRoom(phase)
   const isLost = client.lack === 'lost' || (phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'lost')
   if (isLost) notices.push({ is: 'no-storage' })
-  else if (phase.at === 'stopped' && !isFull) notices.push({ is: 'stopped', lend: canLend(client), mends: isCopied(phase) })
+  else if (phase.at === 'stopped' && !isFull) notices.push({ is: 'stopped', lend: canRefetch(client), mends: isCloned(phase) })
   if (isWithoutRoom) notices.push({ is: 'no-room', lacks: hasList ? 'copy' : 'list' })
   else if (isFull || client.lack === 'full') notices.push({ is: 'no-room', lacks: 'edits' })
   if (withoutMajoritySince !== null && now - withoutMajoritySince >= TOO_FEW_AFTER_MS) notices.push(tooFew(fleet, status))
@@ -71,10 +71,10 @@ function lasting({
   return notices
 }
 
-function passing(scene: NoticeScene): readonly Notice[] {
-  const { client, status, fleet, isWithoutRoom, isPrivate, isOutdated, hasList, unnamed, ownTabs } = scene
+function dismissibleNotices(input: NoticeScene): readonly Notice[] {
+  const { client, status, fleet, isWithoutRoom, isPrivate, isOutdated, hasList, unnamed, ownTabs } = input
   const notices: Notice[] = []
-  // On a secure page, only a setting of the browser makes a guest.
+  // In a secure context, a tab is a guest only if a browser setting blocks storage.
   if (isGuest(client) && !isWithoutRoom)
     notices.push(globalThis.isSecureContext ? { is: 'no-storage' } : { is: 'guest', byHttps: secureLink() })
   if (isPrivate) notices.push({ is: 'private-window' })
@@ -83,9 +83,9 @@ function passing(scene: NoticeScene): readonly Notice[] {
   if (!hasList) return notices
   if (ownTabs !== null) return [...notices, { is: 'own-tabs', ...ownTabs }]
   const hasTwin = companyOf(client).tabs.some(({ isHere }) => isHere)
-  if (hasTwin && !isTold('twin')) notices.push({ is: 'twin' })
-  if (unnamed === null || isTold('opened')) return notices
-  // Somebody who is alone with a list, or with the server that keeps it, needs no name.
+  if (hasTwin && !wasDismissed('twin')) notices.push({ is: 'twin' })
+  if (unnamed === null || wasDismissed('opened')) return notices
+  // A user who is alone with a list, or only with its keeper, needs no name.
   const by = fleet.tabs.find(({ mine, device, reach }) => !mine && device !== 'server' && reach === 'up')?.person ?? null
   if (!client.hadStored && !hasTwin) notices.push({ is: 'opened', me: unnamed, by: null })
   else if (by !== null) notices.push({ is: 'opened', me: unnamed, by })
@@ -104,8 +104,8 @@ export function hasNoRoom(phase: Phase): boolean {
   return phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'full'
 }
 
-/** The profile was copied or restored from a backup. The next page goes on from what this one stored, with a new node. */
-function isCopied(phase: Phase): boolean {
+/** True if the profile was cloned or restored from a backup. The next page load continues from the stored data with a new node. */
+function isCloned(phase: Phase): boolean {
   if (phase.at !== 'stopped') return false
   return phase.why.why === 'copied' || (phase.why.why === 'damaged' && phase.why.damage.type === 'rolled-back')
 }
@@ -113,26 +113,26 @@ function isCopied(phase: Phase): boolean {
 const isGuest = (client: ListClientApi): boolean => !companyOf(client).own.votes
 
 /** True if this tab can get a new copy of the whole list from the others. */
-function canLend(client: ListClientApi): boolean {
+function canRefetch(client: ListClientApi): boolean {
   const { phase } = client
   return !(phase.at === 'stopped' && phase.why.why === 'storage') && canOthersAgree(client)
 }
 
-/** The https address of this page, as its server says. Null if there is none, or if this page is as secure. */
+/** The https URL of this page, from the server's `secure` meta tag. Null if there is none, or if this is already a secure context. */
 function secureLink(): string | null {
   if (globalThis.isSecureContext) return null
-  const told = document.querySelector<HTMLMetaElement>('meta[name=secure]')?.content
-  if (told === undefined) return null
+  const advertised = document.querySelector<HTMLMetaElement>('meta[name=secure]')?.content
+  if (advertised === undefined) return null
   // The server names either a port of the same host or the address of a proxy.
-  const folder = /^\d+$/.test(told) ? `https://${location.hostname}:${told}/` : told
+  const folder = /^\d+$/.test(advertised) ? `https://${location.hostname}:${advertised}/` : advertised
   return folder + location.hash
 }
 
-// Notices that a browser shows only until somebody has answered them.
+// localStorage keys of the notices that a browser shows only until they are dismissed once.
 
 const KEYS: { readonly [is in Notice['is']]?: string } = { twin: 'flotilla:twin-seen', opened: 'flotilla:name-seen' }
 
-function isTold(notice: Notice['is']): boolean {
+function wasDismissed(notice: Notice['is']): boolean {
   const key = KEYS[notice]
   return key !== undefined && read('localStorage', key) !== null
 }

@@ -1,14 +1,14 @@
 /**
- * Texts of this user that somebody replaced without having seen them. They are stored in this browser until the user decides, because it
- * may happen while the page is closed. All tabs of this browser share them.
+ * This user's texts that another user overwrote without having seen them. They are stored until the user picks a version, because it may
+ * happen while the page is closed. All tabs of this browser share them.
  */
 import { isOf } from '../../shared/replica/session-name.ts'
 import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
 import type { ItemId } from '../../shared/list/commands.ts'
 import { SharedValue } from '../storage/web-storage.ts'
 
-/** Only the newest are kept. */
-const KEPT_MAX = 50
+/** The maximum number of stored texts. The oldest are dropped. */
+const MAX_TEXTS = 50
 const KEY = 'flotilla:replaced:'
 
 interface Replaced {
@@ -19,25 +19,25 @@ interface Replaced {
   readonly session: string
 }
 
-interface Kept {
-  /** How often the list has continued in another log. Missing if it never has. Older builds compare it to find the newest value. */
+interface StoredTexts {
+  /** The number of cluster switches; absent if there was none. Older builds compare it to find the newest value. */
   readonly logs?: number | undefined
-  /** The highest log index for which something was ever stored. When the log is replayed, older replacements are reported again. */
+  /** The log index of the last stored overwrite. Replaying the log reports earlier ones again, and they are ignored. */
   readonly index: number
   readonly words: readonly Replaced[]
 }
 
 export class ReplacedWords {
-  readonly #stored: SharedValue<Kept>
+  readonly #stored: SharedValue<StoredTexts>
   readonly #isMine: (session: string) => boolean
 
   constructor(room: string, person: string, isOwn: (session: string) => boolean) {
-    this.#stored = new SharedValue(KEY + room, keptFrom)
-    // Another tab of the same user does not count as somebody else.
+    this.#stored = new SharedValue(KEY + room, parseStored)
+    // Overwrites by this user's other tabs are not reported.
     this.#isMine = (session) => isOwn(session) || isOf(person, session)
   }
 
-  /** By item. */
+  /** The overwritten texts by item id. */
   get all(): ReadonlyMap<ItemId, Replaced> {
     return new Map(this.#stored.value.words.map((one) => [one.item, one]))
   }
@@ -50,18 +50,18 @@ export class ReplacedWords {
       if (index > this.#stored.value.index) this.drop(id)
     } else if (result.overwrote && replaced !== null && replaced.by.some((by) => this.#isMine(ownerSession(by)))) {
       if (index <= this.#stored.value.index) return
-      const words = [...this.#without(id), { item: id, text: replaced.text, session }].slice(-KEPT_MAX)
+      const words = [...this.#without(id), { item: id, text: replaced.text, session }].slice(-MAX_TEXTS)
       this.#stored.value = { ...this.#stored.value, index, words }
     }
   }
 
-  /** The list continues in another log, which was applied up to this index. */
+  /** Resets the index after a cluster switch. The new log is applied up to `index`. */
   moved(index: number): void {
     const { value } = this.#stored
     this.#stored.value = { ...value, index, logs: (value.logs ?? 0) + 1 }
   }
 
-  /** The user has decided. */
+  /** Removes an item's overwritten text once the user has picked a version. */
   drop(item: ItemId): void {
     const words = this.#without(item)
     if (words.length < this.#stored.value.words.length) this.#stored.value = { ...this.#stored.value, words }
@@ -77,8 +77,8 @@ export function ownerSession(command: string): string {
   return command.slice(0, command.lastIndexOf('.'))
 }
 
-function keptFrom(stored: unknown): Kept {
-  const { index, words, logs } = (stored ?? {}) as Partial<Kept>
+function parseStored(stored: unknown): StoredTexts {
+  const { index, words, logs } = (stored ?? {}) as Partial<StoredTexts>
   if (typeof index !== 'number' || !Array.isArray(words)) return { index: 0, words: [] }
   return { index, words: words.filter(isReplaced), ...(typeof logs === 'number' ? { logs } : {}) }
 }

@@ -1,4 +1,4 @@
-/** Which wishes are about the page, not the list. */
+/** Distinguishes actions on the page from actions on the open list. */
 import type { Action } from '../view.ts'
 
 export type PageAction = Extract<
@@ -6,7 +6,7 @@ export type PageAction = Extract<
   { do: 'create' | 'create-all' | 'open' | 'forget' | 'panel' | 'reload' | 'fresh-copy' | 'call-me' }
 >
 
-const OF_PAGE: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
+const PAGE_ACTIONS: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
   'create',
   'create-all',
   'open',
@@ -18,5 +18,5 @@ const OF_PAGE: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
 ])
 
 export function isOfPage(action: Action): action is PageAction {
-  return OF_PAGE.has(action.do)
+  return PAGE_ACTIONS.has(action.do)
 }

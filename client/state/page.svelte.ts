@@ -1,4 +1,4 @@
-/** The state of the running page as a rune: the screen that the address names, updated at most once an animation frame. */
+/** The page's reactive state: the screen that the URL selects, updated at most once per animation frame. */
 import { formatLink, parseFragment, type ShareLink, type LinkPage } from '../../shared/wire/share-link.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent, Listeners } from '../tab/console.ts'
@@ -13,9 +13,9 @@ import { RenderScheduler, documentFrames } from './render-scheduler.ts'
 import { isOfPage, type PageAction } from './page-actions.ts'
 import { cleanFragment, isLink, isLinkAsName, readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
 
-const RESTLESS_MS = 250
-/** While no list is open, or the cluster rests. */
-const REST_MS = 1_000
+const POLL_MS = 250
+/** The polling interval while no list is open or the cluster is idle. */
+const IDLE_POLL_MS = 1_000
 
 class NotLoaded extends Error {}
 
@@ -24,63 +24,63 @@ export class Page {
   readonly #load: () => Promise<Lists>
   readonly #beforeListCloses: () => void
   readonly listeners: Listeners = new Set()
-  /** Null until it is known what the link of a list leads to. */
+  /** Null while the list that the URL names is being opened. */
   #screen = $state.raw<Screen | null>(practiceScreen() ?? (isLink(readAddress(location)) ? null : EMPTY_FRONT))
   #front: FrontScreen = EMPTY_FRONT
   #list: ListState | null = null
-  #actionOfList: Lists['actionOfList'] | null = null
+  #dispatchListAction: Lists['actionOfList'] | null = null
   /** The secret of the list that is open or being opened. */
   #secret: string | null = null
-  /** Counts changes of the address. An opening that a later one has overtaken is closed again. */
+  /** Counts URL changes, so that a list whose opening was overtaken by a later navigation is closed again. */
   #navigations = 0
   /** Resolves once the lists that were open before have closed. */
   #closed: Promise<unknown> = Promise.resolve()
   #problem: FrontProblem | null = null
-  readonly #pacer = new RenderScheduler(
+  readonly #renderScheduler = new RenderScheduler(
     documentFrames,
     () => this.#publish(),
     () => this.#list?.work ?? null,
   )
-  #memory: ListMemory | null = null
+  #recordWriter: ListMemory | null = null
   #openedPanel = false
   /** The secret of the list that the user opened to rename it. */
   #toRename: string | null = null
-  /** Looks at a list again that changes with time. */
-  #nextLook: { readonly timer: ReturnType<typeof setTimeout>; readonly isRare: boolean } | null = null
+  /** The timer that polls for view changes caused only by the passing of time. */
+  #nextPoll: { readonly timer: ReturnType<typeof setTimeout>; readonly isRare: boolean } | null = null
   /** Lists that are being deleted from this browser. They are hidden while the other tabs take over. */
   readonly #forgetting = new Set<string>()
 
-  /** `beforeListCloses`: the last chance to submit edits to the open list. */
+  /** `beforeListCloses` is the last chance to submit edits to the open list. */
   constructor(browser: Browser, load: () => Promise<Lists>, beforeListCloses: () => void = () => {}) {
     this.#beforeListCloses = beforeListCloses
     this.#browser = browser
     this.#load = load
-    addEventListener('hashchange', () => this.#run(this.#follow()))
-    addEventListener('popstate', () => this.#pacer.drawSoon())
-    // Before the list closes, which hears of it later.
-    addEventListener('pagehide', () => void this.#memory?.write())
+    addEventListener('hashchange', () => this.#run(this.#openFromUrl()))
+    addEventListener('popstate', () => this.#renderScheduler.drawSoon())
+    // Added before the list's own `pagehide` listener, so the record is written before the list closes.
+    addEventListener('pagehide', () => void this.#recordWriter?.write())
     // Other tabs may have changed the lists of the front page.
-    document.addEventListener('visibilitychange', () => this.#isFrontSeen && this.#run(this.#showFront()))
-    void browser.newerBuild.ready.then(() => this.#pacer.drawSoon())
-    this.#lookAgain()
-    this.#run(this.#follow())
+    document.addEventListener('visibilitychange', () => this.#isFrontVisible && this.#run(this.#showFront()))
+    void browser.newerBuild.ready.then(() => this.#renderScheduler.drawSoon())
+    this.#schedulePoll()
+    this.#run(this.#openFromUrl())
   }
 
-  #lookAgain(): void {
-    const isRare = this.#mayLookRarely
-    const look = (): void => {
-      if (this.#list?.isRestless === true) this.#pacer.drawSoon()
-      this.#lookAgain()
+  #schedulePoll(): void {
+    const isRare = this.#mayPollRarely
+    const poll = (): void => {
+      if (this.#list?.isRestless === true) this.#renderScheduler.drawSoon()
+      this.#schedulePoll()
     }
-    clearTimeout(this.#nextLook?.timer)
-    this.#nextLook = { timer: setTimeout(look, isRare ? REST_MS : RESTLESS_MS), isRare }
+    clearTimeout(this.#nextPoll?.timer)
+    this.#nextPoll = { timer: setTimeout(poll, isRare ? IDLE_POLL_MS : POLL_MS), isRare }
   }
 
-  get #mayLookRarely(): boolean {
+  get #mayPollRarely(): boolean {
     return this.#list === null || this.#list.isResting
   }
 
-  get #isFrontSeen(): boolean {
+  get #isFrontVisible(): boolean {
     return document.visibilityState === 'visible' && this.#secret === null
   }
 
@@ -92,19 +92,19 @@ export class Page {
     return this.#list?.open ?? null
   }
 
-  /** `link`: of the list on whose page the user acted. The action reaches that list or none. */
+  /** Dispatches a user action. With `link`, the action is dropped unless that list is still the open one. */
   action(action: Action, link?: string): void {
     const list = this.#list
     if (link !== undefined && (list === null || linkTo(list.open.secret) !== link)) return
-    // Only others see the caret, so nothing is drawn here.
+    // Caret moves are visible only in other tabs, so they need no render here.
     const isSeen = action.do !== 'caret'
-    if (isSeen) this.#pacer.hurry()
-    if (isOfPage(action)) this.#actionOfPage(action)
-    else if (list !== null) this.#actionOfList?.(list, action)
-    if (isSeen) this.#pacer.drawSoon()
+    if (isSeen) this.#renderScheduler.hurry()
+    if (isOfPage(action)) this.#dispatchPageAction(action)
+    else if (list !== null) this.#dispatchListAction?.(list, action)
+    if (isSeen) this.#renderScheduler.drawSoon()
   }
 
-  #actionOfPage(action: PageAction): void {
+  #dispatchPageAction(action: PageAction): void {
     switch (action.do) {
       case 'create':
         if (isLinkAsName(action.name, location)) return this.#openLink(action.name, false)
@@ -122,21 +122,21 @@ export class Page {
       case 'fresh-copy':
         return this.#run(this.#freshCopy())
       case 'call-me':
-        return this.#run(this.#callMe(action.name))
+        return this.#run(this.#setName(action.name))
       default:
         return action satisfies never
     }
   }
 
-  /** If the browser's database does not answer, or the code cannot be loaded, nothing can be opened, and the page says so. */
-  #run(wished: Promise<void>): void {
-    wished.catch((error: unknown) => {
+  /** Runs an async action. If the browser's database fails or the code cannot be loaded, the front page shows the problem. */
+  #run(task: Promise<void>): void {
+    task.catch((error: unknown) => {
       reportError(error)
       if (this.#list === null) this.#secret = null
       // The front page may still be reading its lists, and then draws this problem with them.
       this.#problem = error instanceof NotLoaded ? 'not-loaded' : 'no-storage'
       this.#front = { ...this.#front, lists: this.#front.lists ?? [], problem: this.#problem }
-      this.#pacer.drawSoon()
+      this.#renderScheduler.drawSoon()
     })
   }
 
@@ -146,31 +146,31 @@ export class Page {
     })
   }
 
-  async #callMe(name: string): Promise<void> {
+  async #setName(name: string): Promise<void> {
     if (this.#list !== null) return this.#list.callMe(name)
     await this.#browser.registry.setPersonName(name)
     await this.#showFront()
   }
 
-  /** Opens what the address names. */
-  async #follow(): Promise<void> {
+  /** Opens the screen that the URL names. */
+  async #openFromUrl(): Promise<void> {
     if (practiceScreen() !== null) {
       this.#problem = null
-      return this.#leaveFor(null)
+      return this.#navigateTo(null)
     }
     const read = readAddress(location)
     if (!isLink(read)) {
       this.#problem = read?.problem ?? null
-      return this.#leaveFor(null)
+      return this.#navigateTo(null)
     }
     const { link } = read
-    // Removes additions to the link. They do not lead to another page.
+    // Strip extra characters from the share link in the address bar. They do not change its target.
     if (location.hash !== cleanFragment(link)) history.replaceState(history.state, '', cleanFragment(link))
-    if (link.secret === this.#secret) return this.#pacer.drawSoon()
-    await this.#leaveFor(link)
+    if (link.secret === this.#secret) return this.#renderScheduler.drawSoon()
+    await this.#navigateTo(link)
   }
 
-  async #leaveFor(link: ShareLink | null): Promise<void> {
+  async #navigateTo(link: ShareLink | null): Promise<void> {
     const navigation = ++this.#navigations
     const isOvertaken = (): boolean => navigation !== this.#navigations || this.#secret !== (link?.secret ?? null)
     this.#closeList()
@@ -181,41 +181,41 @@ export class Page {
     if (link === null) return this.#showFront()
     const { openList, actionOfList } = await this.#lists()
     if (isOvertaken()) return
-    this.#actionOfList = actionOfList
+    this.#dispatchListAction = actionOfList
     const list = await openList(this.#browser, link.secret, (event) => {
-      this.#tell(event)
-      this.#pacer.drawSoon()
+      this.#emit(event)
+      this.#renderScheduler.drawSoon()
     })
     if (isOvertaken()) return list.open.leave()
     this.#list = list
-    this.#memory = new ListMemory(this.#browser, () => list.record())
-    this.#pacer.draw()
+    this.#recordWriter = new ListMemory(this.#browser, () => list.record())
+    this.#renderScheduler.draw()
   }
 
   #closeList(): void {
-    const [list, memory] = [this.#list, this.#memory]
+    const [list, recordWriter] = [this.#list, this.#recordWriter]
     if (list === null) return
     this.#beforeListCloses()
     this.#detachList()
     const close = async (): Promise<void> => {
       await list.drain()
-      const written = memory?.write()
+      const written = recordWriter?.write()
       list.open.leave()
       await written
     }
     this.#closed = close().catch(reportError)
   }
 
-  /** The list's page goes at once, so that nobody types into a list that no longer takes edits. */
+  /** Removes the list's screen at once, so that the user cannot type into a list that no longer accepts edits. */
   #detachList(): void {
     this.#list = null
-    this.#memory = null
+    this.#recordWriter = null
     this.#screen = null
     this.#openedPanel = false
   }
 
-  /** Called within a turn of a node. Errors of a script's listener must not stop the node. */
-  #tell(event: FlotillaEvent): void {
+  /** Runs inside a node's step, so an exception from a script's listener is reported and not propagated. */
+  #emit(event: FlotillaEvent): void {
     for (const listener of this.listeners) {
       try {
         listener(event)
@@ -230,26 +230,26 @@ export class Page {
     const lists = await summaries(this.#browser, me)
     const copyOf = async (list: string): Promise<ListCopy | null> => (await this.#lists()).storedCopy(this.#browser, list)
     this.#front = { at: 'front', me, lists: lists.filter(({ id }) => !this.#forgetting.has(id)), problem: this.#problem, copyOf }
-    this.#pacer.drawSoon()
+    this.#renderScheduler.drawSoon()
   }
 
   async #create(name: string, isPractice: boolean): Promise<void> {
     const { createList } = await this.#lists()
-    const founded = await createList(this.#browser, name, isPractice)
-    this.#problem = whyNotFounded(founded)
-    if (!founded.ok && practiceScreen() !== null) history.replaceState(null, '', location.pathname)
-    if (!founded.ok) return this.#showFront()
-    location.hash = founded.value
+    const created = await createList(this.#browser, name, isPractice)
+    this.#problem = whyNotFounded(created)
+    if (!created.ok && practiceScreen() !== null) history.replaceState(null, '', location.pathname)
+    if (!created.ok) return this.#showFront()
+    location.hash = created.value
   }
 
   async #createAll(lists: readonly ListCopy[]): Promise<void> {
     const { createList } = await this.#lists()
-    // The front page begins with the newest one.
+    // Create in reverse, because the front page shows the newest list first.
     for (const { name, items } of lists.toReversed()) {
-      const founded = await createList(this.#browser, name, false, items)
-      this.#problem = whyNotFounded(founded)
+      const created = await createList(this.#browser, name, false, items)
+      this.#problem = whyNotFounded(created)
       await this.#showFront()
-      if (!founded.ok) return
+      if (!created.ok) return
     }
   }
 
@@ -268,7 +268,7 @@ export class Page {
     const record = (await this.#browser.registry.lists()).find((known) => known.room === room)
     const open = this.#list?.open.room === room ? this.#list.open : null
     if (open !== null) {
-      this.#memory?.end()
+      this.#recordWriter?.end()
       this.#detachList()
       this.#secret = null
       history.replaceState(null, '', location.pathname)
@@ -309,7 +309,7 @@ export class Page {
 
   #publish(): void {
     const list = this.#list
-    if (this.#nextLook?.isRare === true && !this.#mayLookRarely) this.#lookAgain()
+    if (this.#nextPoll?.isRare === true && !this.#mayPollRarely) this.#schedulePoll()
     if (list === null) {
       if (this.#secret === null) this.#screen = practiceScreen() ?? this.#front
       return
@@ -317,7 +317,7 @@ export class Page {
     const page = parseFragment(location.hash)?.page ?? 'list'
     const shown = { panel: page !== 'list', whole: page === 'lab', toRename: this.#toRename !== null }
     this.#screen = { at: 'list', link: linkTo(list.open.secret), ...shown, view: list.view(shown.panel) }
-    this.#memory?.soon()
+    this.#recordWriter?.soon()
   }
 }
 
@@ -326,9 +326,9 @@ function practiceScreen(): PracticeScreen | null {
   return scenario === null ? null : { at: 'practice', scenario }
 }
 
-// `#practice` and `#practice/<scenario>`. No list can have such an address, because secrets are longer.
+// Practice URLs are `#practice` and `#practice/<scenario>`. They cannot clash with a share link, because secrets are longer.
 
-/** The scenario in the fragment of an address, perhaps an empty string. Null if the address does not lead to practice. */
+/** The scenario name in a URL fragment, possibly empty. Null if the fragment is not a practice URL. */
 function scenarioIn(fragment: string): string | null {
   return /^#practice(?:\/([\w-]*))?$/.exec(fragment)?.[1] ?? (fragment === '#practice' ? '' : null)
 }

@@ -1,31 +1,31 @@
-/** On a practice list: what to do with one's own tabs to see an election, and whether it was done. */
+/** The guide on a practice list: tracks the steps that show the user an election among their own tabs. */
 import type { ClusterView, OwnTabsStep, TabId } from '../view.ts'
 
-/** As many as practice shows. */
+/** The same number of tabs as the simulated practice shows. */
 const TABS = 5
 
 export class OwnTabs {
-  #wereEnough = false
-  #hasLooked = false
+  #hadEnoughTabs = false
+  #hasOpenedPanel = false
   #isDone = false
-  /** The last one that was seen. Hidden pages look rarely, so it may be long gone. */
+  /** The last leader seen. Hidden pages update rarely, so it may be long gone. */
   #leader: TabId | null = null
-  /** The one before it. A leader that is closed hands over first, and its links may end later. */
+  /** The leader before `#leader`. A closing leader transfers leadership first, so its peer links may close after the change. */
   #former: TabId | null = null
 
-  /** Called with every view. */
+  /** Returns the guide's current step. Call with every view. */
   look({ tabs, inTouch, leader }: ClusterView, isPanelOpen: boolean): OwnTabsStep {
     const isGone = (tab: TabId | null): boolean => tab !== null && !tabs.some(({ id, reach }) => id === tab && reach === 'up')
     if (leader !== null) {
       this.#isDone ||= (isGone(this.#leader) || isGone(this.#former)) && inTouch > 1
-      if (leader !== this.#leader && this.#wereEnough) this.#former = this.#leader
+      if (leader !== this.#leader && this.#hadEnoughTabs) this.#former = this.#leader
       this.#leader = leader
     }
-    this.#wereEnough ||= inTouch >= TABS
-    this.#hasLooked ||= isPanelOpen
+    this.#hadEnoughTabs ||= inTouch >= TABS
+    this.#hasOpenedPanel ||= isPanelOpen
     if (this.#isDone) return { step: 'done' }
-    if (!this.#wereEnough) return { step: 'open', more: TABS - inTouch }
-    if (!this.#hasLooked) return { step: 'look' }
+    if (!this.#hadEnoughTabs) return { step: 'open', more: TABS - inTouch }
+    if (!this.#hasOpenedPanel) return { step: 'look' }
     return { step: 'close', isThis: tabs.some(({ id, me }) => me && id === leader) }
   }
 }

@@ -1,4 +1,4 @@
-/** What the page shows about going on without a device that is gone. */
+/** The page's view of recovery: the offer to force a new cluster without a lost device, and the conflicts after reconciling. */
 import type { Status } from '../../shared/host/status.ts'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { companyOf } from '../../shared/list-client/queries.ts'
@@ -11,12 +11,15 @@ import type { DeviceBack, RecoveryView, GoingOnAction, Offer, ShownConflict, Clu
 import type { Edits } from './edits.ts'
 import type { People } from './people.ts'
 
-const UNLED_MS = 1_500
+const LEADERLESS_MS = 1_500
 const DAY_MS = 24 * 60 * 60 * 1_000
-/** If this long after a press nothing has happened, the button can be pressed again. */
-const UNDER_WAY_MS = 10_000
+/** If forcing a new cluster has had no effect after this time, the button is enabled again. */
+const IN_PROGRESS_MS = 10_000
 
-/** Whoever else reconciled this browser's edits, its user needs a notice: the row of a conflict may be folded away or off the screen. */
+/**
+ * The notice for edits of this browser that another tab reconciled. The user needs one, because a conflict's row may be collapsed or off
+ * screen.
+ */
 const RECONCILED_BY_OTHERS: DeviceBack = { who: null, me: true, changes: 0 }
 
 export interface GoingOnScene {
@@ -41,14 +44,14 @@ export class GoingOnState {
   /** The conflicts that were shown when the user last dismissed the notice. */
   #noticed: ReadonlySet<string> = new Set()
 
-  /** `now`: by the same clock as `GoingOnScene.now`. */
+  /** `now` must use the same clock as `RecoveryInput.now`. */
   constructor(client: ListClient, edits: Edits, now: () => number) {
     this.#client = client
     this.#edits = edits
     this.#now = now
   }
 
-  /** A lost device is back, and the changes that only it had were added. */
+  /** Handles an applied union: a lost device is back, and the changes that only it had were merged. */
   united({ session, changes }: United, me: string, people: People): void {
     this.#back = { who: people.ofSession(session), me: isOf(me, session), changes: changes.length }
   }
@@ -57,14 +60,14 @@ export class GoingOnState {
     if (REPLICA.levels.max < UNION_LEVEL) return null
     const lost = hasList ? fleet.tabs.filter(({ reach, voter }) => voter && reach === 'lost') : missing
     // Shorter times without a majority are caused by elections and slow links.
-    const isUnled = status.leader === null && (status.majority || now - (unledSince ?? now) >= UNLED_MS)
-    const canGoOn = isUnled && this.#client.canForceNewCluster
-    const isStuck = isUnled && (canGoOn || !status.majority)
-    const isUnderWay = now - this.#pressedAt < UNDER_WAY_MS && (isStuck || this.#client.isMoving)
+    const isLeaderless = status.leader === null && (status.majority || now - (unledSince ?? now) >= LEADERLESS_MS)
+    const canForce = isLeaderless && this.#client.canForceNewCluster
+    const isStuck = isLeaderless && (canForce || !status.majority)
+    const isUnderWay = now - this.#pressedAt < IN_PROGRESS_MS && (isStuck || this.#client.isMoving)
     const hasNewConflict = this.#client.conflicts.some(({ id, isOwn }) => isOwn && !this.#noticed.has(id))
     return {
       copy: isStuck && hasList ? { asOf: agreedAt, waitsFor: lost } : null,
-      offer: canGoOn && !isUnderWay ? this.#offer(lost, !hasList, wall) : null,
+      offer: canForce && !isUnderWay ? this.#offer(lost, !hasList, wall) : null,
       isUnderWay,
       conflicts: this.#conflicts(),
       back: this.#back ?? (hasNewConflict ? RECONCILED_BY_OTHERS : null),
@@ -98,15 +101,15 @@ export class GoingOnState {
   #conflicts(): readonly ShownConflict[] {
     const { agreed } = this.#client.replica
     return this.#client.conflicts.flatMap((conflict) => {
-      const shown = drawn(conflict, agreed)
+      const shown = describeConflict(conflict, agreed)
       return shown === null ? [] : { ...shown, isOfOthers: !conflict.isOwn }
     })
   }
 }
 
-/** The first of the commands that would still change something. */
-function drawn({ id, what, use: [command, ...more] }: Conflict, list: List): ShownConflict | null {
-  const next = (): ShownConflict | null => drawn({ id, what, use: more }, list)
+/** Describes a conflict by the first of its commands that would still change the list. Null if none would. */
+function describeConflict({ id, what, use: [command, ...more] }: Conflict, list: List): ShownConflict | null {
+  const next = (): ShownConflict | null => describeConflict({ id, what, use: more }, list)
   switch (command?.type) {
     case 'rename':
       return command.name === list.name ? null : { id, is: 'name', had: command.name }

@@ -1,14 +1,14 @@
 /**
- * Text of this user that was refused, for example because somebody had deleted the item. It is stored in this browser until the user decides,
- * so it survives a reload and a closed tab. All tabs of the browser share it.
+ * This user's refused texts, for example edits of an item that another user had deleted. They stay in localStorage until the user resubmits
+ * or dismisses them, so they survive a reload and a closed tab. All tabs of the browser share them.
  */
 import type { CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { SharedValue } from '../storage/web-storage.ts'
 import type { EditRefusal } from '../view.ts'
 import type { RefusedItem } from './items.ts'
 
-/** Older ones are dropped. */
-const KEPT_MAX = 50
+/** The maximum number of stored texts. The oldest are dropped. */
+const MAX_TEXTS = 50
 const KEY = 'flotilla:refused:'
 
 type Entry = readonly [ItemId, RefusedItem]
@@ -16,7 +16,7 @@ type Entry = readonly [ItemId, RefusedItem]
 export class Refusals {
   readonly #stored: SharedValue<readonly Entry[]>
 
-  /** `room`: of the list. Null: nothing is stored. */
+  /** `room` is the list's room id. With null, nothing is persisted. */
   constructor(room: string | null = null) {
     this.#stored = new SharedValue(room === null ? null : KEY + room, (stored) => (Array.isArray(stored) ? stored.filter(isEntry) : []))
   }
@@ -30,7 +30,7 @@ export class Refusals {
   }
 
   set(item: ItemId, refused: RefusedItem): void {
-    this.#stored.value = [...this.#without(item), [item, refused] as const].slice(-KEPT_MAX)
+    this.#stored.value = [...this.#without(item), [item, refused] as const].slice(-MAX_TEXTS)
   }
 
   delete(item: ItemId): void {
@@ -48,7 +48,7 @@ function isEntry(entry: unknown): entry is Entry {
   return typeof refused?.item?.text === 'string' && refused.item.standing?.is === 'refused'
 }
 
-/** What the page says about a refusal. Null if it says nothing. */
+/** The refusal reason to show the user. Null for reasons that the page does not show. */
 export function shown(reason: Extract<CommandResult, { ok: false }>['reason']): EditRefusal | null {
   switch (reason) {
     case 'deleted':

@@ -1,6 +1,6 @@
 /**
- * Decides when to draw: at most once an animation frame, with a pause after each drawing, so that drawing never delays agreement. The
- * results of the user's own actions are drawn in the next frame.
+ * Schedules rendering: at most once per animation frame, with a pause after each render so that rendering never delays consensus. The
+ * results of the user's own actions are rendered in the next frame.
  */
 import type { Millis } from '../../shared/host/ports.ts'
 
@@ -8,23 +8,23 @@ import type { Millis } from '../../shared/host/ports.ts'
 export interface Frames {
   now(): Millis
   isHidden(): boolean
-  /** Returns a function that cancels it. */
+  /** Runs `run` after `delay`. Returns a function that cancels the timer. */
   later(delay: Millis, run: () => void): () => void
   atNextFrame(run: () => void): void
 }
 
-/** After a drawing, nothing is drawn for this many times as long, but never longer than `REST_MAX_MS`. */
-const REST_TIMES = 9
-const REST_MAX_MS = 250
-/** In a larger room the limit is this much for each tab, because each of them causes drawings. */
-const REST_MAX_A_TAB_MS = 50
-/** A hidden page has no animation frames. It is drawn when it becomes visible again, but its title is updated. */
+/** The pause after a render is this multiple of the render's duration, up to `PAUSE_MAX_MS`. */
+const PAUSE_FACTOR = 9
+const PAUSE_MAX_MS = 250
+/** In a large room the maximum pause grows by this much per tab, because each tab causes renders. */
+const PAUSE_MAX_PER_TAB_MS = 50
+/** The update interval of a hidden page. It gets no animation frames, but its title must still change. */
 const HIDDEN_MS = 250
-/** The others may be waiting for this tab's vote. Drawing waits for as long as an undisputed election takes. */
+/** During an election, rendering waits for up to the duration of an uncontested one, because peers may be waiting for this tab's vote. */
 const ELECTION_MS = 150
-const LOOK_MS = 15
+const ELECTION_POLL_MS = 15
 
-/** What competes with drawing. */
+/** The cluster load that competes with rendering. */
 interface Work {
   /** A node of this page knows no leader. */
   readonly isElecting: boolean
@@ -37,55 +37,55 @@ export class RenderScheduler {
   readonly #publish: () => void
   readonly #work: () => Work | null
   #isDue = false
-  #cancelRest: (() => void) | null = null
-  #restUntil: Millis = -Infinity
+  #cancelPause: (() => void) | null = null
+  #pauseUntil: Millis = -Infinity
   #electingSince: Millis | null = null
 
-  /** `work` gives null while no list is open. */
+  /** `work` returns null while no list is open. */
   constructor(frames: Frames, publish: () => void, work: () => Work | null) {
     this.#frames = frames
     this.#publish = publish
     this.#work = work
   }
 
-  /** May be called often. */
+  /** Requests a render. Repeated calls are coalesced. */
   drawSoon(): void {
     if (this.#isDue) return
     this.#isDue = true
-    this.#wait(this.#frames.isHidden() ? HIDDEN_MS : Math.max(this.#restUntil - this.#frames.now(), 0))
+    this.#wait(this.#frames.isHidden() ? HIDDEN_MS : Math.max(this.#pauseUntil - this.#frames.now(), 0))
   }
 
-  /** Draws in the next frame, because the user is waiting for the result of their own action. */
+  /** Skips the current pause, because the user is waiting for the result of their own action. */
   hurry(): void {
-    this.#restUntil = -Infinity
-    if (this.#cancelRest === null) return
-    this.#cancelRest()
+    this.#pauseUntil = -Infinity
+    if (this.#cancelPause === null) return
+    this.#cancelPause()
     this.#atNextFrame()
   }
 
   draw(): void {
     const before = this.#frames.now()
     this.#publish()
-    // The drawing happens after this turn. The time that it takes decides when the next one may follow.
+    // The DOM is updated after this call returns, so measure the render's duration in a timer.
     this.#frames.later(0, () => {
       const now = this.#frames.now()
-      const most = Math.max(REST_MAX_MS, (this.#work()?.tabs ?? 0) * REST_MAX_A_TAB_MS)
-      this.#restUntil = now + Math.min(REST_TIMES * (now - before), most)
+      const maxPause = Math.max(PAUSE_MAX_MS, (this.#work()?.tabs ?? 0) * PAUSE_MAX_PER_TAB_MS)
+      this.#pauseUntil = now + Math.min(PAUSE_FACTOR * (now - before), maxPause)
     })
   }
 
   #wait(delay: Millis): void {
-    this.#cancelRest = this.#frames.later(delay, () => (this.#isVoteFirst() ? this.#wait(LOOK_MS) : this.#atNextFrame()))
+    this.#cancelPause = this.#frames.later(delay, () => (this.#shouldYieldToElection() ? this.#wait(ELECTION_POLL_MS) : this.#atNextFrame()))
   }
 
-  #isVoteFirst(): boolean {
+  #shouldYieldToElection(): boolean {
     const now = this.#frames.now()
     this.#electingSince = this.#work()?.isElecting === true ? (this.#electingSince ?? now) : null
     return this.#electingSince !== null && now - this.#electingSince < ELECTION_MS
   }
 
   #atNextFrame(): void {
-    this.#cancelRest = null
+    this.#cancelPause = null
     this.#frames.atNextFrame(() => {
       this.#isDue = false
       this.draw()
@@ -101,7 +101,7 @@ export const documentFrames: Frames = {
     const timer = setTimeout(run, delay)
     return () => clearTimeout(timer)
   },
-  /** Runs at once if the page is hidden, or becomes hidden before the frame: then there would be no frame until somebody looks. */
+  /** Runs at once if the page is hidden, or becomes hidden before the frame, because hidden pages get no animation frames. */
   atNextFrame(run) {
     if (document.visibilityState === 'hidden') return run()
     const now = (): void => {

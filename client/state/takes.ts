@@ -1,4 +1,4 @@
-/** Who has which item, as the page shows it, and what becomes of the user's own takes. */
+/** The holders of items as the page shows them, and the outcomes of the user's own takes. */
 import type { ListClientApi } from '../../shared/list-client/queries.ts'
 import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
@@ -8,7 +8,7 @@ import type { Holder, Person, Action } from '../view.ts'
 import type { Edits } from './edits.ts'
 import { ownerSession } from './overwritten-text.ts'
 
-/** Whoever waited longer than this for an item is told that they have it. */
+/** If a take needed at least this long to be agreed, a toast confirms it. */
 const LATE_MS = 2_000
 
 type TakeAction = Extract<Action, { do: 'take' | 'give-back' | 'seen-first' }>
@@ -18,15 +18,15 @@ interface TakesOptions {
   readonly edits: Pick<Edits, 'do' | 'toast'>
   readonly personOf: (session: string) => Person | null
   readonly isMine: (session: string) => boolean
-  /** The time of the wall clock, as in `PendingCommand.since`. */
+  /** Wall-clock time in milliseconds, as in `PendingCommand.since`. */
   readonly now: () => number
 }
 
 export class Takes {
   readonly #options: TakesOptions
-  /** Takes of others that came just before one of this user. Each is remembered until the user has seen it, or the item is free again. */
-  readonly #first = new Set<CommandId>()
-  /** By session, as they were last drawn. */
+  /** Other users' takes that won a race against this user's. Each is remembered until the user has seen it or the item is free again. */
+  readonly #raceWinners = new Set<CommandId>()
+  /** By session, as last rendered. */
   readonly #people = new Map<string, Person | null>()
   readonly #holders = new Map<CommandId, Holder>()
   #version = 0
@@ -40,25 +40,25 @@ export class Takes {
     return this.#options.client.replica.level >= TAKE_LEVEL
   }
 
-  /** Changes whenever a holder may look different. */
+  /** Changes whenever a holder may render differently. */
   get version(): number {
     for (const [session, before] of this.#people) {
       const now = this.#options.personOf(session)
       if (JSON.stringify(now) === JSON.stringify(before)) continue
       this.#people.set(session, now)
-      this.#redraw()
+      this.#invalidate()
     }
     return this.#version
   }
 
-  /** The same object until something about it changes. */
+  /** The holder for a take. Returns the same object until the holder changes. */
   holderBy(take: CommandId): Holder {
     const known = this.#holders.get(take)
     if (known !== undefined) return known
     const session = ownerSession(take)
     const by = this.#people.get(session) ?? this.#options.personOf(session)
     this.#people.set(session, by)
-    const holder = { take, by, me: this.#options.isMine(session), asked: false, wasFirst: this.#first.has(take) }
+    const holder = { take, by, me: this.#options.isMine(session), asked: false, wasFirst: this.#raceWinners.has(take) }
     this.#holders.set(take, holder)
     return holder
   }
@@ -70,10 +70,10 @@ export class Takes {
       return
     }
     const take = this.#itemOf(id)?.holder
-    if (take !== undefined && this.#first.delete(take)) this.#redraw()
+    if (take !== undefined && this.#raceWinners.delete(take)) this.#invalidate()
   }
 
-  /** The result of an own command. */
+  /** Handles the result of one of this page's commands. */
   settled({ bytes, since }: Pick<PendingCommand, 'bytes' | 'since'>, result: CommandResult): void {
     const { client, edits, now, isMine } = this.#options
     const command = client.replica.read(bytes)
@@ -83,14 +83,14 @@ export class Takes {
     const isLate = now() - since >= LATE_MS
     if (result.ok && isLate && isMine(ownerSession(item.holder))) edits.toast({ is: 'taken', text: item.text })
     if (result.ok || result.reason !== 'changed' || isMine(ownerSession(item.holder))) return
-    this.#first.add(item.holder)
-    this.#redraw()
+    this.#raceWinners.add(item.holder)
+    this.#invalidate()
   }
 
-  /** Somebody's command was applied. Whoever came second learns that the item is free. */
+  /** Handles another user's applied command. If this user lost the race for an item, a toast reports when it is given back. */
   heard({ session, command, result }: Pick<AppliedCommand, 'session' | 'command' | 'result'>): void {
     if (command.type !== 'take' || !result.ok || command.from === null) return
-    const wasWanted = this.#first.delete(command.from)
+    const wasWanted = this.#raceWinners.delete(command.from)
     this.#holders.delete(command.from)
     const text = this.#itemOf(command.id)?.text
     if (wasWanted && !command.taken && text !== undefined)
@@ -101,7 +101,7 @@ export class Takes {
     return this.#options.client.replica.agreed.order.find(id)?.item
   }
 
-  #redraw(): void {
+  #invalidate(): void {
     this.#holders.clear()
     this.#version++
   }

@@ -1,6 +1,6 @@
 /**
- * Stores next to each node's journal what is needed to find its list again. Browsers delete one bucket after the other, and the one with
- * the registry may be the first. The notes are in the same browser as the registry, so they reveal nothing more.
+ * Stores a note next to each node's journal from which its list's registry record can be rebuilt. Browsers evict buckets one by one, and
+ * the one with the registry may go first. The notes are in the same browser as the registry, so they expose nothing more.
  */
 import { ended, openExisting, openOrMake, result, STRICT } from './indexeddb.ts'
 import { bucketsOf, factoryOf, nameOf, type Buckets } from './buckets.ts'
@@ -24,7 +24,7 @@ export class BucketNotes {
     this.#buckets = buckets
   }
 
-  /** Nothing waits for this write. If it fails, the next one tries again. */
+  /** Best effort: never rejects, and after a failure the next call writes again. */
   async write(node: string, note: ListNote): Promise<void> {
     const text = JSON.stringify(note)
     if (this.#buckets === null || this.#written.get(node) === text) return

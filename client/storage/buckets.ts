@@ -15,12 +15,12 @@ export const nameOf = (node: NodeId): string => `flotilla-node-${node}`
 
 /**
  * When a bucket's IDBFactory is garbage collected, Chromium (seen in 156) silently stops serving the connections that it opened: their
- * requests and transactions never end. So the page keeps all factories alive, one small object for each start.
+ * requests and transactions never end. So the page retains all factories, one small object per opening.
  */
-const keptAlive: IDBFactory[] = []
+const retainedFactories: IDBFactory[] = []
 
 export function factoryOf({ indexedDB }: { readonly indexedDB: IDBFactory }): IDBFactory {
-  keptAlive.push(indexedDB)
+  retainedFactories.push(indexedDB)
   return indexedDB
 }
 

@@ -1,6 +1,6 @@
 /**
- * The only file that uses idb. It turns requests into promises. For the end of a write it has its own function, because idb's `done`
- * rejects on the first failed request, when the transaction has not aborted yet and the reason is still unknown.
+ * Promise wrappers for IndexedDB, and the only file that imports idb. It awaits the end of a transaction itself, because idb's `done`
+ * rejects on the first failed request, before the transaction has aborted and the reason is known.
  */
 import { unwrap, wrap, type DBSchema, type IDBPDatabase, type IDBPTransaction, type StoreNames } from 'idb'
 import type { Result, SaveError } from '../../shared/host/ports.ts'
@@ -24,7 +24,7 @@ export function openExisting(factory: IDBFactory, name: string, version: number)
       isNew = true
       request.transaction?.abort()
     })
-    request.addEventListener('success', () => resolve(closedByOthers(request.result)))
+    request.addEventListener('success', () => resolve(closeOnVersionChange(request.result)))
     request.addEventListener('error', (event) => {
       event.preventDefault()
       if (isNew) resolve(null)
@@ -43,7 +43,7 @@ export function openOrMake(
   return new Promise((resolve, reject) => {
     const request = factory.open(name, version)
     request.addEventListener('upgradeneeded', (event) => upgrade(request.result, event.oldVersion))
-    request.addEventListener('success', () => resolve(closedByOthers(request.result)))
+    request.addEventListener('success', () => resolve(closeOnVersionChange(request.result)))
     request.addEventListener('error', (event) => {
       event.preventDefault()
       reject(request.error ?? new Error('no reason given'))
@@ -82,7 +82,7 @@ export function ended(transaction: IDBTransaction): Promise<Result<null, SaveErr
   })
 }
 
-/** The same for a transaction of `typed`. */
+/** Like `ended`, for a transaction of a database wrapped by `typed`. */
 export function endedTyped<Schema extends DBSchema>(
   transaction: IDBPTransaction<Schema, StoreNames<Schema>[], IDBTransactionMode>,
 ): Promise<Result<null, SaveError>> {
@@ -111,13 +111,13 @@ export function saveError(error: unknown): SaveError {
   return { type: 'aborted', why: `${error.name}: ${error.message}` }
 }
 
-/** A copy with its own buffer. For a view, the browser would store the whole buffer around it. */
+/** The bytes in a buffer of exactly their size. For a view, IndexedDB would store the whole underlying buffer. */
 export function exact(bytes: Uint8Array): Uint8Array {
   return bytes.byteLength === bytes.buffer.byteLength ? bytes : bytes.slice()
 }
 
 /** Closes the connection when another one wants to delete or upgrade the database. Our next write then returns a typed error. */
-function closedByOthers(database: IDBDatabase): IDBDatabase {
+function closeOnVersionChange(database: IDBDatabase): IDBDatabase {
   database.addEventListener('versionchange', () => database.close())
   return database
 }

@@ -1,6 +1,6 @@
 /**
  * The open journal of one node. The browser may close its connection: Safari does so in the background, and any browser when its storage
- * fails. Whether a write under way was stored can then be found out only from the journal itself.
+ * fails. Only the journal's contents then show whether a write in flight was stored.
  */
 import type { Journal, Result, SaveError } from '../../shared/host/ports.ts'
 import { ended, exact, isClosed, result, saveError, STRICT } from './indexeddb.ts'
@@ -11,11 +11,11 @@ export class DatabaseJournal implements Journal {
   /** Null while there is no connection. */
   #database: IDBDatabase | null
   readonly #reopen: () => Promise<IDBDatabase | null>
-  /** The number of the first record that this opening added. */
+  /** The number of the first record written since the journal was opened. */
   readonly #begun: number
-  /** It is unknown whether the last write was stored. */
+  /** True while it is unknown whether the last write was stored. */
   #isUnsure = false
-  #isOver = false
+  #isClosed = false
 
   /** `reopen` returns null if the journal is gone. */
   constructor(database: IDBDatabase, begun: number, reopen: () => Promise<IDBDatabase | null>) {
@@ -45,35 +45,35 @@ export class DatabaseJournal implements Journal {
   }
 
   close(): void {
-    this.#isOver = true
+    this.#isClosed = true
     this.#database?.close()
   }
 
   /** Reopens a closed connection once. If it is lost again, the caller has to retry later. */
-  async #write(first: number, records: readonly Uint8Array[], ask: Ask): Promise<Result<null, SaveError>> {
-    const written = await this.#try(first, records, ask)
-    return written.ok || written.error.type !== 'lost' ? written : this.#try(first, records, ask)
+  async #write(first: number, records: readonly Uint8Array[], issueRequests: IssueRequests): Promise<Result<null, SaveError>> {
+    const written = await this.#try(first, records, issueRequests)
+    return written.ok || written.error.type !== 'lost' ? written : this.#try(first, records, issueRequests)
   }
 
-  async #try(first: number, records: readonly Uint8Array[], ask: Ask): Promise<Result<null, SaveError>> {
-    if (this.#isOver) return { ok: false, error: { type: 'aborted', why: 'the journal is closed' } }
+  async #try(first: number, records: readonly Uint8Array[], issueRequests: IssueRequests): Promise<Result<null, SaveError>> {
+    if (this.#isClosed) return { ok: false, error: { type: 'aborted', why: 'the journal is closed' } }
     let outcome: Result<null, SaveError>
     try {
       if (this.#database === null) {
         this.#database = await this.#reopen()
-        if (this.#isOver) this.#database?.close()
+        if (this.#isClosed) this.#database?.close()
       }
       const database = this.#database
       if (database === null) return { ok: false, error: { type: 'aborted', why: 'the journal is gone' } }
       const transaction = database.transaction(STORE, 'readwrite', STRICT)
       const end = ended(transaction)
       const store = transaction.objectStore(STORE)
-      const found = this.#isUnsure ? await lookFor(store, first, records) : 'nothing'
+      const found = this.#isUnsure ? await findUnconfirmedWrite(store, first, records) : 'nothing'
       if (found === 'others') transaction.abort()
       else if (found === 'these') transaction.commit()
       else {
         this.#isUnsure = true
-        ask(store, transaction)
+        issueRequests(store, transaction)
       }
       outcome = await end
       if (found === 'others') outcome = { ok: false, error: { type: 'collision' } }
@@ -90,18 +90,18 @@ export class DatabaseJournal implements Journal {
   }
 }
 
-type Ask = (store: IDBObjectStore, transaction: IDBTransaction) => void
+type IssueRequests = (store: IDBObjectStore, transaction: IDBTransaction) => void
 
 /**
- * Finds out whether an unconfirmed write was stored. Writes only add records, and all or none of them, so the journal ends with these
- * records or before them, or somebody else has written to it. Records that are found are written again unchanged: readable data may not
- * be on the disk yet, but it is when this transaction completes.
+ * Checks whether an unconfirmed write was stored. Writes are atomic and only add records, so the journal ends with these records or before
+ * them, unless another writer has appended. If the records are found, the last one is rewritten unchanged: readable data may not be on disk
+ * yet, but it is once this strict transaction completes.
  */
-async function lookFor(store: IDBObjectStore, first: number, records: readonly Uint8Array[]): Promise<'these' | 'nothing' | 'others'> {
-  const there = (await result(store.getAll(IDBKeyRange.lowerBound(first)))) as readonly Uint8Array[]
-  if (there.length === 0) return 'nothing'
-  if (there.length !== records.length || !there.every((bytes, k) => isSame(bytes, records[k]!))) return 'others'
-  store.put(there.at(-1)!, first + there.length - 1)
+async function findUnconfirmedWrite(store: IDBObjectStore, first: number, records: readonly Uint8Array[]): Promise<'these' | 'nothing' | 'others'> {
+  const existing = (await result(store.getAll(IDBKeyRange.lowerBound(first)))) as readonly Uint8Array[]
+  if (existing.length === 0) return 'nothing'
+  if (existing.length !== records.length || !existing.every((bytes, k) => isSame(bytes, records[k]!))) return 'others'
+  store.put(existing.at(-1)!, first + existing.length - 1)
   return 'these'
 }
 

@@ -7,7 +7,7 @@ import { deleteDatabase, ended, exact, isClosed, openExisting, openOrMake, resul
 import { bucketsOf, factoryOf, nameOf, type Buckets } from './buckets.ts'
 import { DatabaseJournal, isSame, STORE } from './journal-connection.ts'
 
-/** The journals of this browser, or of a substitute in tests. */
+/** The Disk over this browser's IndexedDB. Tests pass substitutes. */
 export function journalDisk(factory: IDBFactory = indexedDB, buckets: Buckets | null = bucketsOf(globalThis.navigator)): Disk {
   return new JournalDisk(factory, buckets)
 }
@@ -33,11 +33,11 @@ class JournalDisk implements Disk {
     return created.ok || created.error.type !== 'lost' ? created : this.#create(node, records, true)
   }
 
-  /** `isUnsure`: these records may have been stored already by a write whose end is unknown. */
+  /** `isUnsure` means that an earlier write with an unknown outcome may already have stored these records. */
   async #create(node: NodeId, records: readonly Uint8Array[], isUnsure: boolean): Promise<Result<Journal, SaveError>> {
     let database: IDBDatabase | null = null
     try {
-      database = (await this.#find(node)) ?? (await this.#make(node))
+      database = (await this.#find(node)) ?? (await this.#createDatabase(node))
       const saved = await addFirst(database, records, isUnsure)
       if (saved.ok) return { ok: true, value: new DatabaseJournal(database, 1, () => this.#find(node)) }
       return { ok: false, error: lostOr(saved.error, database) }
@@ -46,7 +46,7 @@ class JournalDisk implements Disk {
     }
   }
 
-  /** If it is unknown whether a start was stored, another start follows. The first one never ran. */
+  /** Retries once if the connection is lost. The first start record may then be stored too, but the node never ran with it. */
   async open<E>(
     node: NodeId,
     begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
@@ -59,7 +59,7 @@ class JournalDisk implements Disk {
     node: NodeId,
     begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
   ): Promise<Result<{ readonly journal: Journal; readonly last: number }, OpenError<E>>> {
-    let reading: Reading
+    let reading: OpenRead
     try {
       const database = await this.#find(node)
       if (database === null) return { ok: false, error: { type: 'missing' } }
@@ -79,8 +79,8 @@ class JournalDisk implements Disk {
   }
 
   /**
-   * Looks in both places, because the browser may support buckets only since the journal was created. Calls `keys` first, because opening
-   * a bucket creates it.
+   * Searches the node's bucket and then the default factory, because the journal may predate the browser's bucket support. Calls `keys`
+   * first, because opening a bucket creates it.
    */
   async #find(node: NodeId): Promise<IDBDatabase | null> {
     const name = nameOf(node)
@@ -93,7 +93,7 @@ class JournalDisk implements Disk {
     return openExisting(this.#factory, name, VERSION)
   }
 
-  async #make(node: NodeId): Promise<IDBDatabase> {
+  async #createDatabase(node: NodeId): Promise<IDBDatabase> {
     const upgrade = (database: IDBDatabase): void => {
       database.createObjectStore(STORE)
     }
@@ -105,15 +105,15 @@ class JournalDisk implements Disk {
 
 /**
  * The upgrade that creates the store cannot be strict, so the first records follow in a separate, strict transaction. An empty journal
- * therefore belongs to no node and may be used; any other collides.
+ * therefore belongs to no node and may be reused; a non-empty one is a collision.
  */
 async function addFirst(database: IDBDatabase, records: readonly Uint8Array[], isUnsure: boolean): Promise<Result<null, SaveError>> {
   const transaction = database.transaction(STORE, 'readwrite', STRICT)
   const end = ended(transaction)
   const store = transaction.objectStore(STORE)
-  const there = (await result(store.getAll())) as readonly Uint8Array[]
-  const isBorn = isUnsure && there.length === records.length && there.every((one, k) => isSame(one, records[k]!))
-  if (there.length > 0 && !isBorn) {
+  const existing = (await result(store.getAll())) as readonly Uint8Array[]
+  const isAlreadyStored = isUnsure && existing.length === records.length && existing.every((one, k) => isSame(one, records[k]!))
+  if (existing.length > 0 && !isAlreadyStored) {
     transaction.abort()
     await end
     return { ok: false, error: { type: 'collision' } }
@@ -124,14 +124,14 @@ async function addFirst(database: IDBDatabase, records: readonly Uint8Array[], i
 }
 
 /** A transaction that has read all records and can still add those that `begin` returns. */
-interface Reading {
+interface OpenRead {
   readonly database: IDBDatabase
   readonly transaction: IDBTransaction
   readonly end: Promise<Result<null, SaveError>>
   readonly records: readonly JournalRecord[]
 }
 
-async function readAll(database: IDBDatabase): Promise<Reading> {
+async function readAll(database: IDBDatabase): Promise<OpenRead> {
   const transaction = database.transaction(STORE, 'readwrite', STRICT)
   const end = ended(transaction)
   const store = transaction.objectStore(STORE)
@@ -149,27 +149,27 @@ async function readAll(database: IDBDatabase): Promise<Reading> {
 
 /** There must be no await before the commit, because IndexedDB ends a transaction without open requests. */
 async function start<E>(
-  { database, transaction, end, records }: Reading,
+  { database, transaction, end, records }: OpenRead,
   begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
 ): Promise<Result<{ readonly begun: number; readonly last: number }, OpenError<E>>> {
-  const giveUp = (): void => {
+  const abort = (): void => {
     transaction.abort()
     database.close()
   }
   const newest = records.at(-1)
   if (newest === undefined) {
-    giveUp()
+    abort()
     return { ok: false, error: { type: 'missing' } }
   }
   let began: Result<JournalStart, E>
   try {
     began = begin(records)
   } catch (error) {
-    giveUp()
+    abort()
     throw error // A bug, not a failure of the disk.
   }
   if (!began.ok) {
-    giveUp()
+    abort()
     return { ok: false, error: { type: 'refused', error: began.error } }
   }
   const store = transaction.objectStore(STORE)
@@ -182,7 +182,7 @@ async function start<E>(
   return { ok: false, error: lostOr(saved.error, database) }
 }
 
-/** What a failed write or start means if its connection was closed. */
+/** Closes the database after a failure, and reports an abort as `lost` if the browser had already closed the connection. */
 function lostOr(error: SaveError, database: IDBDatabase | null): SaveError {
   if (database === null) return error
   const isLost = error.type === 'aborted' && isClosed(database, STORE)

@@ -1,4 +1,4 @@
-/** The one database of this origin. It has what this browser remembers (Registry) and what is not agreed yet (Outbox). */
+/** The origin's shared IndexedDB database, which backs the Registry and the Outbox. */
 import type { SaveError } from '../../shared/host/ports.ts'
 import { NotStored, type ListRecord, type NodeRecord } from '../../shared/supervisor/ports.ts'
 import { BucketNotes } from './bucket-metadata.ts'
@@ -25,7 +25,7 @@ export interface OriginSchema extends DBSchema {
   readonly nodes: { readonly key: string; readonly value: NodeRecord; readonly indexes: { readonly room: string } }
   /** By room, session, seq. */
   readonly commands: { readonly key: [string, string, number]; readonly value: Uint8Array }
-  /** How far each session is settled, by room and session. */
+  /** The highest settled sequence number, by room and session. */
   readonly settled: { readonly key: [string, string]; readonly value: number }
 }
 
@@ -41,17 +41,17 @@ export class OriginDatabase {
   readonly lastWords: LastWords
   #connection: Promise<IDBPDatabase<OriginSchema>> | null = null
 
-  constructor(factory: IDBFactory = indexedDB, notes = new BucketNotes(), lastWords = new LastWords()) {
+  constructor(factory: IDBFactory = indexedDB, notes = new BucketNotes(), unloadOutbox = new LastWords()) {
     this.#factory = factory
-    this.lastWords = lastWords
+    this.lastWords = unloadOutbox
     this.notes = notes
   }
 
-  async read<T>(stores: StoreName[], look: (transaction: OriginTransaction<'readonly'>) => Promise<T>): Promise<T> {
-    return this.#ask((database) => {
+  async read<T>(stores: StoreName[], query: (transaction: OriginTransaction<'readonly'>) => Promise<T>): Promise<T> {
+    return this.#withRetry((database) => {
       const transaction = database.transaction(stores, 'readonly')
       transaction.done.catch(() => {}) // The failed requests report the reason.
-      return look(transaction)
+      return query(transaction)
     })
   }
 
@@ -61,9 +61,9 @@ export class OriginDatabase {
    * time, so it must be harmless to repeat.
    */
   async write<T>(stores: StoreName[], change: (transaction: OriginTransaction<'readwrite'>) => Promise<T>): Promise<T> {
-    return this.#ask(async (database) => {
+    return this.#withRetry(async (database) => {
       const transaction = database.transaction(stores, 'readwrite', STRICT)
-      transaction.done.catch(() => {}) // This rejects too early, and without the reason.
+      transaction.done.catch(() => {}) // `done` rejects too early, and without the reason.
       const end = endedTyped(transaction)
       const changed = change(transaction)
       changed.catch(() => {}) // The end of the transaction reports the reason.
@@ -79,13 +79,13 @@ export class OriginDatabase {
     connection?.then((database) => database.close()).catch(() => {})
   }
 
-  /** Reopens the database if its connection is gone. */
-  async #ask<T>(ask: (database: IDBPDatabase<OriginSchema>) => Promise<T>): Promise<T> {
+  /** Runs an operation, and retries it once on a new connection if the old one was lost. */
+  async #withRetry<T>(operation: (database: IDBPDatabase<OriginSchema>) => Promise<T>): Promise<T> {
     const connection = this.#open()
     let database: IDBPDatabase<OriginSchema> | null = null
     try {
       database = await connection
-      return await ask(database)
+      return await operation(database)
     } catch (error) {
       const reason = reasonOf(error)
       if (reason.type !== 'lost' && (database === null || !isClosed(unwrap(database), 'settings'))) throw new NotStored(reason)
@@ -93,7 +93,7 @@ export class OriginDatabase {
       database?.close()
     }
     try {
-      return await ask(await this.#open())
+      return await operation(await this.#open())
     } catch (error) {
       throw new NotStored(reasonOf(error))
     }
@@ -128,7 +128,7 @@ function reasonOf(error: unknown): SaveError {
   return error instanceof NotStored ? error.reason : saveError(error)
 }
 
-/** The registry is missing. Restores what the notes in the remaining buckets know of it. */
+/** Rebuilds a lost registry from the notes in the remaining buckets. */
 async function restore(database: IDBDatabase, notes: Awaited<ReturnType<BucketNotes['all']>>): Promise<void> {
   const [first] = notes
   if (first === undefined) return

@@ -1,6 +1,6 @@
 /**
- * The Outbox adapter: stores commands that are not agreed yet in the origin's database. Each has a record of its own, because tabs of
- * released builds take sessions over from these stores, and because one more edit should not write thousands again.
+ * The Outbox adapter: stores commands that are not yet agreed in the origin's database. Each command is its own record, because released
+ * builds adopt sessions from these stores, and so that one more edit does not rewrite thousands.
  */
 import type { Outbox, OutboxSession } from '../../shared/supervisor/ports.ts'
 import { startingWith, type OriginDatabase } from './origin-database.ts'
@@ -28,8 +28,7 @@ export class DatabaseOutbox implements Outbox {
     }
     keys.forEach(([, session, seq], i) => add(session, seq, commands[i]!))
     for (const { session, seq, command } of this.#database.lastWords.of(room)) add(session, seq, command)
-    // A settled command was put here once, and one that is not settled is still here. So the highest of these numbers is the highest ever
-    // put.
+    // Every command ever put is either settled or still stored, so the highest of these numbers is the highest ever put.
     return [...found].map(([session, { settled, commands }]) => {
       const inOrder = [...commands].map(([seq, command]) => ({ seq, command })).toSorted((a, b) => a.seq - b.seq)
       return { session, settled, last: inOrder.at(-1)?.seq ?? settled, commands: inOrder }

@@ -1,4 +1,4 @@
-/** The Registry adapter: what this browser remembers, in the origin's database. */
+/** The Registry adapter: this browser's index of lists and nodes, and its identity, in the origin's database. */
 import type { MachineId, NodeId } from '../../shared/host/ports.ts'
 import { nodesThatAre } from '../../shared/supervisor/node-state.ts'
 import type { ListRecord, NodeRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
@@ -13,16 +13,16 @@ export class DatabaseRegistry implements Registry {
   }
 
   async machine(): Promise<MachineId> {
-    return (await this.#minted('machine')).id
+    return (await this.#getOrCreate('machine')).id
   }
 
   person(): Promise<Person> {
-    return this.#minted('person')
+    return this.#getOrCreate('person')
   }
 
   setPersonName(name: string): Promise<void> {
     return this.#database.write(['settings'], async (transaction) => {
-      const { id } = await mintedIn(transaction, 'person')
+      const { id } = await getOrCreateIn(transaction, 'person')
       await transaction.objectStore('settings').put({ id, name }, 'person')
     })
   }
@@ -38,7 +38,7 @@ export class DatabaseRegistry implements Registry {
       transaction.commit()
       await put
     })
-    void this.#note(record).catch(() => {}) // A copy for the case that this database is lost. If the write fails, the next one tries again.
+    void this.#writeNotes(record).catch(() => {}) // A backup in case this database is evicted. If the write fails, the next `putList` tries again.
   }
 
   forgetList(room: string): Promise<void> {
@@ -75,24 +75,24 @@ export class DatabaseRegistry implements Registry {
     })
   }
 
-  async #note({ room, secret, name }: ListRecord): Promise<void> {
+  async #writeNotes({ room, secret, name }: ListRecord): Promise<void> {
     const [machine, nodes] = await Promise.all([this.machine(), this.nodes(room)])
     for (const { node } of nodesThatAre(['usable'], nodes)) await this.#database.notes.write(node, { room, secret, name, machine })
   }
 
-  /** Read first, because a read does not wait for the disk. */
-  async #minted(key: 'machine' | 'person'): Promise<Person> {
+  /** Returns the stored id, or generates one. Reads first, because a read does not wait for a disk sync. */
+  async #getOrCreate(key: 'machine' | 'person'): Promise<Person> {
     const known = await this.#database.read(['settings'], (transaction) => transaction.objectStore('settings').get(key))
-    return known ?? this.#database.write(['settings'], (transaction) => mintedIn(transaction, key))
+    return known ?? this.#database.write(['settings'], (transaction) => getOrCreateIn(transaction, key))
   }
 }
 
-/** Readwrite transactions run one after the other. If two tabs ask at the same time, the second finds the id of the first. */
-async function mintedIn(transaction: OriginTransaction<'readwrite'>, key: 'machine' | 'person'): Promise<Person> {
+/** Readwrite transactions are serialized, so if two tabs race, the second finds the id that the first generated. */
+async function getOrCreateIn(transaction: OriginTransaction<'readwrite'>, key: 'machine' | 'person'): Promise<Person> {
   const settings = transaction.objectStore('settings')
   const known = await settings.get(key)
   if (known !== undefined) return known
-  const minted = { id: randomId(), name: '' }
-  await settings.add(minted, key)
-  return minted
+  const created = { id: randomId(), name: '' }
+  await settings.add(created, key)
+  return created
 }

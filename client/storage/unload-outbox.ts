@@ -3,7 +3,7 @@
  * when the call returns. The commands stay there until they are settled.
  */
 
-/** Followed by room, session and seq. */
+/** The key prefix, followed by `room:session:seq`. */
 const KEY = 'flotilla-unsent:'
 
 export interface UnsentCommand {
@@ -15,32 +15,30 @@ export interface UnsentCommand {
 export class LastWords {
   readonly #storage: Storage | null
   /** Commands that are not known to be stored in the database, by key. */
-  readonly #unsure = new Map<string, Uint8Array>()
+  readonly #unconfirmed = new Map<string, Uint8Array>()
   #isLeaving = false
 
-  /**
-   * `page` has the events that tell when it closes and when it returns from a cache. Null if there is none; the same holds for `storage`.
-   */
+  /** `page` is the source of `pagehide` and `pageshow` events. `page` and `storage` are null where they are unavailable. */
   constructor(page: EventTarget | null = globalThis.window ?? null, storage = storageOf()) {
     this.#storage = storage
     const leave = (): void => {
       this.#isLeaving = true
-      for (const [key, command] of this.#unsure) this.#write(key, command)
+      for (const [key, command] of this.#unconfirmed) this.#write(key, command)
     }
     page?.addEventListener('pagehide', leave, { capture: true })
     page?.addEventListener('pageshow', () => (this.#isLeaving = false))
   }
 
-  /** Until `stored` is called, this command could be lost with the page. The bytes must not change. */
+  /** Tracks a command that could be lost with the page, until `untrack` is called. The caller must not modify the bytes. */
   asked(room: string, session: string, seq: number, command: Uint8Array): void {
     const key = keyOf(room, session, seq)
-    this.#unsure.set(key, command)
+    this.#unconfirmed.set(key, command)
     if (this.#isLeaving) this.#write(key, command)
   }
 
   stored(room: string, session: string, seq: number): void {
     const key = keyOf(room, session, seq)
-    if (this.#unsure.delete(key)) this.#storage?.removeItem(key)
+    if (this.#unconfirmed.delete(key)) this.#storage?.removeItem(key)
   }
 
   of(room: string): readonly UnsentCommand[] {
@@ -51,24 +49,24 @@ export class LastWords {
     })
   }
 
-  /** Forgets everything of a room, or of a session up to a number. */
+  /** Deletes all commands of a room, or those of one session up to a sequence number. */
   forget(room: string, session: string | null = null, upTo = Infinity): void {
-    const beginning = session === null ? `${KEY}${room}:` : `${KEY}${room}:${session}:`
-    const isMeant = (key: string): boolean => key.startsWith(beginning) && (session === null || seqOf(key) <= upTo)
-    for (const key of [...this.#unsure.keys()].filter(isMeant)) this.#unsure.delete(key)
-    for (const key of this.#keys(beginning).filter(isMeant)) this.#storage?.removeItem(key)
+    const prefix = session === null ? `${KEY}${room}:` : `${KEY}${room}:${session}:`
+    const matches = (key: string): boolean => key.startsWith(prefix) && (session === null || seqOf(key) <= upTo)
+    for (const key of [...this.#unconfirmed.keys()].filter(matches)) this.#unconfirmed.delete(key)
+    for (const key of this.#keys(prefix).filter(matches)) this.#storage?.removeItem(key)
   }
 
   #write(key: string, command: Uint8Array): void {
     try {
       this.#storage?.setItem(key, Array.from(command, (byte) => String.fromCharCode(byte)).join(''))
     } catch {
-      // There is no room. The command may still reach the database.
+      // The quota is exhausted. The command may still reach the database.
     }
   }
 
-  #keys(beginning: string): readonly string[] {
-    return this.#storage === null ? [] : Object.keys(this.#storage).filter((key) => key.startsWith(beginning))
+  #keys(prefix: string): readonly string[] {
+    return this.#storage === null ? [] : Object.keys(this.#storage).filter((key) => key.startsWith(prefix))
   }
 }
 

@@ -1,4 +1,4 @@
-/** Browser storage that may be forbidden or full. Values are then lost with the page. */
+/** Wrappers for localStorage and sessionStorage that do not throw if the storage is blocked or full. Values are then lost with the page. */
 
 import { hash } from '../flags.ts'
 
@@ -18,14 +18,14 @@ export function write(kind: StorageKind, key: string, value: string | null): voi
     if (value === null) globalThis[kind].removeItem(key)
     else globalThis[kind].setItem(key, value)
   } catch {
-    // Forbidden or full.
+    // Storage is blocked or full.
   }
 }
 
-/** All keys that begin with this text. */
-export function keysOf(kind: StorageKind, beginning: string): readonly string[] {
+/** All keys with this prefix. */
+export function keysOf(kind: StorageKind, prefix: string): readonly string[] {
   try {
-    return Object.keys(globalThis[kind]).filter((key) => key.startsWith(beginning))
+    return Object.keys(globalThis[kind]).filter((key) => key.startsWith(prefix))
   } catch {
     return []
   }
@@ -35,18 +35,18 @@ export function keysOf(kind: StorageKind, beginning: string): readonly string[] 
 export class SharedValue<T> {
   readonly #key: string | null
   readonly #from: (stored: unknown) => T
-  /** As stored, so that an unchanged value stays the same object. */
+  /** The stored JSON, cached so that an unchanged value keeps its object identity. */
   #text: string | null = null
   #value: T
 
-  /** `from`: null if nothing is stored or it is damaged, otherwise any JSON value. Without a key nothing is stored. */
+  /** `from` converts any stored JSON value, and gets null if it is missing or damaged. With a null `key`, nothing is persisted. */
   constructor(key: string | null, from: (stored: unknown) => T) {
     this.#key = key
     this.#from = from
     this.#value = from(null)
   }
 
-  /** Another tab may have changed it. */
+  /** Re-reads localStorage, because another tab may have changed the value. */
   get value(): T {
     const text = this.#stored
     if (text !== this.#text) [this.#text, this.#value] = [text, this.#from(parsed(text))]
@@ -78,7 +78,7 @@ export function forgetKey(list: string): void {
     for (const key of keysOf(kind, 'flotilla')) if (isOfList(key)) write(kind, key, null)
 }
 
-/** A name for a list's values that does not reveal its link. */
+/** A storage key for a list's values that does not reveal its share link. */
 export function keyOf(link: string): string {
   return hash(link.slice(link.indexOf('#'))).toString(36)
 }

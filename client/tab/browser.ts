@@ -1,14 +1,14 @@
-/** This browser, as the page of lists sees it. Created once for each page. */
+/** The browser's ports and capabilities that the page uses. Created once per page. */
 import type { PlainTransition } from '../../shared/host/transition.ts'
 import { pageSources, TabClock } from '../../shared/adapters/clock.ts'
 import { portsOfBrowser, type Ports } from './ports.ts'
 import { storePage, type NewerBuild } from './offline-cache.ts'
 
 export interface Browser extends Ports {
-  /** True if this window is known to forget everything when it is closed. */
+  /** True if this window is known to be private, so that its storage is deleted when it closes. */
   readonly isPrivate: () => boolean
   readonly newerBuild: NewerBuild
-  /** Everything that observes the nodes of this page, whichever list is open. */
+  /** Listeners for the transitions of this page's nodes, whichever list is open. */
   readonly onlookers: Onlookers
 }
 
@@ -25,9 +25,8 @@ export function openBrowser(): Browser {
 }
 
 /**
- * Whether this window forgets everything when it is closed. Firefox and Safari give private windows no file system, and say so without
- * asking the user. Chromium (156) lets pages find out nothing about incognito windows. The answer is then false, because a wrong warning
- * would be worse.
+ * Detects a private window. Firefox and Safari deny private windows the origin private file system, without prompting the user. Chromium
+ * (156) does not reveal incognito windows; the result is then false, because a false warning would be worse than none.
  */
 export async function isPrivateWindow(storage: StorageManager | undefined = globalThis.navigator?.storage): Promise<boolean> {
   if (storage?.getDirectory === undefined) return false

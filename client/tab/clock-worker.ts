@@ -1,4 +1,7 @@
-/** A timer in a Worker, which browsers do not throttle when the page is hidden. There is only one: a new one replaces it. */
+/**
+ * A single timer in a Worker, which browsers do not throttle when the page is hidden. Each message (a delay in ms) replaces the previous
+ * timer.
+ */
 let alarm: ReturnType<typeof setTimeout> | undefined
 
 addEventListener('message', (event: MessageEvent<number>) => {

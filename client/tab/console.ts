@@ -12,11 +12,11 @@ export interface ConsoleItem {
   readonly text: string
   readonly done: boolean
   readonly revision: number
-  /** The id of the take by which somebody has the item. Missing if nobody has it. */
+  /** The id of the take command that holds the item. Absent if the item is free. */
   readonly holder?: string
 }
 
-/** The same items as `items()`. */
+/** The result of `read`, with items shaped as in `items()`. The reason is `no-list` if no list is open. */
 export type ConsoleRead =
   | (Omit<ListRead, 'items'> & { readonly items: readonly ConsoleItem[] })
   | { readonly ok: false; readonly reason: 'no-list' }
@@ -24,8 +24,8 @@ export type ConsoleRead =
 export type ConsoleResult = CommandResult | { readonly ok: false; readonly reason: 'no-list' }
 
 /**
- * `received`: somebody's command is in this tab's log and may still be replaced. `agreed`: this tab has applied it. `changed`: the result
- * of status() may have changed.
+ * `received`: a command is in this tab's log but may still be overwritten. `agreed`: this tab has applied it. `changed`: the result of
+ * status() may have changed. `id` is `<session>.<seq>`.
  */
 export type FlotillaEvent =
   | { readonly type: 'changed' }
@@ -33,40 +33,49 @@ export type FlotillaEvent =
   | { readonly type: 'agreed'; readonly id: string; readonly result: CommandResult }
 
 export interface Flotilla {
-  /** Null on the front page. */
+  /** The state of this tab's node and cluster. Null if no list is open. */
   status(): Status | null
-  /** The agreed items, in order. */
+  /** The agreed items, in order. Empty if no list is open. */
   items(): readonly ConsoleItem[]
-  /** The agreed list. By default it includes everything that was agreed in any tab before this call. */
+  /** Reads the agreed list. The default, 'linearizable', includes everything that was agreed in any tab before this call. */
   read(consistency?: Consistency): Promise<ConsoleRead>
   /** Commands that are not agreed yet, in the order of submission. */
   pending(): readonly (Command & { readonly session: string; readonly seq: number })[]
-  /** `afterId`: add after that item. Undefined: at the end. Null: at the start. */
+  /**
+   * Adds an item after `afterId`: at the end if it is omitted, at the start if it is null. Like every command below, resolves with the
+   * result once it is agreed, or with the reason `no-list` if no list is open.
+   */
   add(text: string, afterId?: string | null): Promise<ConsoleResult>
   edit(id: string, text: string): Promise<ConsoleResult>
   check(id: string, done: boolean): Promise<ConsoleResult>
   move(id: string, afterId: string | null): Promise<ConsoleResult>
-  /** `from`: the `holder` of the item, to take it over from somebody. Without it, the result is `changed` if somebody has the item. */
+  /**
+   * Claims an item. To take it over from its holder, pass the item's `holder` as `from`. Otherwise the reason is `changed` if the item is
+   * held.
+   */
   take(id: string, from?: string | null): Promise<ConsoleResult>
-  /** Does nothing if somebody has the item by another take than `from`. Without `from`, it is given back whoever has it now. */
+  /** Releases an item. Does nothing if it is held by a take other than `from`, which defaults to the item's current `holder`. */
   giveBack(id: string, from?: string): Promise<ConsoleResult>
   delete(id: string): Promise<ConsoleResult>
   rename(name: string): Promise<ConsoleResult>
   /** Drops every frame to and from these tabs until heal(). */
   cut(tabIds: readonly string[]): void
-  /** Drops frames that go directly to or from these tabs. Other tabs may still carry them. */
+  /** Drops direct frames to and from these tabs until heal(). Other tabs may still relay them. */
   part(tabIds: readonly string[]): void
   heal(): void
-  /** Calls back synchronously when something happens. Returns a function that stops it. */
+  /** Calls `listener` synchronously with each event. Returns a function that unsubscribes. */
   subscribe(listener: (event: FlotillaEvent) => void): () => void
-  /** Calls back with every transition of every node hosted here, synchronously and in a form for JSON. Returns a function that stops it. */
+  /**
+   * Calls `listener` synchronously with every transition of every node in this tab, in JSON-serializable form. Returns a function that
+   * unsubscribes.
+   */
   transitions(listener: (transition: SeenTransition) => void): () => void
 }
 
 export type Listeners = Set<(event: FlotillaEvent) => void>
 
 /** `current` returns the open list, if there is one. */
-export function makeConsole(current: () => OpenList | null, listeners: Listeners, onlookers: Onlookers): Flotilla {
+export function makeConsole(current: () => OpenList | null, listeners: Listeners, transitionListeners: Onlookers): Flotilla {
   const submit = async (command: Command): Promise<ConsoleResult> => current()?.submit(command) ?? { ok: false, reason: 'no-list' }
   const find = (id: string): ConsoleItem | undefined => items().find((item) => item.id === id)
   const items = (): readonly ConsoleItem[] => plainItems(current()?.client.replica.agreed.view().items ?? [])
@@ -100,16 +109,16 @@ export function makeConsole(current: () => OpenList | null, listeners: Listeners
       return () => void listeners.delete(listener)
     },
     transitions: (listener) => {
-      const onlooker = (transition: SeenTransition): void => {
+      const guardedListener = (transition: SeenTransition): void => {
         try {
           listener(transition)
         } catch (error) {
-          // This runs within a node's turn, which the error must not stop.
+          // This runs inside a node's step, which a script's exception must not interrupt.
           reportError(error)
         }
       }
-      onlookers.add(onlooker)
-      return () => void onlookers.delete(onlooker)
+      transitionListeners.add(guardedListener)
+      return () => void transitionListeners.delete(guardedListener)
     },
   }
 }

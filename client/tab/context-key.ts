@@ -1,2 +1,2 @@
-/** The page's context key under which other parts find the open list: `() => OpenList | null`. */
+/** The Svelte context key for a getter of the open list: `() => OpenList | null`. */
 export const OPEN_LIST = Symbol('open list')

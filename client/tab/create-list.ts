@@ -1,4 +1,4 @@
-/** "New list" and "Import" on the front page: the only ways to create one (K4). */
+/** Creates a list, for "New list" and "Import" on the front page. No other code creates one (K4). */
 import type { Result, SaveError } from '../../shared/host/ports.ts'
 import { storeFounder } from '../../shared/supervisor/create-node.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
@@ -15,7 +15,7 @@ interface FirstItem {
   readonly done: boolean
 }
 
-/** The list is durable before anybody learns its secret. A guest stores nothing, so it cannot create a list. */
+/** Returns the new list's secret, only after the list is durable. A guest has no storage, so it cannot create a list. */
 export async function createList(
   browser: SupervisorPorts,
   name: string,
@@ -27,17 +27,17 @@ export async function createList(
   const secret = (isPractice ? mintPracticeSecret : mintSecret)(crypto.getRandomValues(new Uint8Array(16)))
   const { room } = keysOf(secret)
   const session = randomId()
-  const founded = await storeFounder({ ...browser, room }, { cluster: randomId() }, (minting) =>
-    found(disk, minting, name, session, commandsFor(items, session)),
+  const created = await storeFounder({ ...browser, room }, { cluster: randomId() }, (identity) =>
+    found(disk, identity, name, session, commandsFor(items, session)),
   )
-  if (founded?.ok !== true) return founded ?? { ok: false, error: { type: 'guest' } }
+  if (created?.ok !== true) return created ?? { ok: false, error: { type: 'guest' } }
   const now = clock.wall()
   await registry.putList({ room, secret, name, visitedAt: now, items: items.length, pending: 0, agreedAt: now, onlyHere: true })
-  remembered.set(room, founded.value)
+  remembered.set(room, created.value)
   return { ok: true, value: secret }
 }
 
-/** The commands that give a new list its items. They follow the one that names it. */
+/** The commands that add a new list's items. Their sequence numbers start at 2, after the command that names the list. */
 function commandsFor(items: readonly FirstItem[], session: string): readonly Uint8Array[] {
   const commands: Command[] = []
   let after: ItemId | null = null

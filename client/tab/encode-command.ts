@@ -1,4 +1,4 @@
-/** Packs a command of this page, for the level of its list, with the time by this device's clock. */
+/** Encodes a command for the list's feature level, with a timestamp in minutes from this device's clock. */
 import { forLevel } from '../../shared/list/commands.ts'
 import type { Command } from '../../shared/list/commands.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
@@ -6,11 +6,11 @@ import { packCommand } from '../../shared/wire/commands.ts'
 const MINUTE_MS = 60_000
 
 export function bytesOf(command: Command, level: number): Uint8Array {
-  return packCommand(forLevel(level, { ...readable(command), at: Math.max(0, Math.floor(Date.now() / MINUTE_MS)) }))
+  return packCommand(forLevel(level, { ...withWellFormedText(command), at: Math.max(0, Math.floor(Date.now() / MINUTE_MS)) }))
 }
 
-/** Replaces unpaired surrogates, which a cut string may contain, because every reader would refuse them. */
-function readable(command: Command): Command {
+/** Replaces unpaired surrogates, which a truncated string may contain, because every decoder would reject them. */
+function withWellFormedText(command: Command): Command {
   switch (command.type) {
     case 'add':
       return { ...command, text: wellFormed(command.text) }

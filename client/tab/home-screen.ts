@@ -1,9 +1,9 @@
 /**
- * On iPhones and iPads, a page on the home screen has storage of its own, so its icon has to open the link of the list it was made from.
- * With a manifest it opens the front page. Chromium installs no page without a manifest, so only Apple's devices go without.
+ * On iPhones and iPads, a home screen app has its own storage, so its icon must open the share link from which it was added. With a
+ * manifest it would open the front page. Chromium needs a manifest to install a page, so it is removed only on Apple devices.
  */
 export function openHereFromHomeScreen(): void {
-  // Only their browsers have this property.
+  // Only browsers on iOS and iPadOS have this property.
   if (!('standalone' in navigator)) return
   const capable = document.createElement('meta')
   capable.name = 'apple-mobile-web-app-capable'

@@ -1,10 +1,10 @@
-/** What the page shows about the list's copy on the signaling server (K10), and its Keep and Stop buttons. */
+/** The status of the list's keeper on the signaling server (K10), and the handling of the Keep and Stop buttons. */
 import type { KeepRequests, RememberedStop } from '../../shared/keeper/keep-requests.ts'
 import type { Status } from '../../shared/host/status.ts'
 import { isDecisionNumber, type KeepStatus } from '../../shared/signaling.ts'
 import { isRemoteKeeper } from '../../shared/mesh/tab-id.ts'
 
-/** See `ServerCopy` in client/ui. */
+/** Mirrors `ServerCopy` in client/view.ts. */
 interface ServerCopy {
   readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going'
   readonly problem: 'full' | 'failed' | 'notDeleted' | null
@@ -12,8 +12,8 @@ interface ServerCopy {
 }
 
 /** A tab or keeper in the list's cluster. */
-interface InCluster {
-  /** That of the tab, or of the node if it is not connected. */
+interface ClusterTab {
+  /** The tab id, or the node id if it is not connected. */
   readonly id: string
   readonly device: string | null
   readonly reach: string
@@ -21,7 +21,7 @@ interface InCluster {
   readonly voter: boolean
 }
 
-interface OnServerOptions {
+interface KeeperControlOptions {
   readonly server: { readonly keepStatus: KeepStatus }
   readonly client: { readonly status: Pick<Status, 'peers' | 'majority' | 'signaling'> }
   readonly requests: Pick<KeepRequests, 'keep' | 'stop' | 'isRecovering'>
@@ -29,24 +29,27 @@ interface OnServerOptions {
 }
 
 export class OnServer {
-  readonly #options: OnServerOptions
-  /** A keeper was connected since the last Keep. */
-  #hasMet = false
-  /** As last shown, so that a press is about the keepers that its user saw. */
-  #keepers: readonly InCluster[] = []
+  readonly #options: KeeperControlOptions
+  /** True if a keeper has been connected since Keep was last pressed. */
+  #hasSeenKeeper = false
+  /** The keepers as last displayed, so that a button press applies to those that the user saw. */
+  #keepers: readonly ClusterTab[] = []
   #wanted: boolean | null = null
   #problem: ServerCopy['problem'] = null
 
-  constructor(options: OnServerOptions) {
+  constructor(options: KeeperControlOptions) {
     this.#options = options
   }
 
-  /** `hasList`: this tab has the list. Null if this server keeps no lists, or if the link would cross the network in the clear. */
-  look(tabs: readonly InCluster[], hasList: boolean): ServerCopy | null {
+  /**
+   * Returns the keeper's status. `hasList` means that this tab has the list. Null if no keeper is connected and none can be requested,
+   * because the server keeps no lists or the secret would cross the network unencrypted.
+   */
+  look(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy | null {
     // Keep and Stop do not concern a keeper on another computer.
     this.#keepers = tabs.filter(({ id, device }) => device === 'server' && !isRemoteKeeper(id))
     const isHere = this.#keepers.some(({ reach }) => reach === 'up')
-    this.#hasMet ||= isHere
+    this.#hasSeenKeeper ||= isHere
     if (this.#options.server.keepStatus.keeps === undefined || !isSecureContext)
       return isHere ? { is: this.#withKeeper(tabs, hasList), problem: null, isReadOnly: true } : null
     if (this.#wanted !== null) return { is: this.#wanted ? 'coming' : 'going', problem: null, isReadOnly: true }
@@ -62,20 +65,21 @@ export class OnServer {
     const connected = client.status.peers.flatMap(({ tab, nodes }) => (this.#keepers.some(({ id }) => id === tab) ? nodes : []))
     const refusal = await (on ? requests.keep(missing) : requests.stop([...missing, ...connected]))
     this.#wanted = null
-    if (on) this.#hasMet = false
+    if (on) this.#hasSeenKeeper = false
     const isFull = refusal === 'too-many-lists' || refusal === 'too-many-new-lists'
     this.#problem = refusal === null ? null : !on ? 'notDeleted' : isFull ? 'full' : 'failed'
     changed()
   }
 
-  #withKeeper(tabs: readonly InCluster[], hasList: boolean): ServerCopy['is'] {
+  #withKeeper(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy['is'] {
     const { server, client, requests } = this.#options
     const { keeps, decidedAt } = server.keepStatus
-    // A keeper hands over after Stop. Without a decision here, the list is kept by another server behind the same address.
+    // After Stop, a keeper stays until it has handed over. If this server recorded no decision, the keeper runs on another server behind
+    // the same address.
     if (keeps === false && decidedAt !== undefined) return 'going'
     if (!hasList) return 'on'
     if (!client.status.majority) return requests.isRecovering ? 'coming' : 'stuck'
-    // A17: it leads once it has everything. Beside one other voter, it could agree on nothing after that one has left.
+    // A17: the keeper becomes leader once it has caught up. With exactly two voters, it could commit nothing after the other has left.
     const leads = tabs.some(({ device, role }) => device === 'server' && role === 'leader')
     return leads && tabs.filter(({ voter }) => voter).length !== 2 ? 'on' : 'coming'
   }
@@ -83,15 +87,15 @@ export class OnServer {
   #withoutKeeper(hasList: boolean): ServerCopy['is'] {
     const { server, client, requests } = this.#options
     const { keeps, decidedAt } = server.keepStatus
-    if (keeps === true && !this.#hasMet) return hasList ? 'coming' : 'on'
-    // An older server does not tell when somebody else presses Stop.
+    if (keeps === true && !this.#hasSeenKeeper) return hasList ? 'coming' : 'on'
+    // An older server does not report that another user pressed Stop.
     if (keeps === true) return decidedAt === undefined ? 'off' : 'away'
     const { majority, signaling } = client.status
     return this.#keepers.length > 0 && !majority && signaling === 'up' && !requests.isRecovering ? 'lost' : 'off'
   }
 }
 
-/** The last Stop that was pressed in this browser. Without localStorage it lasts as long as the page. */
+/** The last Stop request made in this browser. Without localStorage it lasts as long as the page. */
 export function rememberedStop(room: string): { value: RememberedStop | null } {
   const key = `flotilla:stop:${room}`
   let unstored: RememberedStop | null = null

@@ -1,4 +1,4 @@
-/** The Locks adapter: Web Locks, which the browser releases when a document dies, and a channel to ask which pages are alive. */
+/** The Locks adapter: Web Locks, which the browser releases when a document dies, and a BroadcastChannel to ask which pages are alive. */
 import type { NodeId } from '../../shared/host/ports.ts'
 import type { HeldLock, Locks } from '../../shared/supervisor/ports.ts'
 
@@ -18,14 +18,14 @@ export class WebLocks implements Locks {
   constructor(locks: LockManager = navigator.locks) {
     this.#locks = locks
     this.#channel = new BroadcastChannel(CHANNEL)
-    this.#channel.addEventListener('message', (event: MessageEvent<unknown>) => this.#hear(event.data))
+    this.#channel.addEventListener('message', (event: MessageEvent<unknown>) => this.#handleMessage(event.data))
   }
 
-  /** First asks without waiting, so that a free lock is taken even if `patience` is very short. */
-  async take(name: string, patience: number): Promise<HeldLock | null> {
+  /** Tries without waiting first, so that a free lock is acquired even if `timeout` (ms) is very short. */
+  async take(name: string, timeout: number): Promise<HeldLock | null> {
     const free = await this.#request(name, { ifAvailable: true })
-    if (free !== null || patience <= 0) return free
-    return this.#request(name, { signal: AbortSignal.timeout(patience) })
+    if (free !== null || timeout <= 0) return free
+    return this.#request(name, { signal: AbortSignal.timeout(timeout) })
   }
 
   async held(): Promise<ReadonlySet<string>> {
@@ -34,8 +34,8 @@ export class WebLocks implements Locks {
   }
 
   /**
-   * Also calls back if the lock is free already. It waits in shared mode, so that all waiting pages wake at once and a frozen page in the
-   * queue blocks nobody. The callback runs after the lock was released, so it may take it.
+   * Calls back when the lock is free, also if it already is. Waits in shared mode, so that all waiting pages wake at once and a frozen page
+   * in the queue blocks no other. The callback runs after the shared lock is released, so it may acquire the lock.
    */
   whenFree(name: string, callback: () => void): () => void {
     const stop = new AbortController()
@@ -61,7 +61,7 @@ export class WebLocks implements Locks {
       const question = { node, answered: () => end(true) }
       const timer = setTimeout(() => end(false), ANSWER_MS)
       this.#waiting.add(question)
-      this.#say({ type: 'who-hosts', node })
+      this.#post({ type: 'who-hosts', node })
     })
   }
 
@@ -69,7 +69,7 @@ export class WebLocks implements Locks {
     this.#hosted = new Set(nodes)
   }
 
-  /** Stops answering. Locks that are held stay held. */
+  /** Stops answering `who-hosts` queries. Held locks stay held. */
   close(): void {
     this.#hosted = new Set()
     this.#channel.close()
@@ -84,26 +84,26 @@ export class WebLocks implements Locks {
         }
         return new Promise((release) => resolve({ release }))
       }
-      // Rejected: the time is over, or this document may not hold locks.
+      // The request rejects on timeout, or if this document may not hold locks.
       this.#locks.request(name, options, granted).catch(() => resolve(null))
     })
   }
 
-  #hear(message: unknown): void {
+  #handleMessage(message: unknown): void {
     if (!isMessage(message)) return
     if (message.type === 'who-hosts') {
-      if (this.#hosted.has(message.node)) this.#say({ type: 'i-host', node: message.node })
+      if (this.#hosted.has(message.node)) this.#post({ type: 'i-host', node: message.node })
       return
     }
     for (const question of this.#waiting) if (question.node === message.node) question.answered()
   }
 
-  #say(message: LockMessage): void {
+  #post(message: LockMessage): void {
     try {
       // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel reaches its own origin only
       this.#channel.postMessage(message)
     } catch {
-      // The channel closes with the document, so there is nobody to answer.
+      // The channel closes with the document, so the message no longer matters.
     }
   }
 }

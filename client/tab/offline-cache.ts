@@ -1,14 +1,11 @@
-/**
- * Stores the files of the page in this browser, by the service worker, so that it opens without a network. Also finds out when the server
- * has a newer build than this page.
- */
+/** Registers the service worker that caches the page for offline use, and detects when the server has a newer build than this page. */
 
-/** The page comes first: storing its files loads all of them once more. */
-const BEGIN_AFTER_MS = 5_000
-/** How often a tab that stays open asks for a newer build. */
-const ASK_EVERY_MS = 60 * 60 * 1_000
+/** Registration is delayed so as not to slow the first load: caching fetches every file again. */
+const REGISTER_AFTER_MS = 5_000
+/** How often a tab that stays open checks for a newer build. */
+const UPDATE_INTERVAL_MS = 60 * 60 * 1_000
 
-/** A newer build than that of this page. */
+/** Reports that a newer build than this page's has been cached. */
 export interface NewerBuild {
   readonly isReady: () => boolean
   /** Never rejects, and may never resolve. */
@@ -17,27 +14,27 @@ export interface NewerBuild {
 
 export function storePage(): NewerBuild {
   let isReady = false
-  let tell = (): void => {}
-  const ready = new Promise<void>((resolve) => (tell = resolve))
+  let resolveReady = (): void => {}
+  const ready = new Promise<void>((resolve) => (resolveReady = resolve))
   const workers = globalThis.navigator?.serviceWorker as ServiceWorkerContainer | undefined
   // The development server has no built files.
   if (workers === undefined || !import.meta.env.PROD) return { isReady: () => false, ready }
-  const look = async (): Promise<void> => {
+  const checkBuild = async (): Promise<void> => {
     isReady = !(await isNewest(import.meta.url))
-    if (isReady) tell()
+    if (isReady) resolveReady()
   }
   const begin = async (): Promise<void> => {
     const registration = await workers.register('./service-worker.js', { updateViaCache: 'none' })
-    let asked = performance.now()
+    let checkedAt = performance.now()
     document.addEventListener('visibilitychange', () => {
-      if (document.visibilityState === 'hidden' || performance.now() - asked < ASK_EVERY_MS) return
-      asked = performance.now()
-      registration.update().catch(() => {}) // The server is away.
+      if (document.visibilityState === 'hidden' || performance.now() - checkedAt < UPDATE_INTERVAL_MS) return
+      checkedAt = performance.now()
+      registration.update().catch(() => {}) // The server is unreachable.
     })
-    workers.addEventListener('controllerchange', () => void look())
-    await look()
+    workers.addEventListener('controllerchange', () => void checkBuild())
+    await checkBuild()
   }
-  setTimeout(() => void begin().catch(() => {}), BEGIN_AFTER_MS) // Not stored: the browser does not allow it, or has no room.
+  setTimeout(() => void begin().catch(() => {}), REGISTER_AFTER_MS) // Fails if the browser forbids it or the quota is exhausted.
   return { isReady: () => isReady, ready }
 }
 
@@ -47,7 +44,7 @@ async function isNewest(file: string): Promise<boolean> {
   const names = (await caches.keys()).filter((name) => name.startsWith(`flotilla build ${scope} `)).toSorted()
   for (const name of names.toReversed()) {
     const build = await caches.open(name)
-    // Without the page, the build is still being stored, or storing it failed.
+    // A cache without the page is still being filled, or filling it failed.
     if ((await build.match(scope, { ignoreVary: true })) !== undefined) return (await build.match(file, { ignoreVary: true })) !== undefined
   }
   return true

@@ -1,4 +1,4 @@
-/** Opens what a link leads to in this page. Its nodes are told what happens to the page, and end when it closes. */
+/** Opens a share link's list or room in this page. Its nodes receive the page's lifecycle events, and stop when the page closes. */
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { openLink, type RunningMember, type Opening, type OpenLink } from '../../shared/supervisor/connect.ts'
 import { BUILD } from '../../shared/limits.ts'
@@ -17,37 +17,37 @@ export function openInTab<L extends RunningMember>(
   { openMesh, admits, signalingUrl, ...about }: OpeningInTab,
   begin: (options: SupervisorOptions, mesh: LazyMesh) => Promise<L>,
 ): Promise<OpenLink<LazyMesh, L>> {
-  const reaching = { clock: ports.clock, admits, ...(signalingUrl === undefined ? {} : { signalingUrl }) }
-  const connect: Opening<LazyMesh>['connect'] = (tab, keys) => openMeshLater({ ...reaching, tab, keys }, openMesh)
+  const meshOptions = { clock: ports.clock, admits, ...(signalingUrl === undefined ? {} : { signalingUrl }) }
+  const connect: Opening<LazyMesh>['connect'] = (tab, keys) => openMeshLater({ ...meshOptions, tab, keys }, openMesh)
   const page = { ports, newTab, connect, watch: watchPage, build: OWN_BUILD, device: deviceOf(navigator), isSeen }
   return openLink({ ...page, ...about }, begin)
 }
 
-/** Returns what ends the watch. */
+/** Forwards page lifecycle events and user activity to the client. Returns a function that removes the listeners. */
 function watchPage(client: () => RunningMember | null, leave: () => void): () => void {
-  const over = new AbortController()
-  const { signal } = over
+  const controller = new AbortController()
+  const { signal } = controller
   document.addEventListener('resume', () => client()?.suspended(), { signal })
   document.addEventListener('visibilitychange', () => client()?.host.announce(), { signal })
-  const hidden = (): void => {
+  const handlePageHide = (): void => {
     leave()
-    // The nodes of a page in the back-forward cache have said farewell and must never step again (K5).
+    // The nodes of a page in the back-forward cache have sent their farewell and must never step again (K5).
     addEventListener('pageshow', ({ persisted }: PageTransitionEvent) => persisted && location.reload(), { once: true })
   }
-  addEventListener('pagehide', hidden, { signal })
-  const unused = whenUsed(() => client()?.host.resting.use())
+  addEventListener('pagehide', handlePageHide, { signal })
+  const stopActivity = onUserActivity(() => client()?.host.resting.use())
   return () => {
-    over.abort()
-    unused()
+    controller.abort()
+    stopActivity()
   }
 }
 
 const isSeen = (): boolean => document.visibilityState === 'visible'
 
-/** Sent to other tabs, so that people can compare versions. No decision depends on it. */
+/** Sent to other tabs, so that users can compare versions. For display only. */
 const OWN_BUILD = import.meta.env.MODE === 'production' ? BUILD : `${BUILD}-dev`
 
-// The kind of device that this browser runs on, so that people can tell tabs apart. No decision depends on it.
+// Guesses the device type, so that users can distinguish tabs. For display only.
 
 function deviceOf({ userAgent, maxTouchPoints }: Pick<Navigator, 'userAgent' | 'maxTouchPoints'>): Device {
   // An iPad identifies itself as a Macintosh, but no Macintosh has a touch screen.
@@ -58,25 +58,25 @@ function deviceOf({ userAgent, maxTouchPoints }: Pick<Navigator, 'userAgent' | '
   return isPhone ? 'phone' : 'computer'
 }
 
-/** Tells when somebody uses this page, so that the cluster does not rest (K8). */
-const SIGNS = ['keydown', 'pointerdown', 'pointermove', 'touchstart', 'wheel', 'scroll', 'input', 'drop'] as const
-/** Moves and scrolls come by the dozen. One call in this time is enough. */
-const PAUSE_MS = 500
+/** Events that count as user activity and keep the cluster from going idle (K8). */
+const ACTIVITY_EVENTS = ['keydown', 'pointerdown', 'pointermove', 'touchstart', 'wheel', 'scroll', 'input', 'drop'] as const
+/** Throttles activity reports, because pointer and scroll events come in bursts. */
+const THROTTLE_MS = 500
 
-/** Calls back before the page itself hears of the event. Returns what ends the calls. */
-function whenUsed(used: () => void): () => void {
+/** Calls `used` on user activity, in the capture phase, before the page's own handlers. Returns a function that removes the listeners. */
+function onUserActivity(used: () => void): () => void {
   let usedAt = -Infinity
-  const heard = (): void => {
+  const handleActivity = (): void => {
     const now = performance.now()
-    if (document.visibilityState === 'hidden' || now - usedAt < PAUSE_MS) return
+    if (document.visibilityState === 'hidden' || now - usedAt < THROTTLE_MS) return
     usedAt = now
     used()
   }
   const options = { capture: true, passive: true } as const
-  for (const sign of SIGNS) addEventListener(sign, heard, options)
-  document.addEventListener('visibilitychange', heard)
+  for (const type of ACTIVITY_EVENTS) addEventListener(type, handleActivity, options)
+  document.addEventListener('visibilitychange', handleActivity)
   return () => {
-    for (const sign of SIGNS) removeEventListener(sign, heard, options)
-    document.removeEventListener('visibilitychange', heard)
+    for (const type of ACTIVITY_EVENTS) removeEventListener(type, handleActivity, options)
+    document.removeEventListener('visibilitychange', handleActivity)
   }
 }

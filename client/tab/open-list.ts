@@ -31,24 +31,24 @@ export interface OpenList {
   readonly clock: Clock
   /** Faults for practice. Null on all other lists. */
   readonly faults: Faults | null
-  /** Whether links to other tabs in the room come up. `impossible` in a browser without WebRTC that found no other way. */
+  /** Whether peer links to other tabs in the room come up. `impossible` if the browser has no WebRTC and found no other path. */
   reach(): Reach | 'impossible'
-  /** Why frames to a connected tab take a detour or are lost. Null if they do not, or if the reason is unknown. */
+  /** The ICE problem that causes frames to be relayed or lost. Null if there is none, or if the cause is unknown. */
   obstacle(this: void): IceProblem | null
-  /** Whether frames to another tab go directly or over a third one. */
+  /** The path of frames to another tab: direct, or relayed by a peer or the server. */
   wayTo(this: void, tab: TabId): Exclude<PeerPath, 'near'>
-  /** True if a tab of an older build was here that can be answered only after a reload. It was told so. */
+  /** True if a tab of an older build was refused, and notified that it must reload. */
   hasMetOlder(this: void): boolean
   /** True if connected tabs support only newer protocols. */
   isTooOld(): boolean
   /** Resolves once the command is agreed or refused. */
   submit(command: Command): Promise<CommandResult>
-  /** Says farewell to the others. The locks are released last. */
+  /** Sends the farewell to the peers. The locks are released last. */
   leave(): void
 }
 
-/** `changed` is called often, so handle it at most once a frame. */
-export async function openList(browser: Browser, secret: string, changed: () => void, told: ListClientEvents): Promise<OpenList> {
+/** `changed` is called often, so the caller should render at most once a frame. */
+export async function openList(browser: Browser, secret: string, changed: () => void, events: ListClientEvents): Promise<OpenList> {
   let opened: ListClient | null = null
   let faults: Faults | null = null
   let hasMetOlder = false
@@ -57,7 +57,7 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     hasMetOlder ||= !isMember
     return isMember
   }
-  const watch: ListClientEvents = { ...told, transition: (transition) => tell(transition, browser, told) }
+  const watch: ListClientEvents = { ...events, transition: (transition) => emitTransition(transition, browser, events) }
   const begin = (options: SupervisorOptions, mesh: LazyMesh): Promise<ListClient> => {
     faults = isPractice(secret) ? new Faults(browser.clock, mesh, () => opened?.host.cluster ?? null, changed) : null
     const { clock, transport } = faults ?? options
@@ -83,13 +83,13 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     faults,
     reach: () => reachOf(mesh),
     obstacle() {
-      const isApart = mesh.reach === 'apart' || mesh.links().some(({ tab, state }) => state === 'up' && isLong(mesh.wayTo(tab)))
+      const isApart = mesh.reach === 'apart' || mesh.links().some(({ tab, state }) => state === 'up' && isRelayed(mesh.wayTo(tab)))
       if (!isApart) return null
       return canLink() ? obstacles.look(mesh.ice) : { is: 'off' }
     },
     wayTo: (tab) => {
-      const way = mesh.wayTo(tab)
-      return way === 'near' ? 'straight' : way
+      const path = mesh.wayTo(tab)
+      return path === 'near' ? 'straight' : path
     },
     hasMetOlder: () => hasMetOlder,
     isTooOld: () => client.host.refusedBy === 'protocol',
@@ -107,25 +107,24 @@ function reachOf(mesh: LazyMesh): Reach | 'impossible' {
   return canLink() || isLinked || reach === 'trying' ? reach : 'impossible'
 }
 
-/** Tells the owner of the list and the onlookers of the page. */
-function tell(transition: Transition, { onlookers }: Browser, told: ListClientEvents): void {
-  told.transition?.(transition)
+/** Passes a transition to the list's owner and to the page's transition listeners. */
+function emitTransition(transition: Transition, { onlookers }: Browser, events: ListClientEvents): void {
+  events.transition?.(transition)
   if (onlookers.size === 0) return
-  const seen = { ...plainTransition(transition), at: performance.timeOrigin + performance.now() }
-  for (const onlooker of onlookers) onlooker(seen)
+  const timed = { ...plainTransition(transition), at: performance.timeOrigin + performance.now() }
+  for (const listener of onlookers) listener(timed)
 }
 
-const isLong = (way: PeerPath): boolean => way !== 'straight' && way !== 'near'
+const isRelayed = (path: PeerPath): boolean => path !== 'straight' && path !== 'near'
 
-// Tabs of older builds do not prove that they know the link's secret. Some of them are answered all the same.
+// Tabs of older builds do not prove that they know the link's secret. Those that host a known member are admitted anyway.
 
-/** From this level on, every build proves it. */
+/** Every build that supports this level proves that it knows the secret. */
 const PROVEN_LEVEL = 3
 
 /**
- * True if the tab hosts a member of this list that has an older build, according to our log. Node ids are random, so somebody who was
- * never on the list does not know any. Without a log the answer is false: a tab that is looking for a list accepts it only from tabs that
- * prove the secret.
+ * True if, according to our log, the tab hosts a member that runs an older build. Node ids are random, so a peer that was never a member
+ * cannot know one. False without a log: a joining tab accepts a list only from tabs that prove the secret.
  */
 export function isOlderMember(main: RaftNode | null, hello: Uint8Array): boolean {
   const read = decodeHello(hello)

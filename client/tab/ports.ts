@@ -13,7 +13,7 @@ export interface Ports extends SupervisorPorts {
   readonly clock: TabClock
 }
 
-/** One for each page. */
+/** Call once per page. */
 export function portsOfBrowser(clock: TabClock): Ports {
   if (!mayStore()) return portsInMemory(clock)
   const database = new OriginDatabase()
@@ -29,8 +29,8 @@ export function portsOfBrowser(clock: TabClock): Ports {
 }
 
 /**
- * False on plain http from another host, where there are no Web Locks, and if the user has blocked the data of this site: then all requests
- * for locks and storage fail. The tab is a guest and keeps everything in memory.
+ * False on plain http from another host, where there are no Web Locks, and if the user has blocked this site's data, so that all lock and
+ * storage requests fail. The tab is then a guest and holds everything in memory.
  */
 function mayStore(): boolean {
   try {
@@ -40,7 +40,9 @@ function mayStore(): boolean {
   }
 }
 
-/** The same browser for a page without room for more data. It keeps everything in memory, as a guest does. Stored data stays as it is. */
+/**
+ * In-memory ports, like a guest's, for a page whose storage quota is exhausted. The identity is preserved, and stored data stays untouched.
+ */
 export function withoutRoom<B extends SupervisorPorts>(browser: B): B {
   const memory = portsInMemory(browser.clock)
   memory.registry.machine = () => browser.registry.machine()

@@ -1,16 +1,16 @@
 /**
- * Faults in a tab of a practice list. It stands between host and mesh, as the transport and the clock of both, and drops, holds or delays
- * what passes. Frames of the cluster panel always pass, so that it sees both sides of a partition. Other lists have no such object.
+ * Fault injection for a tab of a practice list. Wraps the host's transport and clock to drop, hold or delay frames and timers. The cluster
+ * panel's frames always pass, so that it sees both sides of a partition. Other lists do not use this wrapper.
  */
 import type { Clock, Millis, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
 import { frameKind, type ClusterId } from '../../shared/wire/envelope.ts'
 import { decodeFaults, encodeFaults, type TabFaults } from '../../shared/wire/trace-frames.ts'
 
-/** The panel repeats its faults. They end after this time without a repetition. */
-const VOID_AFTER: Millis = 5_000
+/** The panel resends its faults periodically. They expire after this time without a repeat. */
+const EXPIRES_AFTER: Millis = 5_000
 const NONE: TabFaults = { cut: [], paused: false, slow: 0, lose: 0 }
 
-/** The panel that causes faults in this tab. */
+/** The cluster panel that injects faults into this tab. */
 export interface HeldBy {
   readonly tab: TabId
   readonly name: string
@@ -25,12 +25,12 @@ export class Faults {
   readonly #changed: () => void
   #faults = NONE
   #by: HeldBy | null = null
-  #saidAt: Millis = -Infinity
-  /** The panel whose faults were ended by the person at this tab. It is ignored until it stops repeating them. */
+  #refreshedAt: Millis = -Infinity
+  /** The panel whose faults this tab's user has ended. It is ignored until it stops repeating them. */
   #refused: TabId | null = null
   /** Events that wait while this tab is paused, in order. */
-  #missed: (() => void)[] = []
-  /** Called when the person at another tab has ended the faults that this panel causes there. */
+  #deferred: (() => void)[] = []
+  /** Called when the user of another tab has ended the faults that this tab's panel injects there. */
   onEnded: (tab: TabId) => void = () => {}
 
   constructor(clock: Clock, transport: Transport, cluster: () => ClusterId | null, changed: () => void) {
@@ -49,7 +49,7 @@ export class Faults {
       send: (tab, message) => this.#send(tab, message),
       farewell: (frames) => transport.farewell(frames),
       refuse: (tab, reason) => transport.refuse(tab, reason),
-      listen: (listener) => transport.listen(this.#between(listener)),
+      listen: (listener) => transport.listen(this.#wrapListener(listener)),
       cut: (tabs) => transport.cut(tabs),
       heal: () => transport.heal(),
       rest: (tabs) => transport.rest?.(tabs),
@@ -60,52 +60,52 @@ export class Faults {
 
   /** Null while this tab has no fault. */
   get heldBy(): HeldBy | null {
-    return isAny(this.#faults) ? this.#by : null
+    return hasAnyFault(this.#faults) ? this.#by : null
   }
 
-  /** The tabs whose links are up, but from which nothing comes. */
+  /** The tabs whose frames are dropped although their peer links are up. */
   get cut(): readonly TabId[] {
     return this.#faults.cut
   }
 
-  /** Sets the faults of this tab. They end by themselves unless they are repeated. */
+  /** Sets this tab's faults. They expire unless they are repeated. */
   obey(faults: TabFaults, by: HeldBy): void {
     const now = this.#clock.now()
-    if (by.tab === this.#refused && now - this.#saidAt < VOID_AFTER) {
-      this.#saidAt = now
-      if (isAny(faults)) this.#tellEnded(by.tab)
+    if (by.tab === this.#refused && now - this.#refreshedAt < EXPIRES_AFTER) {
+      this.#refreshedAt = now
+      if (hasAnyFault(faults)) this.#notifyEnded(by.tab)
       return
     }
     this.#refused = null
-    this.#saidAt = now
+    this.#refreshedAt = now
     this.#by = by
     this.#set(faults)
-    this.#clock.wake(now + VOID_AFTER, () => {
-      if (this.#saidAt === now) this.#set(NONE)
+    this.#clock.wake(now + EXPIRES_AFTER, () => {
+      if (this.#refreshedAt === now) this.#set(NONE)
     })
   }
 
-  /** The person at this tab ends its faults. The panel is told, so that its picture stays correct. */
+  /** Ends the faults at this tab's user's request, and notifies the panel so that its display stays correct. */
   end(): void {
-    const lab = this.heldBy?.tab ?? null
-    this.#refused = lab
+    const panel = this.heldBy?.tab ?? null
+    this.#refused = panel
     this.#set(NONE)
-    if (lab !== null) this.#tellEnded(lab)
+    if (panel !== null) this.#notifyEnded(panel)
   }
 
-  #tellEnded(lab: TabId): void {
+  #notifyEnded(panel: TabId): void {
     const cluster = this.#cluster()
-    if (cluster !== null) this.#transport.send(lab, encodeFaults({ cluster, by: '', ...NONE }))
+    if (cluster !== null) this.#transport.send(panel, encodeFaults({ cluster, by: '', ...NONE }))
   }
 
   #set(faults: TabFaults): void {
     const wasPaused = this.#faults.paused
     this.#faults = faults
     if (wasPaused && !faults.paused) {
-      const missed = this.#missed
-      this.#missed = []
-      // Each runs in its own microtask, all of them before new events.
-      for (const run of missed) queueMicrotask(run)
+      const deferred = this.#deferred
+      this.#deferred = []
+      // Each deferred event runs in its own microtask, all before any new event.
+      for (const run of deferred) queueMicrotask(run)
     }
     this.#changed()
   }
@@ -120,19 +120,19 @@ export class Faults {
   }
 
   #whenAwake(run: () => void): void {
-    if (this.#faults.paused) this.#missed.push(run)
+    if (this.#faults.paused) this.#deferred.push(run)
     else run()
   }
 
   #send(tab: TabId, message: Uint8Array): void {
-    if (isOfLab(message)) return this.#transport.send(tab, message)
+    if (isPanelFrame(message)) return this.#transport.send(tab, message)
     const { cut, slow, lose } = this.#faults
     if (cut.includes(tab) || this.#clock.random() * 100 < lose) return
     if (slow === 0) this.#transport.send(tab, message)
     else this.#clock.wake(this.#clock.now() + slow, () => this.#transport.send(tab, message))
   }
 
-  #between(listener: TransportListener): TransportListener {
+  #wrapListener(listener: TransportListener): TransportListener {
     return {
       up: (tab, hello) => listener.up(tab, hello),
       hello: (tab, hello) => listener.hello(tab, hello),
@@ -148,21 +148,22 @@ export class Faults {
     if (frameKind(message) === 'faults') {
       const read = decodeFaults(message)
       if (!read.ok) return
-      // A tab that does not cause the faults here can only report that it has ended those caused by this one.
-      if (!isAny(read.value) && this.heldBy?.tab !== tab) this.onEnded(tab)
+      // An empty fault set from a tab that does not control this one means that its user has ended the faults that our panel injected
+      // there.
+      if (!hasAnyFault(read.value) && this.heldBy?.tab !== tab) this.onEnded(tab)
       else this.obey(read.value, { tab, name: read.value.by })
       return
     }
-    if (isOfLab(message)) return listener.message(tab, message)
+    if (isPanelFrame(message)) return listener.message(tab, message)
     if (!this.#faults.cut.includes(tab)) this.#whenAwake(() => listener.message(tab, message))
   }
 }
 
-function isOfLab(message: Uint8Array): boolean {
+function isPanelFrame(message: Uint8Array): boolean {
   const kind = frameKind(message)
   return kind === 'watch' || kind === 'seen' || kind === 'faults'
 }
 
-function isAny({ cut, paused, slow, lose }: TabFaults): boolean {
+function hasAnyFault({ cut, paused, slow, lose }: TabFaults): boolean {
   return cut.length > 0 || paused || slow > 0 || lose > 0
 }

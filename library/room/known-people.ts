@@ -1,13 +1,13 @@
-/** Who hosted which node of a room, so that people can be named while they are away. */
+/** Remembers which person hosted which node of a room, so that absent people can be named. */
 import type { PeerTab } from '../../shared/host/routes.ts'
 
-/** Texts by room. Without them, absent people are known by their ids. */
+/** A string store keyed by room id. If it stores nothing, absent people are known only by their ids. */
 export interface Notes {
   get(room: string): string | null | undefined
   set(room: string, text: string): void
 }
 
-/** Someone who was here. The name is theirs if what they show has one. */
+/** A person who has been in the room. `name` comes from their presence, if it has one. */
 export interface KnownPerson {
   readonly id: string
   readonly name?: string
@@ -16,7 +16,7 @@ export interface KnownPerson {
 interface RememberedNames {
   /** When the room was last open here, in ms since 1970. */
   readonly at: number
-  /** By the node that they hosted. */
+  /** By node id. */
   readonly people: Readonly<Record<string, KnownPerson>>
 }
 
@@ -36,7 +36,7 @@ export class Names {
     return this.#people[node] ?? null
   }
 
-  /** Only members of the room are kept. */
+  /** Records the people behind the connected peers, and drops nodes that are no longer members. */
   note(peers: readonly PeerTab[], members: ReadonlySet<string>, nameOf: (peer: PeerTab) => string | undefined): void {
     const met = peers.flatMap((peer) => {
       const [name, { id }] = [nameOf(peer), peer.hello.person]
@@ -60,5 +60,5 @@ function read(text: ReturnType<Notes['get']>): RememberedNames | null {
   }
 }
 
-/** When the room of this note was last open. Zero if the note is none. */
+/** When the room of this stored record was last open, in ms since 1970. Zero if the record is missing or damaged. */
 export const openAt = (text: ReturnType<Notes['get']>): number => read(text)?.at ?? 0

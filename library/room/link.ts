@@ -1,7 +1,10 @@
-/** The link of a room. Its secret comes after the `#`, which browsers never send to a server. */
+/** The share link of a room. Its secret is in the fragment, which browsers never send to a server. */
 import { isSecret } from '../../shared/wire/share-link.ts'
 
-/** The secret in a link, or in the page's address. Null if a new room is wanted. */
+/**
+ * The secret in `link`, or in the page's URL if `link` is undefined. Null if it is empty, which asks for a new room. Throws if it is
+ * malformed.
+ */
 export function secretIn(link: string | undefined): string | null {
   const text = link ?? location.hash
   const secret = text.slice(text.indexOf('#') + 1)
@@ -15,15 +18,18 @@ export function linkTo(secret: string): string {
   return new URL(`#${secret}`, location.href).href
 }
 
-/** Keeps the room in the page's address, also after a link within the page. If somebody opens another room here, the page begins again. */
+/**
+ * Pins the room's secret in the page's URL, also after in-page navigation. If the user enters another room's link, the page reloads.
+ * Returns a function that stops this.
+ */
 export function nameInAddress(secret: string): () => void {
-  const name = (): void => history.replaceState(history.state, '', `#${secret}`)
+  const writeSecret = (): void => history.replaceState(history.state, '', `#${secret}`)
   const changed = (): void => {
     const other = location.hash.slice(1)
     if (isSecret(other) && other !== secret) location.reload()
-    else name()
+    else writeSecret()
   }
-  name()
+  writeSecret()
   addEventListener('hashchange', changed)
   return () => removeEventListener('hashchange', changed)
 }

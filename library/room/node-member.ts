@@ -1,4 +1,4 @@
-/** The member behind a room in Node. Nobody reloads a server, so it starts again by itself when its folder turns out to be restored (O9). */
+/** A room's member in Node. A server gets no page reload, so the member restarts itself if its folder was restored from a backup (O9). */
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
 import type { OpenPorts } from '../../server/keeper/ports.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../server/keeper/headless-member.ts'
@@ -20,10 +20,10 @@ export class NodeMember {
     this.#useFolder = useFolder
   }
 
-  /** `useFolder` opens the same folder once more. Null for a member without one. */
+  /** `useFolder` opens the same folder again, for a restart. Null for an in-memory member. */
   static async open(start: StartMember, storage: OpenPorts, useFolder: (() => Promise<RoomInFolder>) | null): Promise<NodeMember> {
     const opened = new NodeMember(start, useFolder)
-    opened.#member = await start(storage, opened.#handleTrouble)
+    opened.#member = await start(storage, opened.#handleFailure)
     return opened
   }
 
@@ -42,20 +42,20 @@ export class NodeMember {
     for (const { close } of this.#folders.splice(0)) await close()
   }
 
-  /** The app learns of other failures, and of a failed restart, by `waiting`. */
-  readonly #handleTrouble = (reason: ReasonToClose): void => {
+  /** Restarts after a clone is detected. Other failures, and a failed restart, reach the app through `waiting`. */
+  readonly #handleFailure = (reason: ReasonToClose): void => {
     const useFolder = this.#useFolder
     if (reason !== 'copied' || useFolder === null || this.#isClosed) return
     this.#restarting = this.#restarting.then(() => this.#restart(useFolder)).catch(() => {})
   }
 
-  /** Peers refuse the old tab id for good, so this takes a new connection as well as a new node. */
+  /** Peers refuse the old tab id permanently, so a restart needs a new connection as well as a new node. */
   async #restart(useFolder: () => Promise<RoomInFolder>): Promise<void> {
     const folder = await useFolder()
     this.#folders.push(folder)
     const stopped = this.#member
     await stopped.close(0)
-    this.#member = await this.#start(folder.opening, this.#handleTrouble)
+    this.#member = await this.#start(folder.opening, this.#handleFailure)
     const { proposals, replica, host } = this.client
     proposals.inherit(stopped.client.proposals)
     proposals.restored(replica, host.options.clock.now())

@@ -11,16 +11,16 @@ import type { SomeRoom } from './room-handle.ts'
 import { serverOfPage } from './server-address.ts'
 import type { OpenRoom } from './types.ts'
 
-/** Of this page, for all of its rooms. */
+/** Shared by all rooms of this page. */
 let portsOfPage: Ports | null = null
 
 export const openRoom: OpenRoom = (options) => open(options as unknown as SomeOptions) as Promise<never>
 
 async function open(options: SomeOptions): Promise<SomeRoom> {
   const ports = (portsOfPage ??= portsOfBrowser(new TabClock(pageSources(() => new ClockWorker()))))
-  // Signaling within this process is for Node.
+  // In a browser `server` can only be a URL: in-process signaling exists only in Node.
   const signalingUrl = serverOfPage(options.server as string | undefined)
-  const reaching = { signalingUrl, admits: () => false, openMesh: async (given: OpenMeshOptions) => openMesh(given) }
+  const meshOptions = { signalingUrl, admits: () => false, openMesh: async (given: OpenMeshOptions) => openMesh(given) }
   const place: RoomPlace = {
     ports,
     notes: notesOfPage,
@@ -28,18 +28,18 @@ async function open(options: SomeOptions): Promise<SomeRoom> {
     secret: secretIn(options.link),
     linkTo,
     async open(about, begin) {
-      const unnamed = options.link === undefined ? nameInAddress(about.secret) : () => {}
-      const opened = await openInTab(ports, { ...reaching, ...about }, (given) => begin(given))
+      const unpin = options.link === undefined ? nameInAddress(about.secret) : () => {}
+      const opened = await openInTab(ports, { ...meshOptions, ...about }, (given) => begin(given))
       return {
         ...opened,
         async leave() {
-          unnamed()
+          unpin()
           opened.leave()
         },
       }
     },
   }
   const room = await openRoomIn(place, options)
-  void forgetUnused(ports).catch(() => {}) // Tried again when the next room is opened.
+  void forgetUnused(ports).catch(() => {}) // Retried when the next room is opened.
   return room
 }

@@ -1,7 +1,4 @@
-/**
- * `openRoom` in Node: an app's own server, which is always there, a bot, or a test. It has no page, and reaches the others over the signaling
- * server.
- */
+/** `openRoom` in Node, for an app's own always-on server, a bot or a test. The member reaches its peers through the signaling server. */
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { introducedAt } from '../../shared/adapters/signaling-client.ts'
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
@@ -32,12 +29,12 @@ async function open(options: SomeOptions): Promise<SomeRoom> {
     secret: secret ?? latest,
     linkTo: (named) => new URL(`#${named}`, page).href,
     async open(about, begin) {
-      const reaching =
+      const signalingOptions =
         typeof server === 'string'
           ? { introduceBy: introducedAt(url, ports.clock), isInServer: false }
           : { introduceBy: (request: JoinRequest) => seatedBy(server.takeSeat, request, ports.clock, () => {}), isInServer: true }
       const start: StartMember = (storage, inTrouble) =>
-        ServerMember.open({ ...about, ...reaching, keeps: folder !== undefined, inTrouble, opening: storage }, begin)
+        ServerMember.open({ ...about, ...signalingOptions, keeps: folder !== undefined, inTrouble, opening: storage }, begin)
       const member = await NodeMember.open(start, opening, folder === undefined ? null : () => inFolder(folder))
       await note(member.room, about.secret)
       return {
@@ -56,7 +53,7 @@ async function open(options: SomeOptions): Promise<SomeRoom> {
   })
 }
 
-/** Whoever begins a room must vote. A member that only joins one does not, because what it has ends with its process. */
+/** A member that creates a room must vote. One that only joins does not, because its state is lost with its process. */
 function inMemory(votes: boolean): RoomInFolder {
   const clock = systemClock()
   const locks = votes ? new MemoryMachine(clock).open() : null
@@ -64,7 +61,7 @@ function inMemory(votes: boolean): RoomInFolder {
   return { opening, latest: null, note: async () => {}, close: async () => clock.close() }
 }
 
-/** Only members with a folder load the database. */
+/** Imported lazily, so that only members with a folder load the database. */
 async function inFolder(folder: string): Promise<RoomInFolder> {
   const { useFolder } = await import('../../server/keeper/room-store.ts')
   return useFolder(folder)

@@ -1,4 +1,4 @@
-/** Opens a room, or founds one, wherever the app runs. */
+/** Opens or creates a room. Shared by the browser and Node entry points. */
 import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import type { SupervisorOptions, SupervisorPorts } from '../../shared/supervisor/options.ts'
@@ -27,14 +27,14 @@ export interface RoomPlace {
   readonly notes: Notes
   /** The folder of the signaling server, with a slash at the end. */
   readonly server: string
-  /** That of the room's link. Null if a new room is wanted. */
+  /** The secret of the room's link. Null to create a new room. */
   readonly secret: string | null
   linkTo(secret: string): string
-  /** `begin` may be given somebody else who wants to know that something has changed. */
+  /** `begin` may be passed an additional change listener. */
   open(about: AboutRoom, begin: (options: SupervisorOptions, changed?: () => void) => Promise<RoomClient>): Promise<OpenRoom>
 }
 
-/** `life` is replaced if the member starts again (O9). */
+/** `client` is replaced if the member restarts (O9). */
 interface OpenRoom extends Pick<OpenLink<unknown, RoomClient>, 'room' | 'client'> {
   leave(this: void): Promise<void>
 }
@@ -42,7 +42,7 @@ interface OpenRoom extends Pick<OpenLink<unknown, RoomClient>, 'room' | 'client'
 /** A slow network may take this long to connect. */
 const SERVER_WITHIN_MS = 10_000
 
-/** After a separation in which both sides went on, commands are run again from the log. So it keeps more of them. */
+/** Rooms retain a longer log tail, because reconciling two clusters replays commands from the log. */
 const TAIL = { ...SETTINGS, logTail: LIMITS.roomTail }
 
 export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promise<SomeRoom> {
@@ -53,13 +53,13 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
   const [start, shown] = [plain(options.start, 'start'), new Presence(options.me ?? {})]
   const secret = place.secret ?? (await createRoom(ports, new RoomReplica(replication, rules), start))
   const { id: me } = await registry.person()
-  let inUse: RoomHandle | null = null
+  let handle: RoomHandle | null = null
   const opened = await place.open({ secret, replication, settings: TAIL, shows: () => shown.text }, (given, changed) => {
-    const told = (): void => {
-      inUse?.changed()
+    const notify = (): void => {
+      handle?.changed()
       changed?.()
     }
-    return new ClusterClient(given, roomKind(replication, rules, me), { changed: told }).begin()
+    return new ClusterClient(given, roomKind(replication, rules, me), { changed: notify }).begin()
   })
   let hasLeft = false
   const end = (): Promise<void> => {
@@ -67,7 +67,7 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
     return opened.leave()
   }
   const link = place.linkTo(secret)
-  inUse = new RoomHandle({
+  handle = new RoomHandle({
     get client() {
       return opened.client
     },
@@ -81,8 +81,8 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
     leave: end,
   })
   clock.wake(clock.now() + SERVER_WITHIN_MS, () => !hasLeft && opened.client.host.signaling === 'down' && warnOfNoServer(server))
-  await inUse.arrived()
-  return inUse.room
+  await handle.arrived()
+  return handle.room
 }
 
 function rulesOf({ commands, version = 1, upgrade }: SomeOptions, wall: () => number): Rules {
@@ -92,9 +92,8 @@ function rulesOf({ commands, version = 1, upgrade }: SomeOptions, wall: () => nu
   return { version, commands, upgrade, wall }
 }
 
-// Stores a new room in this browser. Its link exists only afterwards.
 
-/** Returns the secret of its link. */
+/** Stores a new room, and only then returns the secret of its link. */
 async function createRoom(ports: SupervisorPorts, replica: RoomReplica, start: unknown): Promise<string> {
   const { clock, disk, locks, randomId, remembered } = ports
   if (locks === null)
@@ -104,8 +103,8 @@ async function createRoom(ports: SupervisorPorts, replica: RoomReplica, start: u
   const secret = mintSecret(crypto.getRandomValues(new Uint8Array(16)))
   const { room } = keysOf(secret)
   replica.begin(start, Math.round(clock.wall()))
-  const founded = await storeFounder({ ...ports, room }, { cluster: randomId() }, (minting) => beginWith(disk, minting, replica))
-  if (founded?.ok !== true) throw new Error('This browser could not store the room. It may have no room left.', { cause: founded?.error })
-  remembered.set(room, founded.value)
+  const created = await storeFounder({ ...ports, room }, { cluster: randomId() }, (identity) => beginWith(disk, identity, replica))
+  if (created?.ok !== true) throw new Error('This browser could not store the room. It may have no room left.', { cause: created?.error })
+  remembered.set(room, created.value)
   return secret
 }

@@ -1,15 +1,15 @@
-/** What this person shows others: their name, colour or cursor. The greeting of the tab has it, so newcomers know it at once. */
+/** This user's presence: name, colour, cursor and so on. It travels in the tab's HELLO, so new peers have it at once. */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
 
-/** A cursor moves smoothly, and costs others little. */
-const PAUSE: Millis = 100
+/** The minimum interval between announcements: short enough for a smooth cursor, and cheap for peers. */
+const MIN_INTERVAL: Millis = 100
 
 export class Presence {
   #all: Readonly<Record<string, unknown>> = {}
   #text = '{}'
-  #toldAt: Millis = -Infinity
+  #announcedAt: Millis = -Infinity
   #isDue = false
 
   constructor(me: object) {
@@ -20,12 +20,12 @@ export class Presence {
     return this.#all
   }
 
-  /** The same as JSON. */
+  /** `all` as JSON. */
   get text(): string {
     return this.#text
   }
 
-  /** Throws if it is not plain, or too much. */
+  /** Merges fields into the presence. Throws if they are not plain JSON data or exceed `LIMITS.roomShows` bytes. */
   add(more: object): void {
     const all = plain({ ...this.#all, ...more }, 'me')
     const text = JSON.stringify(all)
@@ -36,14 +36,14 @@ export class Presence {
     this.#text = text
   }
 
-  /** Calls `tell` soon, at most ten times a second. */
-  tell(clock: Clock, tell: () => void): void {
+  /** Schedules a call of `announce`, at most ten times a second. */
+  tell(clock: Clock, announce: () => void): void {
     if (this.#isDue) return
     this.#isDue = true
-    clock.wake(Math.max(clock.now(), this.#toldAt + PAUSE), () => {
+    clock.wake(Math.max(clock.now(), this.#announcedAt + MIN_INTERVAL), () => {
       this.#isDue = false
-      this.#toldAt = clock.now()
-      tell()
+      this.#announcedAt = clock.now()
+      announce()
     })
   }
 }

@@ -1,4 +1,4 @@
-/** A room as an app uses it: runs commands, and tells listeners what changed. */
+/** Implements the public `Room` object: runs commands and notifies listeners of changes. */
 import { isLed } from '../../shared/host/hosted-nodes.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
@@ -12,7 +12,7 @@ import type { Room } from './types.ts'
 
 export type SomeRoom = Room<object, object, object>
 type Listener = (room: SomeRoom) => void
-type Acts = Omit<SomeRoom, keyof RoomView>
+type RoomMethods = Omit<SomeRoom, keyof RoomView>
 
 export interface InUse {
   readonly client: RoomLife & { submit(bytes: Uint8Array): Promise<RoomAnswer>; forceNewCluster(): Promise<boolean> }
@@ -21,65 +21,65 @@ export interface InUse {
   readonly clock: Clock
   readonly names: Names
   readonly link: string
-  /** The id of this person, and what they show. */
+  /** This user's person id. `shown` is their presence. */
   readonly me: string
   readonly shown: Presence
   leave(this: void): Promise<void>
 }
 
-/** If nothing is stored here, the state comes from others, and usually within this time. */
+/** How long `openRoom` waits for the state from peers if nothing is stored here. */
 const STATE_WITHIN_MS = 1_000
 
 export class RoomHandle {
   readonly room: SomeRoom
-  readonly #in: InUse
-  readonly #sight: RoomViewBuilder
-  readonly #acts: Acts
+  readonly #options: InUse
+  readonly #viewBuilder: RoomViewBuilder
+  readonly #methods: RoomMethods
   readonly #listeners = new Set<Listener>()
-  /** What listeners know, and the room that they were given. */
-  #told: { readonly seen: RoomView; readonly room: SomeRoom }
-  /** Null if something has changed since. Pages look often, for example once for each seat. */
-  #seen: RoomView | null = null
+  /** The view and the frozen room that listeners last received. */
+  #published: { readonly seen: RoomView; readonly room: SomeRoom }
+  /** The cached view, null after a change. Cached because apps read the room's getters many times per render. */
+  #cachedView: RoomView | null = null
   #isDue = false
   #isUpgrading = false
   #hasLeft = false
 
-  constructor(inUse: InUse) {
-    const { rules, link } = inUse
-    this.#in = inUse
-    this.#sight = new RoomViewBuilder(inUse, () => this.changed())
-    this.#acts = {
-      do: doing(rules.commands, (name, argument) => this.#run(name, argument)),
+  constructor(options: InUse) {
+    const { rules, link } = options
+    this.#options = options
+    this.#viewBuilder = new RoomViewBuilder(options, () => this.changed())
+    this.#methods = {
+      do: commandProxy(rules.commands, (name, argument) => this.#run(name, argument)),
       show: (more) => this.#show(more),
-      goOn: () => inUse.client.forceNewCluster().then(() => {}),
+      goOn: () => options.client.forceNewCluster().then(() => {}),
       subscribe: (listener) => this.#subscribe(listener),
       link,
       leave: () => {
         this.#hasLeft = true
-        return inUse.leave()
+        return options.leave()
       },
     }
-    this.#told = this.#roomNow()
-    this.room = roomOf(this.#acts, () => this.#look())
+    this.#published = this.#snapshot()
+    this.room = roomOf(this.#methods, () => this.#view())
   }
 
-  /** Called often. Listeners are told once of all that changes together. */
+  /** Invalidates the view. Changes before the next microtask cause a single notification. */
   changed(): void {
-    this.#seen = null
+    this.#cachedView = null
     if (this.#isDue) return
     this.#isDue = true
     queueMicrotask(() => {
       this.#isDue = false
       this.#upgrade()
-      if (this.#look() === this.#told.seen) return
-      this.#told = this.#roomNow()
-      for (const listener of this.#listeners) this.#tell(listener)
+      if (this.#view() === this.#published.seen) return
+      this.#published = this.#snapshot()
+      for (const listener of this.#listeners) this.#notify(listener)
     })
   }
 
-  /** Resolves when the state of the room is known, or nobody seems to have it. */
+  /** Resolves when the room's state is known, or after `STATE_WITHIN_MS`. */
   async arrived(): Promise<void> {
-    const { clock, client } = this.#in
+    const { clock, client } = this.#options
     let unsubscribe = (): void => {}
     await new Promise<void>((resolve) => {
       clock.wake(clock.now() + STATE_WITHIN_MS, resolve)
@@ -88,32 +88,32 @@ export class RoomHandle {
     unsubscribe()
   }
 
-  #look(): RoomView {
-    return (this.#seen ??= this.#sight.look())
+  #view(): RoomView {
+    return (this.#cachedView ??= this.#viewBuilder.look())
   }
 
-  #roomNow(): { readonly seen: RoomView; readonly room: SomeRoom } {
-    const seen = this.#look()
-    return { seen, room: Object.freeze({ ...this.#acts, ...seen }) as SomeRoom }
+  #snapshot(): { readonly seen: RoomView; readonly room: SomeRoom } {
+    const seen = this.#view()
+    return { seen, room: Object.freeze({ ...this.#methods, ...seen }) as SomeRoom }
   }
 
   #subscribe(listener: Listener): () => void {
     this.#listeners.add(listener)
-    this.#tell(listener)
+    this.#notify(listener)
     return () => void this.#listeners.delete(listener)
   }
 
-  /** An error of one listener must not keep the others from being told. */
-  #tell(listener: Listener): void {
+  /** One listener's exception must not prevent the others from being called. */
+  #notify(listener: Listener): void {
     try {
-      listener(this.#told.room)
+      listener(this.#published.room)
     } catch (error) {
-      leaveUncaught(error)
+      throwAsync(error)
     }
   }
 
   #show(more: object): void {
-    const { shown, clock, client } = this.#in
+    const { shown, clock, client } = this.#options
     shown.add(more)
     shown.tell(clock, () => client.host.resendHello())
     this.changed()
@@ -121,61 +121,61 @@ export class RoomHandle {
 
   async #run(name: string, given: unknown): Promise<unknown> {
     if (this.#hasLeft) throw new Error('This page has left the room. Open it again to change it.')
-    const { me: by, rules, client } = this.#in
+    const { me: by, rules, client } = this.#options
     const argument = plain(given, 'argument')
     const bytes = packGiven({ name, argument, by, version: rules.version })
     if (bytes.length > LIMITS.entryBytes)
       throw new Unfit(
         `${name} was given ${Math.ceil(bytes.length / 1024)} KB, and a command has ${LIMITS.entryBytes / 1024}. Give it less at once.`,
       )
-    if (client.replica.lastApplied > 0) this.#rehearse(name, argument)
+    if (client.replica.lastApplied > 0) this.#dryRun(name, argument)
     const [isRefused, answer] = await client.submit(bytes)
     if (isRefused === 1) throw new Error(answer)
     return answer
   }
 
   /**
-   * Runs the command here before a leader does. If it never ends, or does what no state can have, only its own page is told. Everything else
-   * depends on who comes first.
+   * Dry-runs the command locally, so that one that hangs or produces an invalid state affects only its caller's page, not the leader's.
+   * Other exceptions are ignored, because they depend on the order of commands.
    */
-  #rehearse(name: string, argument: unknown): void {
-    const { me: by, rules } = this.#in
+  #dryRun(name: string, argument: unknown): void {
+    const { me: by, rules } = this.#options
     try {
-      edit(this.#look().optimistic, (draft) => call(rules, name, draft, argument, { by, now: rules.wall() }))
+      edit(this.#view().optimistic, (draft) => call(rules, name, draft, argument, { by, now: rules.wall() }))
     } catch (error) {
       if (error instanceof Unfit) throw error
     }
   }
 
-  /** The first command of a new version brings the state into its shape. */
+  /** If the state has an older version, submits the nameless command that makes the leader run `upgrade`. */
   #upgrade(): void {
-    const { client, rules, me } = this.#in
+    const { client, rules, me } = this.#options
     if (this.#isUpgrading || !client.replica.isOutdated || !isLed(client.host.main)) return
     this.#isUpgrading = true
     void client.submit(packGiven({ name: '', argument: null, by: me, version: rules.version })).then(([isRefused, why]) => {
-      if (isRefused === 1) leaveUncaught(new Error(`The state could not be upgraded to version ${rules.version}: ${why}`))
+      if (isRefused === 1) throwAsync(new Error(`The state could not be upgraded to version ${rules.version}: ${why}`))
     })
   }
 }
 
-/** For whatever the app has for such errors. */
-function leaveUncaught(error: unknown): void {
+/** Rethrows in a microtask, so that the app's handler for uncaught errors sees it. */
+function throwAsync(error: unknown): void {
   queueMicrotask(() => {
     throw error
   })
 }
 
-/** Its state is always the newest. */
-function roomOf(acts: Acts, look: () => RoomView): SomeRoom {
+/** The live room object, whose getters always return the newest view. */
+function roomOf(methods: RoomMethods, getView: () => RoomView): SomeRoom {
   const parts = ['state', 'optimistic', 'people', 'waiting'] as const
-  const looks = parts.map((part) => [part, { enumerable: true, get: () => look()[part] }] as const)
-  return Object.freeze(Object.defineProperties({ ...acts }, Object.fromEntries(looks))) as SomeRoom
+  const getters = parts.map((part) => [part, { enumerable: true, get: () => getView()[part] }] as const)
+  return Object.freeze(Object.defineProperties({ ...methods }, Object.fromEntries(getters))) as SomeRoom
 }
 
 type RunCommand = (name: string, argument?: unknown) => Promise<unknown>
 
-/** Whoever asks for an unknown command is told which there are. */
-function doing(commands: Rules['commands'], run: RunCommand): SomeRoom['do'] {
+/** Builds `room.do`. Calling an unknown command rejects with the names of the known ones. */
+function commandProxy(commands: Rules['commands'], run: RunCommand): SomeRoom['do'] {
   const names = Object.keys(commands)
   const known = Object.fromEntries(names.map((name) => [name, (argument: unknown = null) => run(name, argument)]))
   const unknown = (name: string) => (): Promise<never> =>

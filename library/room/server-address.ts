@@ -1,7 +1,7 @@
-/** Where an app finds its signaling server, and what to do if there is none. */
+/** Resolves the URL of an app's signaling server, and warns if it does not answer. */
 import { ROOMS } from '../../shared/signaling.ts'
 
-/** The folder of the server, with a slash at the end. `page`: where the app is. */
+/** The server's base URL, with a trailing slash, resolved against the app's URL `page`. Throws unless it is http or https. */
 export function serverFolder(server: string, page: string): string {
   const url = new URL(server, page)
   if (!/^https?:$/.test(url.protocol))
@@ -16,12 +16,15 @@ export function serverOfPage(server = folderOfLibrary()): string {
   return folder
 }
 
-/** The server also has the library, perhaps at another origin than the page. A bundled library has the page's own address. */
+/**
+ * If the library was loaded from a signaling server, possibly at another origin than the page, that server is the default. A bundled
+ * library uses the page's origin.
+ */
 function folderOfLibrary(): string {
   return /^(.*\/flotilla\/)room\.js(?:[?#]|$)/.exec(import.meta.url)?.[1] ?? ROOMS
 }
 
-/** For the developer of the app. Its users may be offline, and then go on alone. */
+/** Only a console warning for the app's developer: users may just be offline, and the room still works locally. */
 export function warnOfNoServer(folder: string): void {
   // oxlint-disable-next-line no-console -- the app itself has no place for this
   console.warn(

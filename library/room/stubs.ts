@@ -1,10 +1,11 @@
 /**
- * Rooms have neither a cluster panel nor carets in items. `scripts/room.config.ts` puts this in the place of `shared/host/trace-publisher.ts` and
- * `carets.ts`, so that pages load less.
+ * Rooms have neither a cluster panel nor carets. To keep the bundle small, `scripts/room.config.ts` substitutes this file for
+ * `shared/host/trace-publisher.ts` and `carets.ts`.
  */
-class Deaf {
-  hear(): void {}
+class NoopHandler {
+  handleFrame(): void {}
+  handleTransition(): void {}
   receive(): void {}
 }
 
-export { Deaf as Carets, Deaf as TracePublisher }
+export { NoopHandler as Carets, NoopHandler as TracePublisher }

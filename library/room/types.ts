@@ -1,83 +1,95 @@
-/** The interface of `openRoom`. The package has these types for the built file. */
+/** The public types of `openRoom`, shipped as the declarations of the built bundle. */
 import type { SignalingHere } from '../../server/signaling/virtual-peers.ts'
 
-/** What a command is told besides its argument. */
+/** The third argument of a command. */
 export interface CommandContext {
-  /** The id of the person who gave the command, as in `people`. */
+  /** The id of the person who submitted the command, as in `people`. */
   readonly by: string
-  /** In ms since 1970. Never goes back, whoever leads. */
+  /** The leader's time, in ms since 1970. It never decreases, even across leader changes. */
   readonly now: number
 }
 
 /**
- * Changes the state like an ordinary object and returns the answer. If it throws, nothing changes and the caller gets the error. It runs in the
- * tab that leads, so it must not read its page or wait.
+ * Mutates `state` like an ordinary object and returns the caller's result. If it throws, nothing changes and the caller's promise rejects
+ * with its message. It runs in the leader's tab, so it must be synchronous and must not depend on its own page.
  */
 // oxlint-disable-next-line typescript/no-explicit-any -- each command says which argument it takes
 export type Command<State> = (state: State, argument: any, context: CommandContext) => unknown
 
 export interface RoomOptions<State extends object, Commands extends Record<string, Command<State>>, Me extends object> {
-  /** Plain values: the state of a new room. Whoever opens the room later gets its state from the others. */
+  /** The state of a new room, as plain JSON data. Ignored for an existing room, except until its state has arrived. */
   readonly start: State
-  /** Everything that can change the state. */
+  /** The functions that can change the state, by name. Call them through `room.do`. */
   readonly commands: Commands
-  /** What others see of this person: name, colour, cursor. At most 1 KB, never stored. */
+  /** This user's presence, which others see in `people`: name, colour, cursor. At most 1 KB as JSON, and not part of the state. */
   readonly me?: Me
-  /** Raise it when the commands or the shape of the state change. Tabs with an older one are asked to reload. */
+  /**
+   * A positive integer, 1 by default. Raise it when the commands or the shape of the state change. Tabs with an older version get
+   * `waiting.for === 'reload'`.
+   */
   readonly version?: number
-  /** Changes the state of an older version. Runs when a tab of this version first leads. */
+  /** Migrates, in place, a state of the older version `from`. Runs when a tab of this version first leads. */
   readonly upgrade?: (state: State, from: number) => void
   /**
-   * The link of a room, or '' for a new one. Without it, the address of the page names the room. In Node, give it the address of a page: it
-   * stands for the room in `folder`, or for a new one.
+   * A room's share link, or '' to create a room. If omitted, the fragment of the page's URL names the room. Required in Node, where a page
+   * URL without a fragment opens the room in `folder`, or creates one.
    */
   readonly link?: string
   /**
-   * The address of the signaling server. By default `/flotilla/` where the page comes from. In Node also what `attachSignaling` returned in the
-   * same process.
+   * The URL of the signaling server. Defaults to `/flotilla/` on the origin that served the library. In Node, it can also be the result of
+   * `attachSignaling` in the same process.
    */
   readonly server?: string | SignalingHere
-  /** In Node: where this member stores the room. Without a folder it stores nothing and has no vote. */
+  /**
+   * In Node: the directory in which this member stores the room. Without it, the member stores nothing, and votes only if it creates the
+   * room.
+   */
   readonly folder?: string
 }
 
-/** All tabs of one browser are one person. */
+/** A person's presence and id. All tabs of one browser are one person. */
 export type Person<Me> = Frozen<Me> & { readonly id: string; readonly isMe: boolean }
 
-/** What would help, if nothing was agreed for a second. */
+/** What the room needs before commands can be agreed. A missing leader is reported after one second. */
 export type Waiting =
-  /** One of them comes back, or somebody calls `goOn`. */
+  /** There is no majority until some of these people return, or a member calls `goOn`. */
   | { readonly for: 'people'; readonly people: readonly { readonly id: string; readonly name?: string }[] }
-  /** Nobody who has this room is here. */
+  /** No connected member has this room's state. */
   | { readonly for: 'anybody' }
-  /** A newer version of the app is in use, or this member has stopped and has to be opened again. */
+  /** A newer version of the app is in use, or this member has stopped and must be opened again. */
   | { readonly for: 'reload' }
-  /** This browser stores nothing. */
+  /** This browser's storage is full or has failed. */
   | { readonly for: 'storage' }
 
 export interface Room<State, Commands, Me> {
-  /** Agreed: stored by a majority. Frozen. What did not change stays the same object. */
+  /** The agreed state, stored by a majority. Deeply frozen; unchanged parts keep their object identity. */
   readonly state: Frozen<State>
-  /** The same with this browser's waiting commands, as if nobody else came first. */
+  /** `state` with this member's pending commands applied, as if no other command came first. */
   readonly optimistic: Frozen<State>
-  /** Who is here, this person first. */
+  /** The connected people, this user first. */
   readonly people: readonly Person<Me>[]
-  /** Null nearly always. */
+  /** Why commands cannot be agreed now. Null in normal operation. */
   readonly waiting: Waiting | null
-  /** Each resolves with the answer once it is agreed, and rejects if the command throws. */
+  /**
+   * One function per command. Each resolves with the command's result once it is agreed. Rejects if the command throws or is unknown, if
+   * its argument is not plain data or too large, or after `leave`.
+   */
   readonly do: Doing<Commands>
-  /** Shows others something else of this person. Sent ten times a second at most. */
+  /**
+   * Merges fields into this user's presence, which is sent at most ten times a second. Throws if they are not plain data or the presence
+   * exceeds 1 KB.
+   */
   show(me: Partial<Me>): void
   /**
-   * Goes on without the people in `waiting`. Both sides may then agree on commands. When they meet, those of one side are run again after
-   * those of the other, and may have another outcome than their callers were told.
+   * Forces a new cluster without the people in `waiting`. Both clusters may then agree on commands. When they reconnect, one side's
+   * commands are run again after the other's, and may have a different result than their callers received.
    */
   goOn(): Promise<void>
-  /** Calls the listener at once, and after each change. Returns what ends that. */
+  /** Calls `listener` at once and after each change, with a frozen snapshot of the room. Returns a function that unsubscribes. */
   subscribe(listener: (room: Room<State, Commands, Me>) => void): () => void
-  /** Whoever opens it is in this room. */
+  /** The share link. Anyone who opens it joins this room. */
   readonly link: string
-  /** Resolves once the others can go on. */
+  /** Leaves the room. Resolves once the other members can continue without this one. */
   leave(): Promise<void>
 }
 
@@ -98,7 +110,7 @@ export type OpenRoom = <State extends object, Commands extends Record<string, Co
 ) => Promise<Room<State, Commands, Me>>
 
 /**
- * Opens the room that the page's address names. If it names none, founds one and puts its link into the address. In Node there is no page, so
- * give it a `link`.
+ * Opens the room named by the page's URL fragment. If there is none, creates a room and puts its link in the address bar. In Node, pass
+ * `link`. Rejects if the link or an option is invalid, or if a new room cannot be stored.
  */
 export declare const openRoom: OpenRoom

@@ -1,4 +1,4 @@
-/** What a page sees of its room. Whatever did not change stays the same object, so a view need not draw it again. */
+/** Builds the app's view of a room. Unchanged parts keep their object identity, so the app need not render them again. */
 import type { Host } from '../../shared/host/host.ts'
 import { isLed } from '../../shared/host/hosted-nodes.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
@@ -15,7 +15,7 @@ import type { Device } from '../../shared/wire/hello.ts'
 import type { Names } from './known-people.ts'
 import type { Waiting } from './types.ts'
 
-/** The room's nodes in this page. */
+/** The parts of the room's cluster client that the view reads. */
 export interface RoomLife {
   readonly replica: RoomReplica
   readonly proposals: Proposals<RoomAnswer>
@@ -31,35 +31,35 @@ export interface RoomView {
   readonly waiting: Waiting | null
 }
 
-interface SightOptions {
+interface ViewOptions {
   readonly client: RoomLife
   readonly clock: Clock
   readonly names: Names
   /** Shown until the room's own state is known. */
   readonly start: unknown
-  /** The id of this person, and what they show. */
+  /** This user's person id. `shown` is their presence. */
   readonly me: string
   readonly shown: { readonly all: object; readonly text: string }
 }
 
-/** Elections take less. */
-const PATIENCE: Millis = 1_000
+/** How long a room may be leaderless before `waiting` is set. Longer than an election takes. */
+const LEADERLESS_TIMEOUT: Millis = 1_000
 
 export class RoomViewBuilder {
-  readonly #options: SightOptions
+  readonly #options: ViewOptions
   readonly #changed: () => void
-  #seen: RoomView
-  /** For which state and which commands the optimistic one was computed. */
-  #expectedOf: readonly unknown[] = []
+  #view: RoomView
+  /** The state and the pending commands from which the optimistic state was computed. */
+  #optimisticInputs: readonly unknown[] = []
   /** Null while there is a leader. */
-  #unledSince: Millis | null = null
+  #leaderlessSince: Millis | null = null
 
-  /** `changed`: look again, because time has passed. */
-  constructor(options: SightOptions, changed: () => void) {
+  /** `changed` is called when the view may have changed because time has passed. */
+  constructor(options: ViewOptions, changed: () => void) {
     this.#options = options
     this.#changed = changed
     const { start } = options
-    this.#seen = { state: start, optimistic: start, people: [], waiting: null }
+    this.#view = { state: start, optimistic: start, people: [], waiting: null }
   }
 
   look(): RoomView {
@@ -69,39 +69,39 @@ export class RoomViewBuilder {
     const next = {
       state,
       optimistic: this.#optimistic(state, replica, proposals),
-      people: same(this.#seen.people, this.#people()),
-      waiting: same(this.#seen.waiting, this.#waiting()),
+      people: shareEqualParts(this.#view.people, this.#people()),
+      waiting: shareEqualParts(this.#view.waiting, this.#waiting()),
     }
-    const hasChanged = (Object.keys(next) as (keyof RoomView)[]).some((key) => next[key] !== this.#seen[key])
-    if (hasChanged) this.#seen = next
-    return this.#seen
+    const hasChanged = (Object.keys(next) as (keyof RoomView)[]).some((key) => next[key] !== this.#view[key])
+    if (hasChanged) this.#view = next
+    return this.#view
   }
 
   #optimistic(state: unknown, replica: RoomReplica, proposals: Proposals<RoomAnswer>): unknown {
     const pending = proposals.pending()
     if (pending.length === 0 || replica.lastApplied === 0) {
-      this.#expectedOf = []
+      this.#optimisticInputs = []
       return state
     }
     const of = [state, ...pending.map(({ bytes }) => bytes)]
-    const isKnown = of.length === this.#expectedOf.length && of.every((one, k) => one === this.#expectedOf[k])
-    if (isKnown) return this.#seen.optimistic
-    this.#expectedOf = of
-    return same(this.#seen.optimistic, replica.expected(pending))
+    const isKnown = of.length === this.#optimisticInputs.length && of.every((one, k) => one === this.#optimisticInputs[k])
+    if (isKnown) return this.#view.optimistic
+    this.#optimisticInputs = of
+    return shareEqualParts(this.#view.optimistic, replica.expected(pending))
   }
 
-  /** One for each person: the tab that they look at, if there are several. A server that shows nothing is nobody. */
+  /** One entry per person, preferring their visible tab. Servers without presence are omitted. */
   #people(): RoomView['people'] {
     const { client, me, shown, names } = this.#options
     const { main, routes } = client.host
     const others = new Map<string, PeerTab>()
     for (const peer of routes.peers) {
       const { person, seen, device, shows } = peer.hello
-      if (isSomebody(device, shows) && person.id !== me && (seen !== false || !others.has(person.id))) others.set(person.id, peer)
+      if (isPerson(device, shows) && person.id !== me && (seen !== false || !others.has(person.id))) others.set(person.id, peer)
     }
     if (main !== null) names.note(routes.peers, new Set(membersOf(configurationOf(main)).map(({ node }) => node)), nameOf)
-    const own = isSomebody(client.host.options.device, shown.text) ? [{ ...shown.all, id: me, isMe: true }] : []
-    return [...own, ...[...others].map(([id, peer]) => ({ ...shownBy(peer), id, isMe: false }))]
+    const own = isPerson(client.host.options.device, shown.text) ? [{ ...shown.all, id: me, isMe: true }] : []
+    return [...own, ...[...others].map(([id, peer]) => ({ ...presenceOf(peer), id, isMe: false }))]
   }
 
   #waiting(): Waiting | null {
@@ -113,17 +113,17 @@ export class RoomViewBuilder {
     if (isOlder || (phase.at === 'stopped' && phase.why.why !== 'storage')) return { for: 'reload' }
     if (phase.at === 'stopped' || lack !== null) return { for: 'storage' }
     const now = clock.now()
-    if (isLed(main)) this.#unledSince = null
-    else if (this.#unledSince === null) {
-      this.#unledSince = now
-      clock.wake(now + PATIENCE, this.#changed)
+    if (isLed(main)) this.#leaderlessSince = null
+    else if (this.#leaderlessSince === null) {
+      this.#leaderlessSince = now
+      clock.wake(now + LEADERLESS_TIMEOUT, this.#changed)
     }
-    if (this.#unledSince === null || now - this.#unledSince < PATIENCE) return null
-    return main === null || replica.lastApplied === 0 ? { for: 'anybody' } : { for: 'people', people: this.#away() }
+    if (this.#leaderlessSince === null || now - this.#leaderlessSince < LEADERLESS_TIMEOUT) return null
+    return main === null || replica.lastApplied === 0 ? { for: 'anybody' } : { for: 'people', people: this.#absentPeople() }
   }
 
-  /** The people whose browsers vote, and are not connected. */
-  #away(): Extract<Waiting, { for: 'people' }>['people'] {
+  /** The people whose voters are not connected. */
+  #absentPeople(): Extract<Waiting, { for: 'people' }>['people'] {
     const { names, client } = this.#options
     const { main, hosted, routes } = client.host
     const isHere = (node: string): boolean => hosted.some(({ id }) => id === node) || routes.tabOf(node) !== null
@@ -133,15 +133,15 @@ export class RoomViewBuilder {
   }
 }
 
-/** A server may be there only to keep the room. */
-const isSomebody = (device: Device | undefined, shows = '{}'): boolean => device !== 'server' || shows !== '{}'
+/** A server member without presence only stores the room, so it is not listed as a person. */
+const isPerson = (device: Device | undefined, shows = '{}'): boolean => device !== 'server' || shows !== '{}'
 
-/** The value before if it is equal, and all parts of it that are. */
-function same<T>(before: unknown, now: T): T {
+/** Structural sharing: returns `now`, reusing every equal part of `before`. */
+function shareEqualParts<T>(before: unknown, now: T): T {
   return patched(before, compare(before, now)) as T
 }
 
-function shownBy({ hello }: PeerTab): Readonly<Record<string, unknown>> {
+function presenceOf({ hello }: PeerTab): Readonly<Record<string, unknown>> {
   try {
     return Object(JSON.parse(hello.shows ?? '{}')) as Readonly<Record<string, unknown>>
   } catch {
@@ -150,6 +150,6 @@ function shownBy({ hello }: PeerTab): Readonly<Record<string, unknown>> {
 }
 
 function nameOf(peer: PeerTab): string | undefined {
-  const { name } = shownBy(peer) as { readonly name?: unknown }
+  const { name } = presenceOf(peer) as { readonly name?: unknown }
   return typeof name === 'string' ? name : undefined
 }

@@ -1,28 +1,28 @@
-/** Describes a command in a word or two, for people who look at a log. */
+/** Short labels for commands, for displaying a log. */
 import { LEVELS } from '../limits.ts'
 import type { Command } from '../list/commands.ts'
 import { parseCommand } from '../list/parse.ts'
 import { unpackCommand } from '../wire/commands.ts'
 
 /** In UTF-16 units. A longer text ends with an ellipsis. */
-const WORDS_MAX = 40
+const LABEL_MAX = 40
 const characters = new Intl.Segmenter('en')
 
 /** Empty if this build cannot read the command. */
 export function wordsOf(bytes: Uint8Array): string {
   const unpacked = unpackCommand(bytes)
   const parsed = unpacked.ok ? parseCommand(unpacked.value, LEVELS.max) : unpacked
-  return parsed.ok ? shortened(wordsIn(parsed.value)) : ''
+  return parsed.ok ? shortened(fullLabel(parsed.value)) : ''
 }
 
 function shortened(text: string): string {
-  if (text.length <= WORDS_MAX) return text
-  // Never cuts a character in two.
-  const end = characters.segment(text).containing(WORDS_MAX - 1)?.index ?? 0
+  if (text.length <= LABEL_MAX) return text
+  // Cut at a grapheme boundary.
+  const end = characters.segment(text).containing(LABEL_MAX - 1)?.index ?? 0
   return `${text.slice(0, end)}…`
 }
 
-function wordsIn(command: Command): string {
+function fullLabel(command: Command): string {
   switch (command.type) {
     case 'add':
     case 'edit':

@@ -17,13 +17,16 @@ export interface ListWithConflicts {
 }
 
 export interface ConflictPlan {
-  /** Empty if the list has everything that it can hold. */
+  /** Empty if the list has already recorded everything that it can. */
   readonly changes: ConflictRecords
   /** The ids of conflicts that the list cannot hold, because its level is too low or it has too many. */
   readonly unrecorded: ReadonlySet<string>
 }
 
-/** `causes`: the commands that lost. The id covers the text, because one edit can be merged into different texts in different clusters. */
+/**
+ * Converts a conflict to its recorded form. `causes` are the commands that lost. The id includes a hash of the text, because one edit can
+ * merge into different texts in different clusters.
+ */
 export function recordOf(conflict: Conflict, causes: readonly CommandId[]): RecordedConflict {
   const { what, use } = conflict
   const text = textOf(conflict)
@@ -32,7 +35,7 @@ export function recordOf(conflict: Conflict, causes: readonly CommandId[]): Reco
   return { id, what, use, authors: [...authors].slice(0, AUTHORS_MAX), dismissedBy: [] }
 }
 
-/** `other`: what another copy has recorded, and what its comparison with the list found. */
+/** `other` holds the conflicts that another copy has recorded, and those found by comparing it with the list. */
 export function planConflicts(other: ConflictRecords, { level, agreed, conflicts }: ListWithConflicts): ConflictPlan {
   const closedThere = new Set(other.closed)
   const wanted = new Map<string, RecordedConflict>()
@@ -45,7 +48,7 @@ export function planConflicts(other: ConflictRecords, { level, agreed, conflicts
   const staying = conflicts.open.filter(({ id }) => !closedThere.has(id))
   let count = staying.length
   let text = staying.reduce((sum, one) => sum + textOf(one).length, 0)
-  // Evicting a conflict that the next comparison finds again would never end.
+  // Never evict a wanted conflict: the next comparison would find it again, in an endless loop.
   const others = staying.filter(({ id }) => !wanted.has(id))
   const evictable = new Set([
     ...others.filter((one) => applicable(one, agreed) === null),

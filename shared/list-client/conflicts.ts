@@ -1,6 +1,6 @@
 /**
- * Conflicts that the list cannot record, as below level 5. This browser stores them until somebody decides. They have a record of their
- * own, since a tab that returns to an old node writes the record of that node anew.
+ * Stores in the browser's registry the conflicts that the list cannot record (for example below level 5), until the user resolves them.
+ * They have their own registry record, because a tab that returns to an old node rewrites that node's record.
  */
 import { conflictsOf, noteOf } from '../recovery/node-records.ts'
 import type { NodeId } from '../host/ports.ts'
@@ -14,32 +14,35 @@ import type { ClusterId } from '../wire/envelope.ts'
 import { recordOf } from './conflict-plan.ts'
 
 interface Compared {
-  /** Where the list goes on. */
+  /** The cluster in which the list continues. */
   readonly cluster: ClusterId | null
-  /** The last entry of the copy. */
+  /** The index of the old copy's last entry. */
   readonly lastIndex: Index
   readonly conflicts: readonly Conflict[]
-  /** All else of the copy is in the list. */
+  /** True if all of the copy's other changes are in the list. */
   readonly isIn: boolean
 }
 
-/** `node`: whose copy was compared. Known conflicts stay: once the rest of a copy is in the list, comparing them again finds nothing. */
+/**
+ * Stores the conflicts found in the copy of `node`. Earlier ones are preserved: once the rest of a copy is merged, a new comparison no
+ * longer finds them.
+ */
 export async function noteConflicts(registry: Registry, room: string, node: NodeId, compared: Compared): Promise<void> {
   const { cluster, lastIndex, conflicts, isIn } = compared
   const before = await noteOf(registry, room, conflictsOf(node))
   const isOld = before?.isIn === true && before.lastIndex === lastIndex && before.cluster === (cluster ?? undefined)
   if (isOld || (before === undefined && conflicts.length === 0)) return
-  const clashes = unique([...notedIn(before), ...conflicts])
+  const clashes = unique([...storedIn(before), ...conflicts])
   const place = { node: conflictsOf(node), room, lastTerm: 0, lastIndex, incarnation: 1, retired: true }
   await registry.putNode({ ...place, cluster: cluster ?? undefined, clashes, isIn })
 }
 
-/** The conflicts that can be shown, because all else of their copies is in the list. */
+/** The stored conflicts that can be shown, because the rest of their copies has been merged. */
 export function conflictsIn(stored: readonly NodeRecord[]): readonly Conflict[] {
-  return unique(stored.flatMap(({ clashes, isIn }) => (isIn === true ? notedIn({ clashes }) : [])))
+  return unique(stored.flatMap(({ clashes, isIn }) => (isIn === true ? storedIn({ clashes }) : [])))
 }
 
-/** Somebody has decided. The record stays for as long as the copy may be compared again. */
+/** Removes a resolved conflict. Its record stays for as long as the copy may be compared again. */
 export async function forgetConflict(registry: Registry, room: string, conflict: string): Promise<void> {
   const stored = await registry.nodes(room)
   for (const record of stored) {
@@ -51,8 +54,8 @@ export async function forgetConflict(registry: Registry, room: string, conflict:
 }
 
 /**
- * Of these conflicts, the takes of this person whose items nobody has. They had no effect, because an older build kept the list at a level
- * without takes. They need no decision: the person takes the items again.
+ * The conflicts that are this person's takes of items that are still free. These takes had no effect, because an older build held the list
+ * at a level without takes. They need no decision and are simply submitted again.
  */
 export function lostTakes(conflicts: readonly Conflict[], { order }: List, person: string): readonly Conflict[] {
   const isFree = ({ use }: Conflict): boolean => use.every((take) => 'id' in take && order.find(take.id)?.item.holder === undefined)
@@ -68,8 +71,8 @@ export function asRecorded(stored: Conflict | RecordedConflict): RecordedConflic
   return recordOf(stored, by.startsWith('none of ') ? [] : by.split(', '))
 }
 
-function notedIn(record: Pick<NodeRecord, 'clashes'> | undefined): readonly Conflict[] {
-  return (record?.clashes ?? []) as readonly Conflict[] // None but this file writes them.
+function storedIn(record: Pick<NodeRecord, 'clashes'> | undefined): readonly Conflict[] {
+  return (record?.clashes ?? []) as readonly Conflict[] // Only this file writes `clashes`.
 }
 
 function unique(conflicts: readonly Conflict[]): readonly Conflict[] {

@@ -7,17 +7,17 @@ import type { Body, Entry, Member } from '../raft/types.ts'
 import { packCommand } from '../wire/commands.ts'
 
 /**
- * Only "New list" and "Bring in" call this. Creates a cluster of one, durable in one record before its link is shown (K4). `more`: commands
- * of the same session after the first, which names the list.
+ * Creates a single-node cluster, durable in one record before its link is shown (K4). Only "New list" and import call this. `more` are
+ * further commands of the session, after the first one, which names the list.
  */
 export function found(
   disk: Disk,
-  minting: NodeIdentity,
+  identity: NodeIdentity,
   name: string,
   session: string,
   more: readonly Uint8Array[] = [],
 ): Promise<Result<OpenedNode, SaveError>> {
-  const founder: Member = { node: minting.node, machine: minting.machine, levels: LEVELS, votes: true }
+  const founder: Member = { node: identity.node, machine: identity.machine, levels: LEVELS, votes: true }
   const commands = [packCommand({ type: 'rename', name }), ...more].map((bytes, before): Body => {
     return { type: 'command', command: { header: { session, seq: before + 1, settled: before }, bytes } }
   })
@@ -26,7 +26,7 @@ export function found(
     { type: 'level', level: LEVELS.min },
     ...commands,
   ]
-  const entries = bodies.map((body, offset): Entry => ({ index: offset + 1, term: 1, time: minting.at, body }))
-  // The node is the only voter and this record is durable before anybody learns of it, so its entries are committed.
-  return create(disk, minting, { term: 1, votedFor: minting.node, commitIndex: entries.length, entries })
+  const entries = bodies.map((body, offset): Entry => ({ index: offset + 1, term: 1, time: identity.at, body }))
+  // The node is the only voter and this record is durable before any peer can see it, so its entries are committed.
+  return create(disk, identity, { term: 1, votedFor: identity.node, commitIndex: entries.length, entries })
 }

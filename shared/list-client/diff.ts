@@ -1,7 +1,6 @@
 /**
- * Compares two states of one list that developed separately, and finds what the old one has and the new one never saw. Logs cannot show
- * this, because they are compacted. States can: every value names the command that set it, and the session table says which commands a
- * state has seen.
+ * Compares two diverged states of one list, and finds the changes in the old one that the new one never saw. Logs cannot show this, because
+ * they are compacted. States can: every value names the command that set it, and the session table says which commands a state has seen.
  */
 import { COMMANDS, sessionOf, type Command, type CommandId, type ItemId, type CommandResult } from '../list/commands.ts'
 import type { Conflict } from '../list/conflicts.ts'
@@ -14,8 +13,8 @@ export type { Conflict } from '../list/conflicts.ts'
 
 export interface ListDiff {
   /**
-   * To be applied together and in this order. All except the additions have a guard (`Back`): they change only values that are still as
-   * they were compared, and leave the marks of the old state.
+   * To be applied together and in this order. All except additions have a guard (`Back`): they change only values that are still as
+   * compared, and attribute them to the commands of the old state.
    */
   readonly commands: readonly Named[]
   /** Each id names the commands that set the old value. */
@@ -25,15 +24,15 @@ export interface ListDiff {
 }
 
 /**
- * `shared`: the log time of the last entry that was known to be committed when the two separated. It matters only for forgotten sessions.
- * 0 is always safe.
+ * The changes in `old` that `now` lacks. `shared` is the log time of the last entry known to be committed when the two diverged. It matters
+ * only for expired sessions, and 0 is always safe.
  */
 export function unseen(old: State, now: State, shared: number): ListDiff {
   return new Comparison(old, now, Math.min(shared, old.time, now.time)).result()
 }
 
-/** Which of two values is kept, or whether they conflict. */
-type Verdict = 'old' | 'new' | 'conflict'
+/** Which state's value wins, or whether they conflict. */
+type Winner = 'old' | 'new' | 'conflict'
 
 type Content = 'text' | 'done' | 'holder'
 
@@ -42,17 +41,17 @@ class Comparison {
   readonly #now: State
   /** Everything that was applied before this log time is in both states. */
   readonly #shared: number
-  /** What an item has at the level of the new state. */
+  /** The content fields that an item has at the new state's level. */
   readonly #contents: readonly Content[]
-  /** These come first, while the new state still remembers its deleted items. */
+  /** Restores come first, while the new state still has its tombstones. */
   readonly #restored: Named[] = []
   readonly #commands: Named[] = []
-  /** These come last. Each may push out the oldest tombstone, which another command may name as its place. */
+  /** Deletes come last. Each may evict the oldest tombstone, which another command may use as its anchor. */
   readonly #deleted: Named[] = []
   /** How many more items fit into the list. */
-  #room: number
+  #freeSlots: number
   readonly #causes = new Map<Conflict, readonly CommandId[]>()
-  /** Items that the new state will have. */
+  /** The ids of the items that the commands add to the new state. */
   readonly #added = new Set<ItemId>()
 
   constructor(old: State, now: State, shared: number) {
@@ -60,7 +59,7 @@ class Comparison {
     this.#now = now
     this.#shared = shared
     this.#contents = now.level < TAKE_LEVEL ? ['text', 'done'] : ['text', 'done', 'holder']
-    this.#room = LIMITS.items - now.agreed.size
+    this.#freeSlots = LIMITS.items - now.agreed.size
   }
 
   result(): ListDiff {
@@ -87,15 +86,15 @@ class Comparison {
     const id = nameWentBackBy ?? namedBy
     const here = agreed.nameWentBackBy ?? agreed.namedBy
     if (id === null) return
-    const verdict = this.#judge(id, here)
-    if (verdict === 'conflict' && name !== agreed.name) this.#conflict('name', [id], { type: 'rename', name })
+    const winner = this.#pickWinner(id, here)
+    if (winner === 'conflict' && name !== agreed.name) this.#conflict('name', [id], { type: 'rename', name })
     const back = agreed.namedBy === null ? {} : { back: { from: agreed.namedBy, to: namedBy } }
-    if (verdict === 'old') this.#commands.push({ id, command: { type: 'rename', name, ...back } })
+    if (winner === 'old') this.#commands.push({ id, command: { type: 'rename', name, ...back } })
   }
 
   #compareItems(old: Slot, now: Slot): void {
-    const presence = this.#judgeSlots('presence', old, now)
-    if (old.deleted !== now.deleted && !this.#isTaken(presence, old, now)) return
+    const presence = this.#pickSlotWinner('presence', old, now)
+    if (old.deleted !== now.deleted && !this.#adoptsPresence(presence, old, now)) return
     // The contents of deleted items cannot be changed, so restore it first.
     if (presence === 'old' && !old.deleted) this.#restored.push(this.#named('presence', old, now))
     const first = this.#commands.length
@@ -109,11 +108,14 @@ class Comparison {
     if (presence === 'old' && old.deleted) this.#delete(old, now, this.#commands.slice(first))
   }
 
-  /** Whoever restores the item later gets its newest contents. They cannot be changed while it is deleted, so it is restored in between. */
+  /**
+   * Updates an item that is deleted in both states, so that a later restore yields its newest contents. A deleted item cannot be changed,
+   * so it is restored and deleted again.
+   */
   #compareDeleted(old: Slot, now: Slot): void {
-    const newer = this.#contents.filter((what) => old.item[what] !== now.item[what] && this.#judgeSlots(what, old, now) === 'old')
+    const newer = this.#contents.filter((what) => old.item[what] !== now.item[what] && this.#pickSlotWinner(what, old, now) === 'old')
     if (newer.length === 0) return
-    if (this.#room-- <= 0) return this.#conflict('presence', changersOf(old), ...asItWas(old))
+    if (this.#freeSlots-- <= 0) return this.#conflict('presence', changersOf(old), ...restoreCommands(old))
     const id = changedBy(old, newer[0]!) // Not empty.
     const back = { from: now.setBy.presence, to: now.setBy.presence }
     this.#restored.push({ id, command: { type: 'restore', id: old.item.id, back } })
@@ -121,11 +123,14 @@ class Comparison {
     this.#deleted.push({ id, command: { type: 'delete', id: old.item.id, back } })
   }
 
-  /** The item exists in only one of the two states. True if the new state should follow the old one. */
-  #isTaken(presence: Verdict, old: Slot, now: Slot): boolean {
+  /**
+   * For an item that is deleted in only one state: true if the new state should adopt the old one's presence. Records a conflict where
+   * needed.
+   */
+  #adoptsPresence(presence: Winner, old: Slot, now: Slot): boolean {
     if (!old.deleted) {
-      const isRestored = presence === 'old' && this.#room-- > 0
-      if (!isRestored && !(presence === 'new' && this.#isAllSeen(old))) this.#conflict('presence', changersOf(old), ...asItWas(old))
+      const isRestored = presence === 'old' && this.#freeSlots-- > 0
+      if (!isRestored && !(presence === 'new' && this.#isAllSeen(old))) this.#conflict('presence', changersOf(old), ...restoreCommands(old))
       return isRestored
     }
     // A deletion counts only if its author had seen all changes of the item in the new state.
@@ -135,46 +140,46 @@ class Comparison {
     return presence === 'old' && isKnown
   }
 
-  /** Equal values take over the mark of the old state too, because a third copy may have another value. */
+  /** Even an equal value adopts the old state's setter id, because a third copy may have another value. */
   #compare(what: Exclude<keyof Setters, 'presence'>, old: Slot, now: Slot, differs: boolean): void {
-    const verdict = this.#judgeSlots(what, old, now)
-    if (verdict === 'old') this.#set(what, old, now)
-    // An edit is merged with the words that it finds, so it may have different results.
+    const winner = this.#pickSlotWinner(what, old, now)
+    if (winner === 'old') this.#set(what, old, now)
+    // An edit is merged with the current text, so the same edit may have different results in two clusters.
     const isMerged = what === 'text' && changedBy(old, what) === changedBy(now, what)
-    if ((verdict === 'conflict' || isMerged) && differs) this.#conflict(what, [changedBy(old, what)], this.#commandFor(what, old))
+    if ((winner === 'conflict' || isMerged) && differs) this.#conflict(what, [changedBy(old, what)], this.#commandFor(what, old))
   }
 
-  /** If nobody has the item in the new state, a take of the old one contradicts nobody. Below level 4 there are no takes. */
+  /** A take in the old state is no conflict if the item is free in the new one. Below level 4 there are no takes. */
   #compareHolders(old: Slot, now: Slot): void {
     if (this.#now.level < TAKE_LEVEL) return
     const [had, has] = [old.item.holder, now.item.holder]
     const isNew = this.#hasSeen(this.#now, changedBy(old, 'holder'), this.#old) === 'no'
-    // An undo here may have brought back the very take that the old state has given up since.
+    // An undo in the new state may have reinstated the same take that the old state has since released.
     const isGivenBack = had === undefined && has !== undefined && this.#hasSeen(this.#old, has, this.#now) === 'yes'
     if (isNew && isGivenBack) return this.#set('holder', old, now)
     if (isNew && had !== undefined && has === undefined) this.#set('holder', old, now)
     else this.#compare('holder', old, now, had !== undefined && had !== has)
   }
 
-  /** The new state does not have this item. It never saw it, refused it, or deleted it so long ago that it is forgotten. */
+  /** For an item that the new state lacks: it never saw it, refused it, or has evicted its tombstone. */
   #compareWithNone(old: Slot): void {
     const { id, text } = old.item
-    // Deleted items are added too, because somebody may come with a copy from before the deletion.
+    // Deleted items are added too, because a copy from before the deletion may be merged later.
     const isNew = this.#hasSeen(this.#now, id, this.#old) === 'no'
-    if (isNew && this.#room-- > 0) return this.#add(old)
+    if (isNew && this.#freeSlots-- > 0) return this.#add(old)
     if (old.deleted) return
     const isForgotten = !isNew && this.#now.agreed.tombstones.size >= LIMITS.tombstones && this.#isAllSeen(old)
     if (!isForgotten) this.#conflict('presence', changersOf(old), { type: 'add', after: this.#above(old), text })
   }
 
   /**
-   * The old state does not have this item. If it had seen everything about it, it deleted the item and has forgotten that. If it may have
-   * seen the item, or missed a later change, somebody has to decide.
+   * For an item that the old state lacks. If that state had seen all the item's changes, it deleted the item and evicted the tombstone. If
+   * it only may have seen the item, or missed a later change, the result is a conflict.
    */
   #compareWithForgotten(now: Slot): void {
     const { id } = now.item
     const { size } = this.#old.agreed.tombstones
-    // Restoring items lowers the number again after the oldest were forgotten.
+    // Restores can lower the tombstone count again after the oldest were evicted.
     if (size < LIMITS.tombstones / 2 || this.#hasSeen(this.#old, id, this.#now) === 'no') return
     const by = size >= LIMITS.tombstones && this.#isKnown(now, this.#now, this.#old) ? this.#oldestUnseenDeletion() : null
     if (by === null) return void this.#causes.set({ id: `presence by none of ${id}`, what: 'presence', use: [{ type: 'delete', id }] }, [])
@@ -183,8 +188,8 @@ class Comparison {
   }
 
   /**
-   * A union applies only commands that the list has not seen, and a forgotten deletion has no id any more. It takes that of the nearest one.
-   * Null if the list has seen them all: then it kept the item in an earlier union.
+   * A union applies only commands that the list has not seen, and an evicted deletion no longer has an id. So it borrows the id of the
+   * oldest unseen deletion. Null if the list has seen them all, which means that the item survived an earlier union.
    */
   #oldestUnseenDeletion(): CommandId | null {
     const { tombstones, order } = this.#old.agreed
@@ -195,29 +200,29 @@ class Comparison {
     return null
   }
 
-  /** `by`: the commands that made it so in the old state. */
+  /** Records a conflict. `by` are the commands that set the value in the old state. */
   #conflict(what: Conflict['what'], by: readonly CommandId[], ...use: readonly Command[]): void {
-    const unseen = by.filter((id) => this.#hasSeen(this.#now, id, this.#old) !== 'yes')
-    // A text also has the words of the edits that led to it.
+    const unseenIds = by.filter((id) => this.#hasSeen(this.#now, id, this.#old) !== 'yes')
+    // A text also contains words from earlier edits.
     const earlier = use.flatMap((command) => (command.type === 'edit' ? unseenEdits(this.#old, command.id, this.#now) : []))
-    const causes = [...new Set([...unseen, ...earlier])]
+    const causes = [...new Set([...unseenIds, ...earlier])]
     this.#causes.set({ id: `${what} by ${[...new Set(by)].join(', ')}`, what, use }, causes.length > 0 ? causes : by)
   }
 
   #add(old: Slot): void {
     const { id } = old.item
-    // The edit that follows then leaves this text to the item's history.
+    // Add with the first text, so that the following edit puts it into the item's history.
     const text = this.#old.agreed.past?.firstText(id) ?? old.item.text
     this.#commands.push({ id, command: { type: 'add', after: this.#above(old), text } })
     this.#added.add(id)
-    const born = { text: id, done: id, place: id, presence: id, holder: id }
+    const initialSetters = { text: id, done: id, place: id, presence: id, holder: id }
     for (const what of ['text', 'done', 'place', 'presence', 'holder'] as const)
-      if (changedBy(old, what) !== id && (what !== 'holder' || this.#now.level >= TAKE_LEVEL)) this.#set(what, old, { setBy: born })
+      if (changedBy(old, what) !== id && (what !== 'holder' || this.#now.level >= TAKE_LEVEL)) this.#set(what, old, { setBy: initialSetters })
   }
 
   /**
-   * Whoever deleted the item had seen all of it. If somebody edits, ticks or takes it before the union is applied, all is compared again.
-   * `changes`: what the union sets in the item, which has guards already.
+   * Deletes an item whose deleter had seen all its changes. Guards make the union fail, and the comparison repeat, if the item is edited,
+   * ticked or taken first. `changes` are the union's commands for this item, which already have guards.
    */
   #delete(old: Slot, now: Slot, changes: readonly Named[]): void {
     for (const what of this.#contents) {
@@ -227,7 +232,7 @@ class Comparison {
     this.#set('presence', old, now)
   }
 
-  /** Sets a value to what it is, so that the union is refused if somebody changes it first. */
+  /** Sets a value to itself, so that the union is refused if another command changes it first. */
   #guard(what: Content, now: Slot, id: CommandId): void {
     const by = now.setBy[what]
     this.#commands.push({ id, command: { ...this.#commandFor(what, now), back: { from: by, to: by } } })
@@ -253,7 +258,7 @@ class Comparison {
     return { type: old.deleted ? 'delete' : 'restore', id }
   }
 
-  /** The nearest item above that the new state has too. The places of deleted items are not taken over. */
+  /** The nearest item above that the new state also has. Deleted items are not used as anchors. */
   #above(old: Slot): ItemId | null {
     const isThere = ({ item, deleted }: Slot): boolean =>
       !deleted && (this.#added.has(item.id) || this.#now.agreed.order.find(item.id) !== null)
@@ -262,14 +267,14 @@ class Comparison {
     return slot?.item.id ?? null
   }
 
-  #judgeSlots(what: keyof Setters, old: Slot, now: Slot): Verdict {
-    const verdict = this.#judge(changedBy(old, what), changedBy(now, what))
-    const [from, to] = verdict === 'old' ? [this.#now, this.#old] : [this.#old, this.#now]
-    return what === 'text' && hasUnseenWords(from, old.item.id, to) ? 'conflict' : verdict
+  #pickSlotWinner(what: keyof Setters, old: Slot, now: Slot): Winner {
+    const winner = this.#pickWinner(changedBy(old, what), changedBy(now, what))
+    const [from, to] = winner === 'old' ? [this.#now, this.#old] : [this.#old, this.#now]
+    return what === 'text' && hasUnseenWords(from, old.item.id, to) ? 'conflict' : winner
   }
 
   /** Compares the command that last changed a value in the old state (`there`) with that in the new one (`here`). */
-  #judge(there: CommandId, here: CommandId | null): Verdict {
+  #pickWinner(there: CommandId, here: CommandId | null): Winner {
     if (there === here) return 'new'
     const isSeenHere = this.#hasSeen(this.#now, there, this.#old)
     const isSeenThere = here === null ? 'yes' : this.#hasSeen(this.#old, here, this.#now)
@@ -281,12 +286,12 @@ class Comparison {
     return this.#isKnown(old, this.#old, this.#now)
   }
 
-  /** True if `by` has seen everything about this item of the state `of`. */
+  /** True if the state `by` has seen every change of this item of the state `of`. */
   #isKnown(slot: Slot, of: State, by: State): boolean {
     return changersOf(slot).every((id) => this.#hasSeen(by, id, of) === 'yes') && !hasUnseenWords(of, slot.item.id, by)
   }
 
-  /** `of`: the state that names this command. */
+  /** `of` is the state that refers to the command. */
   #hasSeen(by: State, id: CommandId, of: State): HasSeen {
     return hasSeen(by, id, of, this.#shared)
   }
@@ -304,7 +309,7 @@ function changersOf(slot: Slot): readonly CommandId[] {
 }
 
 /** The commands that restore the contents of an item that the new state deleted. */
-function asItWas({ item: { id, text, revision, done } }: Slot): readonly Command[] {
+function restoreCommands({ item: { id, text, revision, done } }: Slot): readonly Command[] {
   return [
     { type: 'restore', id },
     { type: 'edit', id, revision, text },
@@ -312,7 +317,7 @@ function asItWas({ item: { id, text, revision, done } }: Slot): readonly Command
   ]
 }
 
-// What one state of a list has seen of another.
+// Which commands of one state another state has seen.
 
 /** A list with its sessions. */
 export interface State {
@@ -320,9 +325,9 @@ export interface State {
   readonly level: number
   /** Log time of the last applied entry. */
   readonly time: number
-  /** The newest applied seq of a session. 0 if the session is unknown or forgotten. */
+  /** The newest applied seq of a session. 0 if the session is unknown or has expired. */
   lastSeq(session: string): number
-  /** True if the session may have been seen and forgotten. */
+  /** True if the session may have been seen and has expired. */
   isExpired(session: string): boolean
   /** The result of an applied command. Null if its client has confirmed it. */
   resultOf(session: string, seq: number): CommandResult | null
@@ -333,7 +338,7 @@ export interface State {
 /** Whether a state has seen a command. */
 export type HasSeen = 'yes' | 'no' | 'unsure'
 
-/** `of`: the state that names this command. `shared`: everything that was applied before this log time is in both states. */
+/** Whether `by` has seen the command `id` that the state `of` refers to. Everything applied before log time `shared` is in both states. */
 function hasSeen(by: State, id: CommandId, of: State, shared: number): HasSeen {
   const [session, seq] = sessionOf(id) ?? [id, 0]
   // If it was refused, the two states have different values from the same command.
@@ -343,8 +348,8 @@ function hasSeen(by: State, id: CommandId, of: State, shared: number): HasSeen {
 }
 
 /**
- * An edit is merged with the words that it finds. So a text can have words of earlier edits that `by` never saw, although it has seen the
- * last one: that one was under way when the clusters separated, and both agreed on it.
+ * An edit is merged with the current text. So a text can contain words of earlier edits that `by` never saw, although it has seen the last
+ * edit: that one was in flight when the clusters diverged, and both committed it.
  */
 function hasUnseenWords(of: State, item: ItemId, by: State): boolean {
   return unseenEdits(of, item, by).length > 0

@@ -1,4 +1,4 @@
-/** One list in one tab, across its clusters, with the conflicts between them. */
+/** The cluster client of one list in one tab. Adds reads, and the conflicts that arise between the list's clusters. */
 import type { CommandResult } from '../list/commands.ts'
 import type { Conflict, RecordedConflict, Resolve } from '../list/conflicts.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
@@ -20,17 +20,17 @@ import type { Index } from '../raft/types.ts'
 export type ListClientEvents = ListWatch & Pick<ClusterClientEvents, 'moved'>
 
 export class ListClient extends ClusterClient<CommandResult, ListReplica> implements ListClientApi {
-  readonly #in: Pick<SupervisorOptions, 'registry' | 'room'>
+  readonly #options: Pick<SupervisorOptions, 'registry' | 'room'>
   readonly #changed: () => void
   /** The conflicts in this browser's registry, each as the list would record it. */
   #stored = new Map<Conflict, RecordedConflict>()
   #shown: readonly OpenConflict[] = []
-  /** True for a keeper that is open, unless it is publishing already. */
+  /** True for an opened keeper while no `#publish` is running. */
   #canPublish = false
 
   private constructor(options: SupervisorOptions, changed: () => void, watch: ListClientEvents) {
-    super(options, listKind(options.replication, watch), { changed, moved: watch.moved, stored: (records) => this.#note(records) })
-    this.#in = options
+    super(options, listKind(options.replication, watch), { changed, moved: watch.moved, stored: (records) => this.#updateStored(records) })
+    this.#options = options
     this.#changed = changed
   }
 
@@ -53,7 +53,8 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
     const person = personOf(proposals.session)
     const present = new Set(host.routes.peers.map(({ hello }) => personOf(hello.person.id)))
     const decided = new Set(proposals.pending().map(({ bytes }) => replica.readResolve(bytes)?.conflict))
-    // This browser's copy had the stored versions, whoever wrote them. Only a take is a matter of one person.
+    // Locally stored conflicts came from this browser's copy, so its user counts as an author, except for takes, which belong to one
+    // person.
     const stored = [...this.#stored].map(([asStored, one]) => {
       const isOfCopy = !('authors' in asStored) && one.what !== 'holder'
       return isOfCopy ? { ...one, authors: [person, ...one.authors] } : one
@@ -64,7 +65,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
     return this.#shown
   }
 
-  /** The user is satisfied with the current version, or has submitted the other one (`isUsed`). */
+  /** Resolves a conflict: the user accepts the current version, or has submitted the other one (`isUsed`). */
   async decide(conflict: string, isUsed = false): Promise<void> {
     if (this.replica.conflicts.find(conflict) !== null) {
       const resolve: Resolve = { type: 'resolve', conflict, by: personOf(this.proposals.session), used: isUsed }
@@ -74,14 +75,14 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
   }
 
   async #forget(conflict: string): Promise<void> {
-    const { registry, room } = this.#in
+    const { registry, room } = this.#options
     const stored = [...this.#stored].flatMap(([one, { id }]) => (id === conflict ? one : []))
     for (const one of stored) this.#stored.delete(one)
     this.#changed()
     for (const { id } of stored) await forgetConflict(registry, room, id)
   }
 
-  #note(records: readonly NodeRecord[]): void {
+  #updateStored(records: readonly NodeRecord[]): void {
     const conflicts = conflictsIn(records)
     if (idsOf(conflicts) !== idsOf([...this.#stored.keys()])) {
       this.#stored = new Map(conflicts.map((one) => [one, asRecorded(one)]))
@@ -90,7 +91,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
     if (this.#canPublish) void this.#publish()
   }
 
-  /** A keeper has no page, so the conflicts that it had to store go into the list as soon as the list can record them. */
+  /** A keeper has no UI, so it moves its locally stored conflicts into the list as soon as the list can record them. */
   async #publish(): Promise<void> {
     this.#canPublish = false
     try {
@@ -103,7 +104,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
         if (results.every(({ ok }) => ok)) await this.#forget(conflict.id)
       }
     } catch {
-      // The registry did not answer. The next read of it tries again.
+      // The registry failed. The next registry read triggers a retry.
     } finally {
       this.#canPublish = true
     }
@@ -112,28 +113,28 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
 
 const idsOf = (conflicts: readonly Conflict[]): string => JSON.stringify(conflicts.map(({ id }) => id))
 
-// The result of `flotilla.read`: the agreed list at one moment.
+// Reads, as exposed by `flotilla.read`.
 
-/** `local`: as this tab knows it. `linearizable`: with everything that was agreed anywhere before the call. */
+/** `local`: the state as this tab knows it. `linearizable`: includes everything that was agreed anywhere before the call. */
 export type Consistency = 'linearizable' | 'local'
 
 export interface ListRead {
   readonly ok: true
   readonly name: string
   readonly items: readonly Item[]
-  /** The index of the last log entry in it. */
+  /** The index of the last log entry that the result reflects. */
   readonly index: Index
 }
 
 /** A linearizable read waits through elections and partitions until the page closes. */
 export function readList({ host, replica }: { readonly host: Host; readonly replica: ListReplica }, by: Consistency): Promise<ListRead> {
-  const look = (): ListRead => {
+  const getValue = (): ListRead => {
     const { name, items } = replica.agreed.view()
     return { ok: true, name, items, index: replica.lastApplied }
   }
-  if (by === 'local') return Promise.resolve(look())
-  const seen = host.reads.linearizable(look)
-  // Reads that are asked at the same time share one question.
+  if (by === 'local') return Promise.resolve(getValue())
+  const result = host.reads.linearizable(getValue)
+  // Deferred, so that simultaneous reads share one ReadIndex request.
   void Promise.resolve().then(() => host.propose())
-  return seen
+  return result
 }

@@ -1,4 +1,4 @@
-/** The replica of a list in one tab. It also tells the page what was applied. */
+/** The replica of a list in one tab. It also reports applied commands and unions to the page. */
 import type { PendingCommand } from '../host/proposals.ts'
 import { HostedReplica, type AppliedEntry, type OnDemand, type ReplicaSettings } from '../host/hosted-replica.ts'
 import { CONDITION_LEVEL } from '../limits.ts'
@@ -25,7 +25,7 @@ import type { Batch } from '../replica/checksum.ts'
 import { packCommand, unpackCommand } from '../wire/commands.ts'
 import { wordsOf } from '../list/text-merge.ts'
 
-/** The command that replaces a lost one. */
+/** The no-op command that fills the sequence number of a lost one. */
 export const SKIP: Uint8Array = packCommand({ type: 'skip' })
 
 export interface AppliedCommand {
@@ -38,7 +38,7 @@ export interface AppliedCommand {
   readonly replaced: { readonly text: string; readonly by: readonly CommandId[] } | null
 }
 
-/** Changes that another copy of the list had and this one did not have were added. */
+/** An applied union, which merged changes from another copy of the list. */
 export interface United {
   readonly session: string
   readonly index: Index
@@ -56,9 +56,9 @@ export class ListReplica extends HostedReplica<CommandResult> {
   readonly #machine: ListMachine
   readonly #edits = new RecentEdits()
 
-  /** `applied` is called for every command after it was applied, whoever submitted it. */
+  /** `applied` is called after every command from any session. */
   constructor(settings: ReplicaSettings, applied?: (applied: AppliedCommand) => void, united?: (united: United) => void) {
-    const unpack = once(unpackCommand)
+    const unpack = memoize(unpackCommand)
     const machine = new ListMachine(unpack)
     super(machine, settings)
     this.#unpack = unpack
@@ -69,12 +69,12 @@ export class ListReplica extends HostedReplica<CommandResult> {
     this.onDemand = { eagerLevel: settings.eagerLevel ?? Infinity, levels: settings.levels, isNeededBy }
   }
 
-  /** The agreed list. Look at it or clone it, but apply nothing to it. */
+  /** The agreed list. Callers may read or clone it, but must not apply commands to it. */
   get agreed(): List {
     return this.#machine.list
   }
 
-  /** The conflicts that the list has recorded. Only for reading. */
+  /** The conflicts that the list has recorded. Callers must not modify them. */
   get conflicts(): Conflicts {
     return this.#machine.conflicts
   }
@@ -93,7 +93,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return this.read(bytes) !== null || this.#unionIn(bytes) !== null || this.readResolve(bytes) !== null
   }
 
-  /** The list may go on in a cluster that an older build keeps at a lower level. */
+  /** Downgrades a command, because the list may have switched to a cluster that an older build holds at a lower level. */
   override reworded(bytes: Uint8Array): Uint8Array | null {
     const older = this.read(bytes) === null ? this.#downgraded(bytes) : null
     return older === null ? null : packCommand(older)
@@ -126,7 +126,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
     })
   }
 
-  /** The items of a command can be in a copy of the list that is still being added. */
+  /** True if the command refers to an item from another copy of the list that is not merged yet. */
   override isEarly({ session, bytes }: PendingCommand): boolean {
     const command = this.readOwn(bytes)
     return command !== null && itemsOf(command).some((id) => this.#isYetToCome(id, session))
@@ -137,7 +137,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return session !== by && this.lastSeq(session) < seq && !this.isExpired(session)
   }
 
-  /** Reads a command at the level in force. Null if the bytes are none. */
+  /** Parses a command at the current level. Null if the bytes are not a valid command. */
   read(bytes: Uint8Array): Command | null {
     const unpacked = this.#unpack(bytes)
     if (!unpacked.ok) return null
@@ -145,14 +145,14 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return parsed.ok ? parsed.value : null
   }
 
-  /** Null if the bytes are no `resolve` command at the level in force. */
+  /** Null unless the bytes are a `resolve` command at the current level. */
   readResolve(bytes: Uint8Array): Resolve | null {
     const unpacked = this.#unpack(bytes)
     return unpacked.ok ? parseResolve(unpacked.value, this.level) : null
   }
 
   override apply(entry: Entry, batch?: Batch): AppliedEntry<CommandResult> | null {
-    const before = this.#applied === undefined ? null : this.#itemUnder(entry)
+    const before = this.#applied === undefined ? null : this.#editTarget(entry)
     const outcome = super.apply(entry, batch)
     if (outcome === null || entry.body.type !== 'command') return null
     const { bytes } = entry.body.command
@@ -163,7 +163,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
       this.#applied?.({ session, seq, index, command, result, replaced })
     }
     const union = command === null ? this.#unionIn(bytes) : null
-    if (union !== null && !outcome.isRepeated) this.#tell(union, outcome)
+    if (union !== null && !outcome.isRepeated) this.#reportUnion(union, outcome)
     return { ...outcome, isUnion: union !== null }
   }
 
@@ -172,7 +172,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return unpacked.ok ? parseUnion(unpacked.value, level) : null
   }
 
-  #tell({ more, commands }: UnionPart, { session, index, result }: AppliedEntry<CommandResult>): void {
+  #reportUnion({ more, commands }: UnionPart, { session, index, result }: AppliedEntry<CommandResult>): void {
     const changes = [...(this.#parts.get(session) ?? []), ...commands.map(([id]) => id)]
     this.#parts.delete(session)
     if (!result.ok) return
@@ -182,7 +182,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
   }
 
   /** The item that an edit is about to change, and the command that set its text. */
-  #itemUnder({ body }: Entry): Before | null {
+  #editTarget({ body }: Entry): Before | null {
     const command = body.type === 'command' ? this.read(body.command.bytes) : null
     const slot = command?.type === 'edit' ? this.agreed.order.find(command.id) : null
     return slot === null ? null : { item: slot.item, by: slot.setBy.text }
@@ -202,11 +202,8 @@ interface Before {
   readonly by: CommandId
 }
 
-/**
- * A command is read three times: to accept it, to apply it and to report it. The bytes are the same object and never change, so the last
- * result is cached.
- */
-function once<T>(read: (bytes: Uint8Array) => T): (bytes: Uint8Array) => T {
+/** Memoizes by object identity. A command's bytes never change, and are read three times: to validate, apply and report it. */
+function memoize<T>(read: (bytes: Uint8Array) => T): (bytes: Uint8Array) => T {
   const known = new WeakMap<Uint8Array, T>()
   return (bytes) => {
     if (!known.has(bytes)) known.set(bytes, read(bytes))
@@ -214,8 +211,8 @@ function once<T>(read: (bytes: Uint8Array) => T): (bytes: Uint8Array) => T {
   }
 }
 
-// The newest edits of each item since this tab opened the list. If somebody changes a text without having seen all of them, they tell whose
-// words are gone.
+// The newest edits of each item since this tab opened the list. If an edit was made without having seen all of them, they show whose words
+// were lost.
 
 const ITEMS_MAX = 1_000
 const EDITS_MAX = 20
@@ -228,7 +225,7 @@ interface RecentEdit {
 }
 
 class RecentEdits {
-  /** The item that was edited last is last. */
+  /** By item, most recently edited last. */
   readonly #edits = new Map<ItemId, readonly RecentEdit[]>()
 
   add(item: ItemId, { revision, by, before, after }: { revision: number; by: CommandId; before: string; after: string }): void {
@@ -241,7 +238,7 @@ class RecentEdits {
     if (this.#edits.size > ITEMS_MAX) this.#edits.delete(oldest!)
   }
 
-  /** The edits after `revision` of which `text` has not all words. An edit that only removed words counts as well. */
+  /** The edits after `revision` whose added words are not all in `text`. An edit that only removed words always counts. */
   missingIn(item: ItemId, revision: number, text: string): readonly CommandId[] {
     const there = new Set(wordsOf(text))
     const later = (this.#edits.get(item) ?? []).filter((edit) => edit.revision > revision)

@@ -1,10 +1,10 @@
-/** The commands of this tab that are not yet agreed, as the list reads them. The front page loads this file, and no code of nodes with it. */
+/** Decodes this tab's pending commands. The front page loads this file, so it must not import node code. */
 import type { PendingCommand } from '../host/proposals.ts'
 import { commandId } from '../list/commands.ts'
 import type { Command, CommandId } from '../list/commands.ts'
 import type { ListClientApi } from './queries.ts'
 
-interface UnderWay {
+interface DecodedPending {
   readonly id: CommandId
   readonly session: string
   readonly seq: number
@@ -13,7 +13,7 @@ interface UnderWay {
 }
 
 /** In the order of submission. Commands of a newer build that this one cannot read are left out. */
-export function underWay(client: Pick<ListClientApi, 'replica' | 'proposals'>): readonly UnderWay[] {
+export function underWay(client: Pick<ListClientApi, 'replica' | 'proposals'>): readonly DecodedPending[] {
   return client.proposals.pending().flatMap((pending) => {
     const command = client.replica.readOwn(pending.bytes)
     const { session, seq } = pending

@@ -1,4 +1,4 @@
-/** What a page asks of an open list. The answers are plain facts, so the page knows nothing of the nodes and links behind them. */
+/** The page's queries on an open list. They return plain data, so the page need not know about nodes and peer links. */
 import type { TheirCaret } from '../host/carets.ts'
 import type { Lent } from '../host/state-transfer.ts'
 import { isLed } from '../host/hosted-nodes.ts'
@@ -19,7 +19,7 @@ import type { ListSupervisor } from './recovery-strategy.ts'
 export type ListClientApi = Pick<ListSupervisor, 'replica' | 'proposals' | 'host' | 'status' | 'phase' | 'hadStored' | 'lack' | 'enqueue'>
 export type Hosting = Pick<ListClientApi, 'host'>
 
-interface SomeTab {
+interface TabInfo {
   readonly device: Device | null
   /** False for guests, which store nothing. */
   readonly votes: boolean
@@ -27,20 +27,20 @@ interface SomeTab {
   readonly nodes: readonly NodeId[]
 }
 
-interface OwnTab extends SomeTab {
+interface OwnTab extends TabInfo {
   /** True if one of its nodes is the leader. */
   readonly leads: boolean
 }
 
-/** Another tab with a link that is up, as it last introduced itself. */
-interface ConnectedTab extends SomeTab {
+/** Another tab with an open peer link, as described by its last HELLO. */
+interface ConnectedTab extends TabInfo {
   readonly id: TabId
   readonly person: Person
   /** True if it runs in this browser. */
   readonly isHere: boolean
   /** True if its nodes belong to the same cluster as those of this tab. */
   readonly isInCluster: boolean
-  /** What it last said about its nodes. Empty until it said anything. */
+  /** The tab's last reports about its nodes. Empty until the first one arrives. */
   readonly reports: readonly NodeReport[]
 }
 
@@ -76,7 +76,7 @@ export interface ListMember {
   readonly node: NodeId
   /** True if it belongs to this browser. */
   readonly isHere: boolean
-  /** Its person, as told by the tab that lent this list. Null if none told. */
+  /** The member's person, according to the tab that lent this list. Null if unknown. */
   readonly told: Person | null
 }
 
@@ -84,11 +84,11 @@ export interface ListMember {
 export function membersIn({ host }: Hosting): readonly ListMember[] {
   const { main, options, borrowing } = host
   if (main === null) return []
-  const toldOf = (member: NodeId): Person | null => borrowing.voters.find(({ node }) => node === member)?.person ?? null
+  const reportedPerson = (member: NodeId): Person | null => borrowing.voters.find(({ node }) => node === member)?.person ?? null
   return membersOf(configurationOf(main)).map(({ node, machine }) => ({
     node,
     isHere: machine === options.machine,
-    told: toldOf(node),
+    told: reportedPerson(node),
   }))
 }
 
@@ -106,7 +106,7 @@ export interface LogMark {
 
 export interface Memberships {
   readonly changes: readonly Membership[]
-  /** This is another log than that of the mark, so the changes are from its beginning. */
+  /** True if the mark was for another node's log, so `changes` start from the beginning. */
   readonly isAnew: boolean
   readonly mark: LogMark | null
 }
@@ -130,7 +130,7 @@ export interface CopyProgress {
   readonly isLed: boolean
   /** False until the others have admitted this tab. */
   readonly isMember: boolean
-  /** The highest commit index that is known of other nodes: those of other tabs, and further ones of this tab. */
+  /** The highest known commit index of other nodes, in other tabs or in this one. */
   readonly committedElsewhere: Index
 }
 
@@ -156,18 +156,18 @@ export function isElecting({ host }: Hosting): boolean {
   return host.main !== null && !isLed(host.main)
 }
 
-/** True if the cluster rests because nobody uses the list. */
+/** True if the cluster is idle because the list is not in use. */
 export function isResting({ host }: Hosting): boolean {
   return host.resting.isResting
 }
 
-/** True if the others use commands that only a newer build knows. Asks the cluster to which this tab is moving, if it is. */
+/** True if the log has commands that only a newer build knows. During a cluster switch, this refers to the target cluster. */
 export function isBehind({ host }: Hosting): boolean {
   const { stop } = host.options.replica
   return stop?.type === 'level' || stop?.type === 'unknown-command'
 }
 
-/** True if the others can agree without what is stored here. They can then give a new node the whole list. */
+/** True if the peers have a majority without this tab's stored nodes, and so can give a new node the whole list. */
 export function canOthersAgree({ host }: Hosting): boolean {
   const { routes, reports, hosted } = host
   const [here] = hosted
@@ -175,27 +175,27 @@ export function canOthersAgree({ host }: Hosting): boolean {
   return routes.peers.some(({ tab }) => reports.of(tab).some(({ role }) => role === 'leader'))
 }
 
-/** Tells the others this user's new name. */
+/** Announces this user's new name to the peers. */
 export function callMe({ host }: Hosting, me: Person): void {
   host.setPerson(me)
 }
 
-/** Tells the others where somebody types in this tab. Null: nowhere. */
+/** Announces this tab's caret to the peers. Null if the user is not typing. */
 export function moveCaret({ host }: Hosting, caret: Caret | null): void {
   host.carets.move(caret)
 }
 
-/** Where people type in other tabs. Of several in one item, whoever came first is first. */
+/** The carets in other tabs. Those in the same item are in order of arrival. */
 export function theirCarets({ host }: Hosting): readonly TheirCaret[] {
   return host.carets.all
 }
 
-/** What a tab up to protocol 6 lent, and the voters that it knew. This ends with protocol 6. */
+/** The state lent by a tab of protocol 6 or older, and the voters that it knew. Remove together with protocol 6. */
 export function lentTo({ host }: Hosting): { readonly lent: Lent | null; readonly voters: readonly Voter[] } {
   return host.borrowing
 }
 
-/** When the newest change was made that is agreed here, by the clock of its device, in ms since 1970. Null if unknown. */
+/** The time of the newest agreed change, by its author's clock, in ms since 1970. Null if unknown. */
 export function lastChangeIn({ replica }: Pick<ListClientApi, 'replica'>): number | null {
   const minutes = replica.agreed.past?.lastAt ?? null
   return minutes === null ? null : minutes * 60_000
@@ -206,7 +206,7 @@ export function missingOf<T extends { readonly node: NodeId }>({ host }: Hosting
   return nodes.filter(({ node }) => host.routes.tabOf(node) === null)
 }
 
-/** In how many voters' tabs the log is stored, as far as this tab knows. */
+/** The voters' replication progress, as far as this tab knows it. */
 export interface StoredIn {
   readonly voters: number
   /** For each voter whose progress is known, the index up to which it has stored the log. Never too high. */

@@ -1,4 +1,7 @@
-/** What `NodeSupervisor` and `ClusterClient` have to know about lists: their state machine, and how the copies of two clusters are compared and united. */
+/**
+ * The recovery strategy for lists: gives `NodeSupervisor` and `ClusterClient` the state machine, and compares and merges the copies of two
+ * clusters.
+ */
 import { commonLevel } from '../host/applier.ts'
 import type { Millis } from '../host/ports.ts'
 import type { StoredSession } from '../host/proposals.ts'
@@ -26,8 +29,9 @@ export interface ListWatch extends Watch<CommandResult> {
 }
 
 /**
- * G9: a member of the old cluster may have the same copy, and knows more about its conflicts. So it goes first, if it comes soon. Guests
- * wait, too, because they forget the conflicts when their page closes. Nobody waits if the list records the conflicts.
+ * G9: a member of the old cluster may have the same copy and knows more about its conflicts, so holders of a second-hand copy wait this
+ * long for it to merge first. Guests wait too, because they lose the conflicts when their page closes. There is no wait if the list records
+ * the conflicts.
  */
 const MEMBERS_FIRST_MS: Millis = 10_000
 
@@ -40,9 +44,9 @@ export function listKind(replication: ReplicaSettings, watch: ListWatch): Recove
       const replica = new ListReplica(replication, applied, united)
       return { ...watch, replica, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, wordsOf }
     },
-    advanceTimeCommand: raising,
+    advanceTimeCommand: emptyUnion,
     hasAll: (now, { replica }) => unseen(replica, now, 0).commands.length === 0,
-    missingCommands: bring,
+    missingCommands: unionSessions,
   }
 }
 
@@ -51,13 +55,13 @@ export function reachableLevel({ host: { main }, replica }: Pick<ListSupervisor,
   return main === null ? replica.level : Math.max(replica.level, commonLevel(main, replica.levels))
 }
 
-/** A union without contents. */
-function raising(time: Millis): Uint8Array {
+/** An empty union that only advances the log time. */
+function emptyUnion(time: Millis): Uint8Array {
   const union: UnionPart = { type: 'union', at: 0, more: false, time, sessions: [], forgottenAt: null, commands: [] }
   return packCommand(union)
 }
 
-async function bring({
+async function unionSessions({
   node,
   replica: old,
   isSecondHand,
@@ -77,11 +81,11 @@ async function bring({
   } = unionOf(old, replica, 0, isSecondHand, person.id, reachableLevel(supervisor))
   if (commands.length === 0) for (const { use } of retakes) for (const take of use) void supervisor.submit(packCommand(take))
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null
-  // Whoever compares the same copy later must find out that these were refused.
+  // Retain these results, so that a later comparison of the same copy sees that the commands were refused.
   if (isSecondHand) for (const id of conflicting) proposals.keepResult(...sessionOf(id)!)
-  // Store the conflicts before anything of the copy is in the list. Afterwards nobody could find them any more.
+  // Store the conflicts before any of the copy is merged. Afterwards a comparison could no longer find them.
   await noteConflicts(registry, room, node, { cluster: host.cluster, lastIndex: old.lastApplied, conflicts, isIn: commands.length === 0 })
   if (commands.length === 0) return []
-  const kept = commands.map((command, at) => ({ seq: at + 1, command }))
-  return [{ session: await newSession(), settled: 0, last: commands.length, commands: kept }]
+  const numbered = commands.map((command, at) => ({ seq: at + 1, command }))
+  return [{ session: await newSession(), settled: 0, last: commands.length, commands: numbered }]
 }

@@ -13,7 +13,7 @@ export interface OpenConflict extends Conflict {
   readonly isOwn: boolean
 }
 
-/** People as `personOf` names them. */
+/** The viewing user and the connected people, by `personOf` ids. */
 export interface Viewer {
   readonly person: string
   /** The people in connected tabs. */
@@ -21,8 +21,8 @@ export interface Viewer {
 }
 
 /**
- * G13: authors see a conflict until they decide. Nobody can tell whether an absent author will return, so meanwhile everybody else sees it,
- * until one of them dismisses it.
+ * G13: authors see a conflict until they resolve it. An absent author may never return, so meanwhile all other users see it, until one of
+ * them dismisses it.
  */
 export function shownTo({ person, present }: Viewer, conflicts: readonly RecordedConflict[], list: List): readonly OpenConflict[] {
   return conflicts.flatMap((conflict) => {
@@ -42,7 +42,7 @@ export function applicable(conflict: RecordedConflict, list: List): readonly Com
   if (first.type === 'rename') return first.name === list.name ? null : use
   if (first.type === 'add') return first.after === null || list.order.find(first.after) !== null ? use : [{ ...first, after: END }]
   const slot = list.order.find(first.id)
-  // A text is still offered after its item was deleted: whoever deleted it may never have seen that text.
+  // A text is still offered after its item was deleted, because the deleting user may never have seen that text.
   if (slot === null) return first.type === 'edit' || first.type === 'restore' ? [{ type: 'add', after: END, text: textOf(conflict) }] : null
   const isSetByAuthor = (what: keyof Setters): boolean => {
     const by = changedBy(slot, what)

@@ -1,6 +1,6 @@
 /**
- * The list as this browser stored it, read without opening it: no node starts, and nothing is written. It has everything that the list's own
- * page would show as agreed, and the edits of this browser that still wait.
+ * Reads a list from this browser's storage without opening it: no node starts, and nothing is written. The result has everything that the
+ * list's own page would show as agreed, plus this browser's pending edits.
  */
 import { TIMES } from '../limits.ts'
 import { commandId } from '../list/commands.ts'
@@ -24,34 +24,34 @@ type StoredListOptions = Pick<SupervisorOptions, 'registry' | 'disk' | 'outbox' 
 /** The newest log of a cluster that this browser has. */
 interface StoredCopy {
   readonly log: Replayed
-  /** What is known to be committed in it. */
+  /** The highest index known to be committed. */
   readonly commitIndex: Index
 }
 
 /** A journal can be read while another tab writes it. */
 const READABLE = { isFree: () => Promise.resolve(true) }
 
-/** Longer than a running node takes to store that its commit index has moved. */
+/** Longer than a running node takes to persist a new commit index. */
 const SETTLED_MS = TIMES.commitHintPause + 200
 
 /** Null if this browser has no copy, or none that this build can read. */
 export async function storedList(stored: StoredListOptions, room: string): Promise<OptimisticList | null> {
-  const kind = listKind(stored.replication, {})
+  const strategy = listKind(stored.replication, {})
   const copy = await settledCopy(stored, room)
-  const agreed = copy === null ? null : afterLog(kind.empty(), agreedLog({ ...copy.log, commitIndex: copy.commitIndex }))
+  const agreed = copy === null ? null : afterLog(strategy.empty(), agreedLog({ ...copy.log, commitIndex: copy.commitIndex }))
   if (copy === null || agreed === null) return null
   const { cluster } = copy.log
-  const shown = (await replicaLeft({ ...stored, room }, kind, cluster, READABLE, { replica: agreed, isEmpty: false })) ?? agreed
+  const shown = (await replicaLeft({ ...stored, room }, strategy, cluster, READABLE, { replica: agreed, isEmpty: false })) ?? agreed
   const { id } = await stored.registry.person()
   const own = entriesAfter(copy).flatMap((entry) => commandIn(entry, id, shown))
   const known = new Set(own.map(({ session, seq }) => commandId(session, seq)))
-  const waiting = await waitingIn(stored, room, shown)
+  const waiting = await pendingIn(stored, room, shown)
   return overlay(shown.level, shown.agreed, [...own, ...waiting.filter(({ session, seq }) => !known.has(commandId(session, seq)))])
 }
 
 /**
- * If another tab has the list open, it may show more as agreed than its node has stored as committed. It stores that within a second,
- * so the log is then read again.
+ * A tab that has the list open may show more as agreed than its node has persisted as committed. It persists that within a second, so in
+ * that case the log is read again after a wait.
  */
 async function settledCopy(stored: StoredListOptions, room: string): Promise<StoredCopy | null> {
   const { clock, locks } = stored
@@ -74,14 +74,14 @@ async function newestCopy(stored: StoredListOptions, room: string): Promise<Stor
   const here = await read(nodesThatAre(['usable'], records, cluster))
   if (here.length > 0) return copyIn(here)
   const left = await copyLeft({ registry, disk, room }, cluster ?? null, READABLE, true)
-  // The journals of retired nodes are kept for this.
+  // The journals of retired nodes are retained for this fallback.
   return copyIn(left === null ? await read(nodesThatAre(['retired', 'copied'], records)) : [left])
 }
 
 function copyIn(logs: readonly Replayed[]): StoredCopy | null {
   const log = logs.toSorted((a, b) => compareLogs(lastOf(b), lastOf(a)))[0]
   if (log === undefined) return null
-  // Without other machines, whoever leads next commits the whole log.
+  // If no other machine is a member, any future leader commits the whole log.
   if (isAllHere(configurationIn(log), log.machine)) return { log, commitIndex: lastOf(log).lastIndex }
   return { log, commitIndex: Math.max(...logs.flatMap((other) => (other.cluster === log.cluster ? [other.commitIndex] : []))) }
 }
@@ -90,23 +90,23 @@ function entriesAfter({ log, commitIndex }: StoredCopy): readonly Entry[] {
   return storedLog(log).entries.filter(({ index }) => index > commitIndex)
 }
 
-/** Commands of this person are shown whether they are agreed or not. Those of others only once they are. */
+/** An uncommitted entry's command, if it is this person's. Other people's commands are shown only once agreed. */
 function commandIn({ body }: Entry, person: string, replica: ListReplica): readonly Pending[] {
   if (body.type !== 'command' || !isOf(person, body.command.header.session)) return []
   const { header, bytes } = body.command
-  return unlessIn(replica, header.session, header.seq, bytes)
+  return unlessApplied(replica, header.session, header.seq, bytes)
 }
 
 /** The edits of this browser's tabs, open or closed, that are not known to be agreed. */
-async function waitingIn({ outbox }: StoredListOptions, room: string, replica: ListReplica): Promise<readonly Pending[]> {
+async function pendingIn({ outbox }: StoredListOptions, room: string, replica: ListReplica): Promise<readonly Pending[]> {
   const sessions = (await outbox.sessions(room)).toSorted((a, b) => birthOf(a.session) - birthOf(b.session))
-  return sessions.flatMap(({ session, commands }) => commands.flatMap(({ seq, command }) => unlessIn(replica, session, seq, command)))
+  return sessions.flatMap(({ session, commands }) => commands.flatMap(({ seq, command }) => unlessApplied(replica, session, seq, command)))
 }
 
 /** Empty if the list has applied the command, or if this build cannot read it. */
-function unlessIn(replica: ListReplica, session: string, seq: number, bytes: Uint8Array): readonly Pending[] {
+function unlessApplied(replica: ListReplica, session: string, seq: number, bytes: Uint8Array): readonly Pending[] {
   if (replica.lastSeq(session) >= seq) return []
-  // Of a forgotten session, only the list itself shows what was applied.
+  // For an expired session, only the list's contents show whether the command was applied.
   if (replica.isExpired(session) && replica.decide({ session, seq, bytes, since: 0 }).ok) return []
   const command = replica.readOwn(bytes)
   return command === null ? [] : [{ session, seq, command }]

@@ -1,4 +1,4 @@
-/** Turns what an old copy has and the list never saw into commands that add it (see list/union.ts). */
+/** Builds the union commands that merge an old copy's unseen changes into the list (see list/union.ts). */
 import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL } from '../limits.ts'
 import { sessionOf } from '../list/commands.ts'
 import type { CommandId, CommandResult } from '../list/commands.ts'
@@ -19,25 +19,25 @@ interface CopiedState extends State {
 export interface UnionPlan {
   /** To be submitted in this order, in one session. Empty if the list has seen everything. */
   readonly commands: readonly Uint8Array[]
-  /** All that the comparison found. */
+  /** All conflicts that the comparison found. */
   readonly conflicts: readonly Conflict[]
-  /** Those of them that the person decides by taking the items again. See `lostTakes`. */
+  /** The conflicts that are resolved by taking the items again. See `lostTakes`. */
   readonly retakes: readonly Conflict[]
-  /** The conflicts, found now or recorded in the old copy, that the list cannot record. Whoever reconciles has to store them. */
+  /** The conflicts, found now or recorded in the old copy, that the list cannot record. The caller must store them. */
   readonly unrecorded: readonly Conflict[]
   /** The commands that lost in conflicts that were found now and are not recorded. */
   readonly conflicting: ReadonlySet<CommandId>
 }
 
-/** The other fields of a part take a few dozen bytes. */
+/** The size limit of a part's contents. The margin is for its other fields, which take a few dozen bytes. */
 const PART_BYTES = LIMITS.entryBytes - 256
-/** The most results of one session in one part. A page that was away for long may have hundreds. */
+/** The maximum number of one session's results in one part. A page that was offline for long may have hundreds. */
 const RESULTS_MAX = 50
 
 /**
- * `shared`: see `unseen`. `person`: who reconciles. Where the list cannot record a conflict, the losing commands of everybody else count as
- * refused, so that their authors find the conflict when they compare their own copies. With `leavesConflicts`, the person's own do, too.
- * `level`: to which the list would rise to record conflicts.
+ * Plans the union of `old` into `now`. For `shared`, see `diffLists`. `person` is the reconciling user. Where the list cannot record a
+ * conflict, other users' losing commands are marked as refused, so that their authors find the conflict when they compare their own copies.
+ * With `leavesConflicts`, so are the person's own. `level` is the level to which the list could rise to record conflicts.
  */
 export function unionOf(
   old: CopiedState,
@@ -53,26 +53,26 @@ export function unionOf(
 
   const retakes = person === undefined ? [] : lostTakes(conflicts, now.agreed, person)
   const found = new Map([...causes].flatMap(([one, by]) => (retakes.includes(one) ? [] : [[one, recordOf(one, by)] as const])))
-  const carried = old.conflicts.snapshot()
+  const inherited = old.conflicts.snapshot()
   const { changes, unrecorded } = planConflicts(
-    { ...carried, open: [...carried.open, ...found.values()] },
+    { ...inherited, open: [...inherited.open, ...found.values()] },
     { level, agreed: now.agreed, conflicts: now.conflicts },
   )
   const left = [...found].flatMap(([one, { id }]) => (unrecorded.has(id) ? one : []))
   const conflicting = new Set([...left, ...retakes].flatMap((one) => causes.get(one)!))
-  const plan = { conflicts, retakes, unrecorded: [...carried.open.filter(({ id }) => unrecorded.has(id)), ...left], conflicting }
+  const plan = { conflicts, retakes, unrecorded: [...inherited.open.filter(({ id }) => unrecorded.has(id)), ...left], conflicting }
 
   const { sessions, forgottenAt } = old.table
-  const news = sessions.filter(([session, last]) => last > now.lastSeq(session) && !now.isExpired(session))
+  const newerSessions = sessions.filter(([session, last]) => last > now.lastSeq(session) && !now.isExpired(session))
   const isLeft = ([session]: SessionRow): boolean => leavesConflicts || (person !== undefined && !isOf(person, session))
-  const rows = news.map((row) => (isLeft(row) ? refusing(row, conflicting, now) : row)).flatMap(slices)
+  const rows = newerSessions.map((row) => (isLeft(row) ? withRefusals(row, conflicting, now) : row)).flatMap(slices)
   const contents = [...rows, ...commands, ...changes.open, ...changes.closed]
-  // Sessions that were created in the old copy's time may still have commands under way.
+  // Log time must catch up with the old copy's, because sessions created at that time may still have commands in flight.
   const isBehind = now.time < Math.floor(old.time)
   if (contents.length === 0 && !isBehind) return { ...plan, commands: [] }
-  // These only go along. The list forgets closed conflicts, so it may never have all of them.
+  // Closed conflicts are only piggybacked and never cause a union: the list evicts them, so it may never have them all.
   const isUnknown = (id: string): boolean => now.level >= CONFLICT_LEVEL && now.conflicts.find(id) === null && !now.conflicts.isClosed(id)
-  return { ...plan, commands: packUnion([...carried.closed.filter(isUnknown), ...contents], Math.floor(old.time), forgottenAt) }
+  return { ...plan, commands: packUnion([...inherited.closed.filter(isUnknown), ...contents], Math.floor(old.time), forgottenAt) }
 }
 
 /** A session, a command, a conflict to record, or the id of a conflict to close. */
@@ -80,14 +80,14 @@ type Content = SessionRow | Named | RecordedConflict | string
 
 /** The parts of a union, at least one. */
 export function packUnion(contents: readonly Content[], time: number, forgottenAt: number | null = null): readonly Uint8Array[] {
-  return divided(contents).map(({ sessions, commands, open, closed }, at, parts) => {
+  return splitIntoParts(contents).map(({ sessions, commands, open, closed }, at, parts) => {
     const conflicts = open.length + closed.length > 0 && { conflicts: { open, closed } }
     const part: UnionPart = { type: 'union', time, forgottenAt, at, more: at < parts.length - 1, sessions, commands, ...conflicts }
     return packCommand(part)
   })
 }
 
-/** Puts before an edit those that led to it in the old copy, so that the item's history has their texts here, too. */
+/** Precedes an edit with the old copy's earlier edits of the item, so that the item's history gets their texts too. */
 function withEarlierTexts({ id, command }: Named, { agreed }: CopiedState, now: CopiedState): readonly Named[] {
   const edits = command.type === 'edit' ? (agreed.past?.of(command.id) ?? []).filter(({ was }) => was !== null) : []
   if (command.type !== 'edit' || command.back === undefined || edits.at(-1)?.by !== id) return [{ id, command }]
@@ -103,7 +103,7 @@ function withEarlierTexts({ id, command }: Named, { agreed }: CopiedState, now: 
   return [...earlier, { id, command: { ...command, back: { from, to: back.to } } }]
 }
 
-/** Says when the command was given, if the old copy knows it. */
+/** Adds the command's timestamp, if the old copy's history has it. */
 function withTime({ id, command }: Named, { agreed }: CopiedState): Named {
   const at = agreed.past?.timeOf(id, 'id' in command ? command.id : id) ?? null
   return at === null ? { id, command } : { id, command: { ...command, at } }
@@ -113,10 +113,11 @@ const APPLIED: CommandResult = { ok: true, id: null, revision: null, overwrote: 
 const REFUSED: CommandResult = { ok: false, reason: 'skipped' }
 
 /**
- * Results that the client has confirmed are no longer known, and nobody will ask for them. The row begins where the results of the new state
- * end, or earlier. Otherwise it would replace those, and with them what was refused before.
+ * Marks the commands in `refused` as refused in a session row. Results that the client has confirmed are no longer known and will not be
+ * requested, so placeholders stand in. The row must begin no later than the new state's results end, or it would replace them and lose
+ * earlier refusals.
  */
-function refusing(row: SessionRow, refused: ReadonlySet<CommandId>, now: CopiedState): SessionRow {
+function withRefusals(row: SessionRow, refused: ReadonlySet<CommandId>, now: CopiedState): SessionRow {
   const [session, last, settled, usedAt, results] = row
   const seqs = [...refused].flatMap((id) => {
     const [of, seq] = sessionOf(id) ?? ['', 0]
@@ -145,7 +146,7 @@ interface PartContents {
 }
 
 /** As few parts as possible. A session occurs only once in each part. */
-function divided(all: readonly Content[]): readonly PartContents[] {
+function splitIntoParts(all: readonly Content[]): readonly PartContents[] {
   const empty = (): PartContents => ({ sessions: [], commands: [], open: [], closed: [], bytes: 0 })
   const parts = [empty()]
   for (const one of all) {

@@ -11,16 +11,16 @@ export type Anchor = ItemId | null
 export const END = 'end'
 
 /**
- * Makes a command an undo or a redo. It applies only while the value is still the one that command `from` set. Afterwards the value
- * counts as set by command `to`, so that the step before can be undone next. `to` is null if nobody had set it before; then the undo
- * itself counts as the setter.
+ * Makes a command an undo or a redo. It applies only while the value is still the one that command `from` set. Afterwards the value counts
+ * as set by command `to`, so that the step before can be undone next. `to` is null if no command had set it before; then the undo itself
+ * counts as the setter.
  */
 export interface Back {
   readonly from: CommandId
   readonly to: CommandId | null
 }
 
-/** Minutes since 1970, by the clock of the device on which somebody did something. That clock may be wrong. */
+/** Minutes since 1970, by the clock of the device that submitted a command. That clock may be wrong. */
 export type Minutes = number
 
 /** Holds while the item is not deleted, its text has this hash, and, with `done`, it is done. See conditions.ts. */
@@ -30,7 +30,7 @@ export interface Condition {
   readonly done?: true
 }
 
-/** From level 4 on, a command can say when it was given. From level 5 on, it can have conditions, which must all hold. */
+/** From level 4 on, a command can carry a timestamp. From level 5 on, it can have conditions, which must all hold. */
 export type Command = Untimed & { readonly at?: Minutes; readonly if?: readonly Condition[] }
 
 type Untimed =
@@ -49,36 +49,39 @@ type Untimed =
     }
   | { readonly type: 'check'; readonly id: ItemId; readonly done: boolean; readonly back?: Back }
   | { readonly type: 'move'; readonly id: ItemId; readonly after: Anchor; readonly back?: Back }
-  /** `untouched` is the undo of an add. It applies only if nobody has edited, checked, moved, deleted or restored the item since. */
+  /** `untouched` is the undo of an add. It applies only if the item has not been changed in any way since. */
   | { readonly type: 'delete'; readonly id: ItemId; readonly back?: Back; readonly untouched?: true }
   | { readonly type: 'restore'; readonly id: ItemId; readonly back?: Back }
   /**
-   * Somebody takes an item for themselves, or gives it back (`taken` is false). `from` is the take that they saw, or null if nobody had the
-   * item. Of several people who press at once, the first in the log has it, because the others did not see that take. Whoever saw it may
-   * take the item over, since people leave and never come back. A give-back does nothing if somebody else has the item by then.
+   * Claims an item, or gives it back (`taken` is false). `from` is the take that the user saw, or null if the item was free. Of several
+   * concurrent takes, the first in the log wins, because the others did not see it. A user who saw a take may override it, since holders
+   * can leave for good. A give-back does nothing if the item has another holder by then.
    */
   | { readonly type: 'take'; readonly id: ItemId; readonly taken: boolean; readonly from: CommandId | null; readonly back?: Back }
   | { readonly type: 'rename'; readonly name: string; readonly back?: Back }
-  /** Replaces a command that cannot be found any more, so that its session can go on (C6). */
+  /** A no-op that replaces a lost command, so that its session can continue (C6). */
   | { readonly type: 'skip' }
 
-/** What can be undone by itself, and so remembers which command set it last: five properties of an item, and the list's name. */
+/**
+ * The values that can be undone independently, each of which records the command that set it last: five properties of an item, and the
+ * list's name.
+ */
 export type Settable = 'text' | 'done' | 'place' | 'presence' | 'holder' | 'name'
 
-/** The fields of a command besides its type; those with a question mark may be left out. */
+/** The names of a command's fields, apart from `type`, `at` and `if`. */
 type FieldsOf<C> = C extends Command ? readonly Exclude<keyof C, 'type' | 'at' | 'if'>[] : never
 
 interface CommandKind<C extends Command> {
   /** The level that introduced it. At lower levels it is unknown, even to new builds. */
   readonly since: number
-  /** What it changes. Null if it only adds. Undo, traces and marks follow from this. */
+  /** The value that the command sets. Null if it only adds. Undo, last-writer tracking and was-applied.ts derive from this. */
   readonly sets: Settable | null
   readonly fields: FieldsOf<C>
   /** Fields that came with a later level than the command. Below it they are unknown. */
   readonly later?: { readonly [field in FieldsOf<C>[number]]?: number }
 }
 
-/** All commands: how they are read, and what they set. list.ts applies them, undo.ts undoes them. */
+/** The schema of every command: its level, fields and the value that it sets. list.ts applies commands, undo.ts inverts them. */
 export const COMMANDS = {
   add: { since: 1, sets: null, fields: ['after', 'text'] },
   edit: { since: 1, sets: 'text', fields: ['id', 'revision', 'was', 'text', 'back'], later: { was: UNION_LEVEL } },
@@ -107,26 +110,28 @@ export function itemsOf(command: Command): readonly ItemId[] {
 /** The command without the fields that this level does not know. Its conditions stay, because its sender then checks them (C31). */
 export function forLevel(level: number, command: Command): Command {
   const later = laterFields(command.type)
-  const kept = Object.entries(command).filter(([field]) => field === 'if' || (later[field] ?? 0) <= level)
-  return Object.fromEntries(kept) as unknown as Command
+  const fields = Object.entries(command).filter(([field]) => field === 'if' || (later[field] ?? 0) <= level)
+  return Object.fromEntries(fields) as unknown as Command
 }
 
 export type Refusal =
   /** The item is deleted. It can be restored. */
   | 'deleted'
-  /** There is no such item or anchor. It never existed, or was deleted so long ago that it is forgotten. */
+  /** There is no such item or anchor: it never existed, or its tombstone was evicted. */
   | 'gone'
   /** The text exceeds LIMITS.itemText, or the name exceeds LIMITS.listName. */
   | 'too-long'
   /** The list has LIMITS.items items. */
   | 'full'
-  /** A condition no longer holds, somebody has since changed what the undo would revert, or somebody else was first to take the item. */
+  /** A condition no longer holds, the value to undo has changed since, or another user took the item first. */
   | 'changed'
   /** The command was lost and its number was given up. It was not applied and never will be. */
   | 'skipped'
   /** Not a valid command at this level. */
   | 'malformed'
-  /** The session expired, and the list does not show whether the command was applied. Never the result of applying one: see trace.ts. */
+  /**
+   * The session expired, and the list does not show whether the command was applied. Never the result of applying one: see was-applied.ts.
+   */
   | 'unknown'
 
 /** The refusals that applying a command can return. */
@@ -142,7 +147,7 @@ export function commandId(session: string, seq: number): CommandId {
   return `${session}.${seq}`
 }
 
-/** The session that submitted a command, and its number there. Null if the id does not say. */
+/** The session that submitted a command, and its sequence number. Null if the id has another form. */
 export function sessionOf(id: CommandId): readonly [session: string, seq: number] | null {
   const dot = id.lastIndexOf('.')
   const seq = Number(id.slice(dot + 1))

@@ -1,13 +1,13 @@
 /**
- * The conflicts that a list records from level 5 on. Unions add them and `resolve` commands close them, so every member has them, whoever
- * reconciled the two clusters.
+ * The conflicts that a list records from level 5 on. Unions add them and `resolve` commands close them, so every member has them,
+ * regardless of which one reconciled the two clusters.
  */
 import { CONFLICT_LEVEL, LIMITS } from '../limits.ts'
 import type { Command } from './commands.ts'
 import type { Setters } from './order.ts'
 import { isFields, isId, isWellFormed, parseCommand } from './parse.ts'
 
-/** Both sides changed this, or nobody can tell. The list keeps its value. The commands in `use` would restore the other one. */
+/** A value that both clusters changed, or may have changed. The list keeps its value. The commands in `use` would restore the other one. */
 export interface Conflict {
   /** Two copies with the same losing value give the same id. */
   readonly id: string
@@ -15,9 +15,9 @@ export interface Conflict {
   readonly use: readonly Command[]
 }
 
-/** People are named as in their sessions (see `personOf`). */
+/** A conflict in the replicated state. People are identified by the ids in their session names (see `personOf`). */
 export interface RecordedConflict extends Conflict {
-  /** Whose edits lost. Empty if that is not known. */
+  /** The people whose edits lost. Empty if unknown. */
   readonly authors: readonly string[]
   /** The first person who dismissed the conflict, and the authors who did since. */
   readonly dismissedBy: readonly string[]
@@ -46,7 +46,7 @@ const WHAT: readonly unknown[] = ['name', 'text', 'done', 'place', 'presence', '
 
 export class Conflicts {
   #open = new Map<string, RecordedConflict>()
-  /** Remembered so that an older copy of the list does not open them again. */
+  /** The ids of closed conflicts, so that merging an older copy does not reopen them. */
   #closed = new Set<string>()
 
   get open(): readonly RecordedConflict[] {
@@ -66,7 +66,7 @@ export class Conflicts {
     return this.#closed.has(id)
   }
 
-  /** A copy that has these records, too. Null if the open conflicts would exceed the limits. */
+  /** A copy with these records merged in. Null if the open conflicts would exceed the limits. */
   merged(all: readonly ConflictRecords[]): Conflicts | null {
     const next = new Conflicts()
     next.#open = new Map(this.#open)
@@ -77,7 +77,7 @@ export class Conflicts {
     return next.#open.size <= LIMITS.conflicts && text <= LIMITS.conflictText ? next : null
   }
 
-  /** A conflict stays open until each of its authors has dismissed it, or somebody has used the other version. */
+  /** A conflict stays open until each of its authors has dismissed it, or any user has chosen the other version. */
   resolve({ conflict: id, by, used }: Omit<Resolve, 'type'>): void {
     const conflict = this.find(id)
     if (conflict === null) return
@@ -111,7 +111,7 @@ export class Conflicts {
   }
 }
 
-/** True if this person is an author who has not dismissed the conflict, or if nobody has dismissed it. */
+/** True if the conflict still needs this person's decision: it has no dismissal yet, or they are an author who has not dismissed it. */
 export function awaits({ authors, dismissedBy }: RecordedConflict, person: string): boolean {
   return dismissedBy.length === 0 || (authors.includes(person) && !dismissedBy.includes(person))
 }
@@ -121,14 +121,14 @@ export function textOf({ use }: Conflict): string {
   return use.map((command) => ('text' in command ? command.text : 'name' in command ? command.name : '')).join('')
 }
 
-/** Null if the value is no such command, or if this level has none. */
+/** Null if the value is not a `resolve` command, or if this level has none. */
 export function parseResolve(value: unknown, level: number): Resolve | null {
   if (level < CONFLICT_LEVEL || !isFields(value) || value['type'] !== 'resolve' || Object.keys(value).length !== 4) return null
   const { conflict, by, used } = value
   return isConflictId(conflict) && isId(by) && typeof used === 'boolean' ? { type: 'resolve', conflict, by, used } : null
 }
 
-/** Null if the value is not such records, or if this level has none. */
+/** Null if the value is not a valid `ConflictRecords`, or if this level has no conflicts. */
 export function parseConflicts(value: unknown, level: number): ConflictRecords | null {
   if (level < CONFLICT_LEVEL || !isFields(value) || Object.keys(value).length !== 2) return null
   const { open, closed } = value

@@ -1,6 +1,6 @@
 /**
- * What happened to the items of a list: who did what, when, and which texts were replaced. All machines that applied the same log remember
- * the same, and forget the oldest first. Moves are not remembered.
+ * The history of a list's items: who did what, when, and which texts were replaced. It is replicated state, so all replicas retain the same
+ * events and evict the oldest first. Moves are not recorded.
  */
 import { LIMITS } from '../limits.ts'
 import { commandId, sessionOf } from './commands.ts'
@@ -8,16 +8,16 @@ import type { CommandId, ItemId, Minutes } from './commands.ts'
 import type { Item } from './order.ts'
 import { isCount, isFields, isId, isWellFormed } from './parse.ts'
 
-/** In the order of their numbers in a snapshot. New ones come last. */
-const DEEDS = ['edited', 'finished', 'reopened', 'deleted', 'restored', 'took', 'returned'] as const
+/** Snapshots store indexes into this array, so only append to it. */
+const EVENT_TYPES = ['edited', 'finished', 'reopened', 'deleted', 'restored', 'took', 'returned'] as const
 
 export interface HistoryEvent {
   readonly item: ItemId
-  readonly did: (typeof DEEDS)[number]
+  readonly did: (typeof EVENT_TYPES)[number]
   readonly by: CommandId
   /** Null if unknown. */
   readonly at: Minutes | null
-  /** The text that an edit replaced. Null for all other deeds. */
+  /** The text that an edit replaced. Null for all other events. */
   readonly was: string | null
 }
 
@@ -27,24 +27,24 @@ export interface SeenItem {
   readonly deleted: boolean
 }
 
-/** Edits of one text by one page count as one if no more time than this is between them. */
-const PAUSE: Minutes = 1
-/** What a replaced text costs besides its length, so that the number of short texts is limited, too. */
+/** Edits of one text by one session are coalesced if they are at most this far apart. */
+const COALESCE_WITHIN: Minutes = 1
+/** A fixed cost added to each replaced text's length, so that the number of short texts is limited too. */
 const TEXT_COST = 16
 
-type DeedKind = 'text' | 'other'
+type EventKind = 'text' | 'other'
 
 export class ListHistory {
   readonly #added = new Map<ItemId, Minutes>()
-  /** By number, in the order of the log. */
-  readonly #deeds = new Map<number, HistoryEvent>()
+  /** The events by serial number, in log order. */
+  readonly #events = new Map<number, HistoryEvent>()
   #next = 0
-  /** The numbers of the deeds of each item. */
+  /** The serial numbers of each item's events. */
   readonly #ofItem = new Map<ItemId, number[]>()
-  /** How much room is in use, and from which number on to look for the oldest deed. */
+  /** Per event kind: the used budget, and the serial number from which to search for the oldest event. */
   readonly #used = { text: 0, other: 0 }
   readonly #from = { text: 0, other: 0 }
-  /** Items of which something was forgotten for lack of room. */
+  /** Items that lost events to eviction. */
   readonly #incomplete = new Set<ItemId>()
 
   /** When an item was added. Null if unknown. */
@@ -54,7 +54,7 @@ export class ListHistory {
 
   /** What happened to an item, the oldest first. */
   of(item: ItemId): readonly HistoryEvent[] {
-    return (this.#ofItem.get(item) ?? []).map((n) => this.#deeds.get(n)!)
+    return (this.#ofItem.get(item) ?? []).map((n) => this.#events.get(n)!)
   }
 
   /** The oldest text that an edit replaced. Null if none is known. */
@@ -64,16 +64,16 @@ export class ListHistory {
 
   /** When the newest change was made. Null if unknown. */
   get lastAt(): Minutes | null {
-    const times = [...this.#added.values(), ...[...this.#deeds.values()].flatMap(({ at }) => at ?? [])]
+    const times = [...this.#added.values(), ...[...this.#events.values()].flatMap(({ at }) => at ?? [])]
     return times.length === 0 ? null : times.reduce((one, other) => Math.max(one, other))
   }
 
   /** When this command added or changed the item. Null if unknown. */
   timeOf(by: CommandId, item: ItemId): Minutes | null {
-    return by === item ? this.addedAt(item) : (this.of(item).findLast((deed) => deed.by === by)?.at ?? null)
+    return by === item ? this.addedAt(item) : (this.of(item).findLast((event) => event.by === by)?.at ?? null)
   }
 
-  /** True if nothing that happened to the item since it was added was forgotten. */
+  /** True if the item's history is complete since it was added. */
   isWhole(item: ItemId): boolean {
     return this.#added.has(item) && !this.#incomplete.has(item)
   }
@@ -82,79 +82,79 @@ export class ListHistory {
     if (at !== null) this.#added.set(item, at)
   }
 
-  /** Command `by` changed an item. */
+  /** Records the event, if any, by which command `by` turned `before` into `now`. */
   change(before: SeenItem, now: SeenItem, by: CommandId, at: Minutes | null): void {
-    const did = deedBetween(before, now)
+    const did = eventBetween(before, now)
     if (did === null) return
-    const deed: HistoryEvent = { item: now.item.id, did, by, at, was: did === 'edited' ? before.item.text : null }
-    const begun = did === 'edited' ? this.#begunBy(deed) : null
-    this.#remember(begun === null ? deed : { ...deed, was: this.#drop(begun).was })
-    // Texts have room of their own. Otherwise, whoever unticks a long list would make everybody forget them.
-    while (this.#used.text > LIMITS.pastText) this.#forgetFirst('text')
-    while (this.#used.other > LIMITS.pastDeeds) this.#forgetFirst('other')
+    const event: HistoryEvent = { item: now.item.id, did, by, at, was: did === 'edited' ? before.item.text : null }
+    const begun = did === 'edited' ? this.#coalescedWith(event) : null
+    this.#remember(begun === null ? event : { ...event, was: this.#drop(begun).was })
+    // Texts have their own budget. Otherwise unticking a long list would evict them all.
+    while (this.#used.text > LIMITS.pastText) this.#evictOldest('text')
+    while (this.#used.other > LIMITS.pastDeeds) this.#evictOldest('other')
   }
 
-  /** The list no longer has this item. */
+  /** Drops the history of an item that the list no longer has. */
   forget(item: ItemId): void {
     this.#added.delete(item)
     this.#incomplete.delete(item)
     for (const n of this.#ofItem.get(item) ?? []) this.#drop(n)
   }
 
-  /** The number of the edit that this one continues. */
-  #begunBy({ item, by, at }: HistoryEvent): number | null {
-    const n = this.#ofItem.get(item)?.findLast((one) => this.#deeds.get(one)!.was !== null)
-    const last = n === undefined ? null : this.#deeds.get(n)!
-    if (n === undefined || last === null || last.at === null || at === null || Math.abs(at - last.at) > PAUSE) return null
+  /** The serial number of the edit with which this one is coalesced, or null. */
+  #coalescedWith({ item, by, at }: HistoryEvent): number | null {
+    const n = this.#ofItem.get(item)?.findLast((one) => this.#events.get(one)!.was !== null)
+    const last = n === undefined ? null : this.#events.get(n)!
+    if (n === undefined || last === null || last.at === null || at === null || Math.abs(at - last.at) > COALESCE_WITHIN) return null
     return sessionOf(last.by)?.[0] === sessionOf(by)?.[0] ? n : null
   }
 
-  #remember(deed: HistoryEvent): void {
+  #remember(event: HistoryEvent): void {
     const n = this.#next++
-    this.#deeds.set(n, deed)
-    const others = this.#ofItem.get(deed.item)
-    if (others === undefined) this.#ofItem.set(deed.item, [n])
+    this.#events.set(n, event)
+    const others = this.#ofItem.get(event.item)
+    if (others === undefined) this.#ofItem.set(event.item, [n])
     else others.push(n)
-    this.#used[kindOf(deed)] += costOf(deed)
+    this.#used[kindOf(event)] += costOf(event)
   }
 
   #drop(n: number): HistoryEvent {
-    const deed = this.#deeds.get(n)!
-    this.#deeds.delete(n)
-    const rest = this.#ofItem.get(deed.item)!.filter((one) => one !== n)
-    if (rest.length > 0) this.#ofItem.set(deed.item, rest)
-    else this.#ofItem.delete(deed.item)
-    this.#used[kindOf(deed)] -= costOf(deed)
-    return deed
+    const event = this.#events.get(n)!
+    this.#events.delete(n)
+    const rest = this.#ofItem.get(event.item)!.filter((one) => one !== n)
+    if (rest.length > 0) this.#ofItem.set(event.item, rest)
+    else this.#ofItem.delete(event.item)
+    this.#used[kindOf(event)] -= costOf(event)
+    return event
   }
 
-  #forgetFirst(kind: DeedKind): void {
-    const isMeant = (deed: HistoryEvent | undefined): boolean => deed !== undefined && kindOf(deed) === kind
-    while (!isMeant(this.#deeds.get(this.#from[kind]))) this.#from[kind] += 1
+  #evictOldest(kind: EventKind): void {
+    const isOfKind = (event: HistoryEvent | undefined): boolean => event !== undefined && kindOf(event) === kind
+    while (!isOfKind(this.#events.get(this.#from[kind]))) this.#from[kind] += 1
     this.#incomplete.add(this.#drop(this.#from[kind]).item)
   }
 
-  /** `items`: all that the list remembers, in order. Null if there is nothing to tell. */
+  /** `items` are all of the list's item ids in order, including deleted ones. Null if the history is empty. */
   snapshot(items: readonly ItemId[]): PastSnapshot | null {
-    if (this.#added.size === 0 && this.#deeds.size === 0 && this.#incomplete.size === 0) return null
+    if (this.#added.size === 0 && this.#events.size === 0 && this.#incomplete.size === 0) return null
     const places = new Map(items.map((id, at) => [id, at]))
     const sessions = new Map<string, number>()
     const numberOf = (session: string): number => {
       if (!sessions.has(session)) sessions.set(session, sessions.size)
       return sessions.get(session)!
     }
-    const [sinceItem, sinceDeed] = [new Steps(), new Steps()]
+    const [sinceItem, sinceEvent] = [new DeltaCoder(), new DeltaCoder()]
     const added = items.map((id) => sinceItem.to(this.addedAt(id)))
     const incomplete = items.flatMap((id, place) => (this.#incomplete.has(id) ? place : []))
-    const deeds = [...this.#deeds.values()].map(({ item, did, by, at, was }): DeedRecord => {
+    const deeds = [...this.#events.values()].map(({ item, did, by, at, was }): EventRecord => {
       const [session, seq] = sessionOf(by)!
-      const record = [places.get(item)!, DEEDS.indexOf(did), numberOf(session), seq, sinceDeed.to(at)] as const
+      const record = [places.get(item)!, EVENT_TYPES.indexOf(did), numberOf(session), seq, sinceEvent.to(at)] as const
       return was === null ? record : [...record, was]
     })
     return { added, sessions: [...sessions.keys()], deeds, incomplete }
   }
 
-  /** Null if the value is not a past of these items. */
+  /** Null if the value is not a valid history snapshot for these items. */
   static restore(value: unknown, items: readonly ItemId[]): ListHistory | null {
     if (!isFields(value)) return null
     const { added, sessions, deeds, incomplete } = value
@@ -165,25 +165,25 @@ export class ListHistory {
       if (!isCount(place) || place >= items.length) return null
       past.#incomplete.add(items[place]!)
     }
-    const [sinceItem, sinceDeed] = [new Steps(), new Steps()]
+    const [sinceItem, sinceEvent] = [new DeltaCoder(), new DeltaCoder()]
     for (const [place, step] of added.entries()) {
       const at = sinceItem.from(step)
       if (at === undefined) return null
       past.add(items[place]!, at)
     }
     for (const record of deeds) {
-      const deed = readDeed(record, items, sessions, sinceDeed)
-      if (deed === null) return null
-      past.#remember(deed)
+      const event = readEvent(record, items, sessions, sinceEvent)
+      if (event === null) return null
+      past.#remember(event)
     }
     return past.#used.text <= LIMITS.pastText && past.#used.other <= LIMITS.pastDeeds ? past : null
   }
 }
 
-const kindOf = ({ was }: HistoryEvent): DeedKind => (was === null ? 'other' : 'text')
+const kindOf = ({ was }: HistoryEvent): EventKind => (was === null ? 'other' : 'text')
 const costOf = ({ was }: HistoryEvent): number => (was === null ? 1 : was.length + TEXT_COST)
 
-function deedBetween(before: SeenItem, now: SeenItem): HistoryEvent['did'] | null {
+function eventBetween(before: SeenItem, now: SeenItem): HistoryEvent['did'] | null {
   if (before.deleted !== now.deleted) return now.deleted ? 'deleted' : 'restored'
   if (before.item.text !== now.item.text) return 'edited'
   if (before.item.done !== now.item.done) return now.item.done ? 'finished' : 'reopened'
@@ -194,31 +194,34 @@ function deedBetween(before: SeenItem, now: SeenItem): HistoryEvent['did'] | nul
 export interface PastSnapshot {
   /** When each item was added, in the order of the list, as the difference from the one before. Null if unknown. */
   readonly added: readonly (Minutes | null)[]
-  /** The sessions of those who did something. */
+  /** The session names to which the event records refer by index. */
   readonly sessions: readonly string[]
-  readonly deeds: readonly DeedRecord[]
-  /** The places of items of which something was forgotten. */
+  readonly deeds: readonly EventRecord[]
+  /** The positions of the items that lost events to eviction. */
   readonly incomplete: readonly number[]
 }
 
-/** The places of item, deed and session; seq; the difference from the time before; and the text that an edit replaced. */
-type DeedRecord =
+/**
+ * An event in a snapshot: the indexes of item, event type and session; the seq; the time as a delta from the previous event; and the text
+ * that an edit replaced.
+ */
+type EventRecord =
   | readonly [item: number, did: number, session: number, seq: number, at: Minutes | null]
   | readonly [item: number, did: number, session: number, seq: number, at: Minutes | null, was: string]
 
-function readDeed(record: unknown, items: readonly ItemId[], sessions: readonly string[], since: Steps): HistoryEvent | null {
+function readEvent(record: unknown, items: readonly ItemId[], sessions: readonly string[], since: DeltaCoder): HistoryEvent | null {
   if (!Array.isArray(record)) return null
   const [place, did, session, seq, step, was = null] = record as readonly unknown[]
   const at = since.from(step)
   if (!isCount(place) || !isCount(did) || !isCount(session) || !isCount(seq) || at === undefined) return null
-  const [item, deed, by] = [items[place], DEEDS[did], sessions[session]]
+  const [item, event, by] = [items[place], EVENT_TYPES[did], sessions[session]]
   const isText = isWellFormed(was) && was.length <= LIMITS.itemText
-  if (item === undefined || deed === undefined || by === undefined || (deed === 'edited' ? !isText : was !== null)) return null
-  return { item, did: deed, by: commandId(by, seq), at, was: was as string | null }
+  if (item === undefined || event === undefined || by === undefined || (event === 'edited' ? !isText : was !== null)) return null
+  return { item, did: event, by: commandId(by, seq), at, was: was as string | null }
 }
 
-/** Times as differences from the one before. Most are short then. */
-class Steps {
+/** Delta-encodes times, which makes most of them small. */
+class DeltaCoder {
   #last: Minutes = 0
 
   to(at: Minutes | null): number | null {
@@ -228,7 +231,7 @@ class Steps {
     return step
   }
 
-  /** Undefined if this is no such difference. */
+  /** Decodes a delta. Undefined if it is invalid. */
   from(step: unknown): Minutes | null | undefined {
     if (step === null) return null
     const at = Number.isSafeInteger(step) ? this.#last + (step as number) : -1

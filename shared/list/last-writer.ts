@@ -13,12 +13,12 @@ export interface Given {
   readonly level: number
 }
 
-/** A command that changes nothing does not count as the setter. Otherwise its undo would revert somebody else's change. */
-export function mark(slot: Slot, { type, back }: Pick<ItemCommand, 'type' | 'back'>, changes: boolean, given: Given): void {
+/** Records the command as the setter of its property, unless it changes nothing: its undo would then revert another user's change. */
+export function mark(slot: Slot, { type, back }: Pick<ItemCommand, 'type' | 'back'>, changes: boolean, context: Given): void {
   if (!changes && back === undefined) return
   const what = COMMANDS[type].sets
   const { text, done, place, presence, holder } = slot.setBy
-  const by = back?.to ?? given.id
+  const by = back?.to ?? context.id
   slot.setBy = {
     text: what === 'text' ? by : text,
     done: what === 'done' ? by : done,
@@ -26,7 +26,7 @@ export function mark(slot: Slot, { type, back }: Pick<ItemCommand, 'type' | 'bac
     presence: what === 'presence' ? by : presence,
     holder: what === 'holder' ? by : holder,
   }
-  const wentBackBy = given.level >= UNION_LEVEL && by !== given.id ? given.id : undefined
+  const wentBackBy = context.level >= UNION_LEVEL && by !== context.id ? context.id : undefined
   if (slot.wentBackBy[what] !== wentBackBy) slot.wentBackBy = { ...slot.wentBackBy, [what]: wentBackBy }
 }
 

@@ -1,4 +1,4 @@
-/** The state of one list. Takes commands in the order of the log and returns typed results, the same on every machine. */
+/** The state of one list. Applies commands in log order and returns typed results, deterministically. */
 import { LIMITS, PAST_LEVEL, UNION_LEVEL } from '../limits.ts'
 import { assert, unreachable } from '../assert.ts'
 import { COMMANDS, END } from './commands.ts'
@@ -85,7 +85,7 @@ export class List {
     return this.#order
   }
 
-  /** What happened to the items, from level 4 on. Null for a clone. */
+  /** The items' history, from level 4 on. Null for a clone. */
   get past(): ListHistory | null {
     return this.#past
   }
@@ -96,27 +96,27 @@ export class List {
     if (!conditionsHold(this.#order, command)) return refused('changed')
     const slot = 'id' in command ? this.#order.find(command.id) : null
     const before = slot === null ? null : { item: slot.item, deleted: slot.deleted }
-    const result = this.#carryOut(command, { id, level })
+    const result = this.#execute(command, { id, level })
     if (this.#past === null || level < PAST_LEVEL || !result.ok) return result
     if (command.type === 'add') this.#past.add(id, command.at ?? null)
     else if (slot !== null && before !== null) this.#past.change(before, slot, id, command.at ?? null)
     return result
   }
 
-  #carryOut(command: Command, given: Given): CommandResult {
+  #execute(command: Command, context: Given): CommandResult {
     switch (command.type) {
       case 'add':
-        return this.#add(command, given.id)
+        return this.#add(command, context.id)
       case 'rename':
-        return this.#rename(command, given)
+        return this.#rename(command, context)
       case 'restore':
       case 'delete':
-        return this.#setPresence(command, given)
+        return this.#setPresence(command, context)
       case 'edit':
       case 'check':
       case 'move':
       case 'take':
-        return this.#change(command, given)
+        return this.#change(command, context)
       case 'skip':
         return refused('skipped')
       default:
@@ -124,13 +124,13 @@ export class List {
     }
   }
 
-  /** The same object until something visible changes. */
+  /** Returns the same object until something visible changes. */
   view(): ListView {
     this.#view ??= { name: this.#name, items: this.#present() }
     return this.#view
   }
 
-  /** Shares the items. Changes to one of the two do not show in the other. The clone is there to try commands, and remembers no past. */
+  /** An independent copy for trying out commands. It shares the immutable items, and has no history. */
   clone(): List {
     const clone = new List()
     clone.#name = this.#name
@@ -168,7 +168,7 @@ export class List {
     return { ok: true, id: null, revision: null, overwrote: false }
   }
 
-  #setPresence(command: Command & { type: 'delete' | 'restore' }, given: Given): CommandResult {
+  #setPresence(command: Command & { type: 'delete' | 'restore' }, context: Given): CommandResult {
     const slot = this.#order.find(command.id)
     if (slot === null) return refused('gone')
     if (hasChanged(slot, command)) return refused('changed')
@@ -177,52 +177,52 @@ export class List {
     const changes = deleted !== slot.deleted
     if (changes && !deleted && this.#size >= LIMITS.items) return refused('full')
     if (changes) this.#setDeleted(slot, deleted)
-    mark(slot, command, changes, given)
+    mark(slot, command, changes, context)
     return accepted(slot.item)
   }
 
-  #change(command: Command & { type: 'edit' | 'check' | 'move' | 'take' }, given: Given): CommandResult {
+  #change(command: Command & { type: 'edit' | 'check' | 'move' | 'take' }, context: Given): CommandResult {
     const slot = this.#order.find(command.id)
     if (slot === null) return refused('gone')
     if (slot.deleted) return refused('deleted')
     switch (command.type) {
       case 'edit':
-        return this.#edit(slot, command, given)
+        return this.#edit(slot, command, context)
       case 'check':
-        return this.#check(slot, command, given)
+        return this.#check(slot, command, context)
       case 'move':
-        return this.#move(slot, command, given)
+        return this.#move(slot, command, context)
       case 'take':
-        return this.#take(slot, command, given)
+        return this.#take(slot, command, context)
       default:
         return unreachable(command)
     }
   }
 
-  #edit(slot: Slot, command: Command & { type: 'edit' }, given: Given): CommandResult {
+  #edit(slot: Slot, command: Command & { type: 'edit' }, context: Given): CommandResult {
     const { was, back } = command
     if (command.text.length > LIMITS.itemText) return refused('too-long')
     const { item } = slot
     const { text, isConflict } = edited(item, command)
-    // With `was`, an undo reverts the user's own words as long as nobody has changed those.
+    // With `was`, an undo reverts the user's own words unless another edit has changed those same words.
     if (back !== undefined && (was === undefined ? hasChanged(slot, command) : isConflict)) return refused('changed')
     if (text.length > LIMITS.itemText) return refused('too-long')
     const changes = text !== item.text
     if (changes) this.#replace(slot, { ...item, text, revision: item.revision + 1 })
-    mark(slot, hasChanged(slot, command) ? { type: 'edit' } : command, changes, given)
+    mark(slot, hasChanged(slot, command) ? { type: 'edit' } : command, changes, context)
     return accepted(slot.item, changes && back === undefined && isConflict)
   }
 
-  #check(slot: Slot, command: Command & { type: 'check' }, given: Given): CommandResult {
+  #check(slot: Slot, command: Command & { type: 'check' }, context: Given): CommandResult {
     const { done } = command
     if (hasChanged(slot, command)) return refused('changed')
     const changes = done !== slot.item.done
     if (changes) this.#replace(slot, { ...slot.item, done })
-    mark(slot, command, changes, given)
+    mark(slot, command, changes, context)
     return accepted(slot.item)
   }
 
-  #move(slot: Slot, command: Command & { type: 'move' }, given: Given): CommandResult {
+  #move(slot: Slot, command: Command & { type: 'move' }, context: Given): CommandResult {
     const anchor = this.#anchor(command.after)
     if (anchor === 'gone') return refused('gone')
     if (hasChanged(slot, command)) return refused('changed')
@@ -231,17 +231,17 @@ export class List {
       this.#order.move(slot, anchor)
       this.#view = null
     }
-    mark(slot, command, changes, given)
+    mark(slot, command, changes, context)
     return accepted(slot.item)
   }
 
-  #take(slot: Slot, command: Command & { type: 'take' }, given: Given): CommandResult {
+  #take(slot: Slot, command: Command & { type: 'take' }, context: Given): CommandResult {
     const { taken, from, back } = command
     const { holder: had = null, ...item } = slot.item
     const isSeen = had === from
     if (back === undefined ? taken && had !== null && !isSeen : hasChanged(slot, command)) return refused('changed')
     const changes = back !== undefined || taken || (had !== null && isSeen)
-    mark(slot, command, changes, given)
+    mark(slot, command, changes, context)
     if (changes) this.#replace(slot, taken ? { ...item, holder: slot.setBy.holder } : item)
     return accepted(slot.item)
   }
@@ -264,10 +264,10 @@ export class List {
     this.#view = null
     if (!deleted) this.#tombstones.delete(slot.item.id)
     else this.#tombstones.add(slot.item.id)
-    if (this.#tombstones.size > LIMITS.tombstones) this.#forgetOldest()
+    if (this.#tombstones.size > LIMITS.tombstones) this.#evictOldestTombstone()
   }
 
-  #forgetOldest(): void {
+  #evictOldestTombstone(): void {
     const [oldest] = this.#tombstones
     const slot = oldest === undefined ? null : this.#order.find(oldest)
     assert(slot !== null, 'every tombstone has a place')

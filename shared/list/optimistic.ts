@@ -13,7 +13,7 @@ export interface OptimisticList {
   readonly name: string
   /** Unchanged items are the same objects as in the agreed view. */
   readonly items: readonly Item[]
-  /** The list with all pending commands. The undo of the next command is computed from it. Apply nothing to it. */
+  /** The list with all pending commands applied, from which the next command's undo is computed. Callers must not modify it. */
   readonly list: List
 }
 
@@ -24,7 +24,10 @@ export function overlay(level: number, agreed: List, pending: readonly Pending[]
   return { ...list.view(), list }
 }
 
-/** The nearest visible item above a deleted one, so that a row can be drawn for it. Null at the start, or if the item is forgotten. */
+/**
+ * The nearest visible item above a deleted one, so that a row can be shown in its place. Null at the start, or if its tombstone was
+ * evicted.
+ */
 export function visibleBefore(list: List, id: ItemId): ItemId | null {
   let slot = list.order.find(id)?.previous ?? null
   while (slot?.deleted === true) slot = slot.previous

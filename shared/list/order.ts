@@ -15,7 +15,7 @@ export interface Item {
   /** How many texts the item has had. */
   readonly revision: number
   readonly done: boolean
-  /** The take by which somebody has the item. Missing if nobody has it. */
+  /** The id of the take command that holds the item. Absent if the item is free. */
   readonly holder?: CommandId
 }
 
@@ -44,16 +44,16 @@ export function changedBy({ setBy, wentBackBy }: Pick<Slot, 'setBy' | 'wentBackB
   return wentBackBy[what] ?? setBy[what]
 }
 
-/** How many forgotten slots may accumulate before the index is rebuilt. */
+/** How many slots of evicted items may accumulate before the index is rebuilt. */
 const SPARE_MAX = 4_096
 
 export class Order {
   #index = new Map<ItemId, number>()
-  /** Null for the owner of the shared index. */
+  /** The index of the items added to this clone. Null for the owner of the shared index. */
   #own: Map<ItemId, number> | null = null
   /** Positions in the shared index from here on belong to later items, which this clone does not have. */
   #ownFrom = Number.POSITIVE_INFINITY
-  /** Null where an item was forgotten. */
+  /** Null where an item was evicted. */
   #slots: (Slot | null)[] = []
   #size = 0
   #first: Slot | null = null

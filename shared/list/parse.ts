@@ -1,4 +1,4 @@
-/** Reads any value as a command of a level, or says why it is none. The result has only checked parts. */
+/** Validates an untrusted value as a command of a given level. The result contains only validated fields. */
 import { COMMANDS, END, laterFields } from './commands.ts'
 import type { Back, Command, Condition } from './commands.ts'
 
@@ -22,9 +22,9 @@ export function parseCommand(value: unknown, level: number): Parsed<Command, Com
   if (!isType(type) || COMMANDS[type].since > level) return { ok: false, error: { type: 'unknown-command', got: type.slice(0, ID_MAX) } }
   const later = laterFields(type)
   const fields = ([...COMMANDS[type].fields, 'at', 'if'] as const).filter((field) => (later[field] ?? 0) <= level)
-  const stranger =
-    strangerIn(value, ['type', ...fields]) ?? strangerIn(own(value, 'back'), ['from', 'to']) ?? strangerInConditions(own(value, 'if'))
-  if (stranger !== null) return { ok: false, error: { type: 'unknown-command', got: `${type}.${stranger.slice(0, ID_MAX)}` } }
+  const unknownField =
+    unknownFieldIn(value, ['type', ...fields]) ?? unknownFieldIn(own(value, 'back'), ['from', 'to']) ?? unknownFieldInConditions(own(value, 'if'))
+  if (unknownField !== null) return { ok: false, error: { type: 'unknown-command', got: `${type}.${unknownField.slice(0, ID_MAX)}` } }
   const wrong = fields.find((field) => !CHECKS[field](own(value, field)))
   if (wrong !== undefined) return malformed(wrong)
   const given = fields.flatMap((field) => (own(value, field) === undefined ? [] : [[field, copied(own(value, field))]]))
@@ -90,12 +90,12 @@ function isCondition(value: unknown): value is Condition {
   return isId(own(value, 'id')) && isCount(own(value, 'textHash')) && (done === undefined || done === true)
 }
 
-function strangerInConditions(value: unknown): string | null {
-  const strangers = Array.isArray(value) ? value.map((one) => strangerIn(one, ['id', 'textHash', 'done'])) : []
-  return strangers.find((field) => field !== null) ?? null
+function unknownFieldInConditions(value: unknown): string | null {
+  const unknownFields = Array.isArray(value) ? value.map((one) => unknownFieldIn(one, ['id', 'textHash', 'done'])) : []
+  return unknownFields.find((field) => field !== null) ?? null
 }
 
-function strangerIn(value: unknown, known: readonly string[]): string | null {
+function unknownFieldIn(value: unknown, known: readonly string[]): string | null {
   return isFields(value) ? (Object.keys(value).find((field) => !known.includes(field)) ?? null) : null
 }
 

@@ -1,4 +1,4 @@
-/** A list as plain values, and back. Equal lists give equal values, whichever commands led to them. */
+/** Converts a list to and from plain values. Equal lists give equal snapshots, whichever commands led to them. */
 import { LIMITS } from '../limits.ts'
 import { REFUSALS } from './commands.ts'
 import type { CommandId, CommandResult, ItemId, Refusal } from './commands.ts'
@@ -21,13 +21,13 @@ export interface ListSnapshot {
   /** The positions of deleted items in `items`, the earliest deleted first. */
   readonly deleted: readonly number[]
   /**
-   * Changes that were undos or redos: the item (-1: the list), the property (its place in `WHAT`, 0 for the name), and the command. Left
-   * out if there are none, and therefore always below level 3.
+   * The last changes that were undos or redos: the item (-1 for the list), the property (its index in `WHAT`, 0 for the name), and the
+   * command. Omitted if empty, and therefore always below level 3.
    */
   readonly wentBack?: readonly BackRecord[]
-  /** Items that somebody took, also if they gave them back. Left out if there are none, and therefore always below level 4. */
+  /** The items that were ever taken, even if they were given back. Omitted if empty, and therefore always below level 4. */
   readonly holders?: readonly HolderRecord[]
-  /** What happened to the items. Left out if nothing is known, and therefore always below level 4. */
+  /** The items' history. Omitted if empty, and therefore always below level 4. */
   readonly past?: PastSnapshot
 }
 
@@ -64,8 +64,8 @@ export function snapshot(list: List): ListSnapshot {
   }
   const deleted = [...list.tombstones].map((id) => positions.get(id)!)
   const past = list.past?.snapshot(items.map(([id]) => id)) ?? null
-  const sometimes = { ...(wentBack.length > 0 && { wentBack }), ...(holders.length > 0 && { holders }), ...(past !== null && { past }) }
-  return { version: 1, name: list.name, namedBy: list.namedBy, items, deleted, ...sometimes }
+  const optional = { ...(wentBack.length > 0 && { wentBack }), ...(holders.length > 0 && { holders }), ...(past !== null && { past }) }
+  return { version: 1, name: list.name, namedBy: list.namedBy, items, deleted, ...optional }
 }
 
 /** Null if the value is not a valid snapshot of a list. */
@@ -88,12 +88,12 @@ export function restore(value: unknown): List | null {
   const undone = new Map<number, WentBack>()
   for (const [item, what, by] of wentBack) undone.set(item, { ...undone.get(item), [WHAT[what]!]: by })
   for (const [item, , , by] of held.values()) if (by !== null) undone.set(item, { ...undone.get(item), holder: by })
-  const remembered = items.map((record, at) => ({ ...remember(record, gone.has(at), held.get(at)), wentBackBy: undone.get(at) }))
+  const remembered = items.map((record, at) => ({ ...itemFromRecord(record, gone.has(at), held.get(at)), wentBackBy: undone.get(at) }))
   const tombstones = deleted.map((at: number) => remembered[at]!.item.id)
   return List.of({ name, namedBy, nameWentBackBy: undone.get(-1)?.text ?? null, items: remembered, tombstones, past })
 }
 
-/** Reads a result from a snapshot. Null if it is none. */
+/** Parses a command result from a snapshot. Null if it is invalid. */
 export function readResult(value: unknown): CommandResult | null {
   if (!isFields(value)) return null
   const { ok, id, revision, overwrote, reason } = value
@@ -103,7 +103,7 @@ export function readResult(value: unknown): CommandResult | null {
   return isId(id) && isCount(revision) ? { ok, id, revision, overwrote } : null
 }
 
-function remember(record: ItemRecord, deleted: boolean, [, taken, holder]: HolderRecord | readonly [] = []): Remembered {
+function itemFromRecord(record: ItemRecord, deleted: boolean, [, taken, holder]: HolderRecord | readonly [] = []): Remembered {
   const [id, text, revision, done, textBy, doneBy, placeBy, presenceBy] = record
   const setBy = { text: textBy ?? id, done: doneBy ?? id, place: placeBy ?? id, presence: presenceBy ?? id, holder: holder ?? id }
   const item = { id, text, revision, done }

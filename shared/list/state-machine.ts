@@ -26,12 +26,12 @@ export class ListMachine implements StateMachine<CommandResult> {
     this.#unpack = unpack
   }
 
-  /** The agreed list. Look at it or clone it, but apply nothing to it. A restore replaces the object. */
+  /** The agreed list. Callers may read or clone it, but must not apply commands to it. A restore replaces the object. */
   get list(): List {
     return this.#list
   }
 
-  /** Only for reading. A union or a restore replaces the object. */
+  /** Callers must not modify the result. A union or a restore replaces the object. */
   get conflicts(): Conflicts {
     return this.#conflicts
   }
@@ -45,7 +45,7 @@ export class ListMachine implements StateMachine<CommandResult> {
     const unpacked = this.#unpack(bytes)
     if (!unpacked.ok) return { known: true, result: { ok: false, reason: 'malformed' } }
     const part = parseUnion(unpacked.value, level)
-    if (part !== null) return this.#take(session, part, level)
+    if (part !== null) return this.#applyUnionPart(session, part, level)
     const resolve = parseResolve(unpacked.value, level)
     if (resolve !== null) {
       this.#conflicts.resolve(resolve)
@@ -82,7 +82,7 @@ export class ListMachine implements StateMachine<CommandResult> {
     return readResult(value)
   }
 
-  #take(session: string, part: UnionPart, level: number): Applied<CommandResult> {
+  #applyUnionPart(session: string, part: UnionPart, level: number): Applied<CommandResult> {
     const parts = this.#unfinished.take(session, part)
     if (typeof parts === 'string') return { known: true, result: parts === 'waits' ? ACCEPTED : CHANGED }
     const apply: Union<CommandResult>['apply'] = (hasSeen) => {

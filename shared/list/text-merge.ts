@@ -1,17 +1,17 @@
 /**
- * Merges two changes of one text, word by word. An edit brings the text that it changed. So no machine has to remember earlier texts, and
- * an edit that waited for a month merges as well. Every machine must get the same result, so words are told apart by fixed code points:
- * the Unicode tables of browsers differ.
+ * A three-way merge of texts, word by word. An edit carries its base text, so no replica has to remember earlier texts, and an edit that
+ * waited for a month still merges. Every replica must get the same result, so words are split by fixed code point ranges: browsers' Unicode
+ * tables differ.
  */
 import type { Command } from './commands.ts'
 
 export interface Merged {
   readonly text: string
-  /** Both changed the same words in different ways. Those of `later` stand. */
+  /** True if both edits changed the same words differently. The words of `later` win. */
   readonly isConflict: boolean
 }
 
-/** `from` to `to` are positions in the old words. */
+/** Replaces the base words from index `from` up to `to` with `words`. */
 interface WordChange {
   readonly from: number
   readonly to: number
@@ -27,7 +27,7 @@ const THAI = '[\\u0E40-\\u0E44\\u0EC0-\\u0EC4]?[\\u0E00-\\u0EFF][\\u0E30-\\u0E3A
 const LETTERS = "[0-9A-Za-z_'\\u00AA\\u00B5\\u00BA\\u00C0-\\u0DFF\\u0F00-\\u1FFF\\u200C\\u200D\\u2019\\u2C00-\\u2DFF\\uFE0F\\u20E3]+"
 const SPACES = '[\\t\\n\\r \\u00A0\\u2000-\\u200A\\u202F\\u205F\\u3000]+'
 const FLAG = '[\\u{1F1E6}-\\u{1F1FF}]{2}'
-/** Anything else, such as an ideograph or a picture, with the marks and joined pictures that belong to it. */
+/** Any other character, such as an ideograph or an emoji, with its combining marks and joined characters. */
 const OTHER = '[^](?:[\\u0300-\\u036F\\u3099\\u309A\\uFE00-\\uFE0F\\u20E3\\u{1F3FB}-\\u{1F3FF}]|\\u200D[^])*'
 const WORDS = new RegExp([THAI, LETTERS, SPACES, FLAG, OTHER].join('|'), 'gu')
 const BETWEEN_WORDS =
@@ -55,7 +55,7 @@ export function merge(base: string, earlier: string, later: string): Merged {
     at = part.to
   }
   const text = [...merged, ...old.slice(at)].join('')
-  // Each removed what the other one had left.
+  // If the two edits together delete everything, the later one wins.
   return text.trim() === '' ? { text: later, isConflict: true } : { text, isConflict }
 }
 
@@ -85,7 +85,7 @@ function partsOf(earlier: readonly WordChange[], later: readonly WordChange[]): 
 }
 
 /**
- * Of two versions, the one that has all words of the other, as when somebody goes on typing what was already sent. Null if they differ in
+ * Of two versions, the one that extends the other, as when a user keeps typing after a part was already sent. Null if they differ in
  * another way.
  */
 function longerOf(some: readonly WordChange[], others: readonly WordChange[]): readonly WordChange[] | null {
@@ -109,7 +109,7 @@ function changed(old: readonly string[], { from, to }: ChangedPart, changes: rea
   return [...words, ...old.slice(at, to)]
 }
 
-/** What turns `old` into `now`. Two changes have at least one word between them that stayed. */
+/** The word-level diff from `old` to `now`. Consecutive changes are separated by at least one unchanged word. */
 function changesOf(old: readonly string[], now: readonly string[]): readonly WordChange[] {
   let start = 0
   while (start < old.length && start < now.length && old[start] === now[start]) start += 1

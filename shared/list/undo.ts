@@ -9,8 +9,8 @@ import type { Slot } from './order.ts'
  * The command that undoes `command`, whose id is `id`. Null if it changes nothing in `before`, the list that the user saw when submitting
  * it (the agreed list with their own earlier commands applied). The undo of an undo is the redo. Only for accepted commands.
  *
- * Undone newest first, each step restores the marks of the step before, so that the next undo still applies. An undo that comes too late
- * is refused as `changed` (or `deleted`, `gone`) when it is applied.
+ * Undone newest first, each step restores the setter ids of the step before, so that the next undo still applies. An undo that comes too
+ * late is refused as `changed` (or `deleted`, `gone`) when it is applied.
  */
 export function inverse(before: List, command: Command, id: CommandId): Command | null {
   switch (command.type) {
@@ -47,7 +47,7 @@ function inverseOnItem(
     case 'edit':
       return command.text === item.text
         ? null
-        : { type: 'edit', id: item.id, revision: item.revision + 1, ...seen(command), text: item.text, back }
+        : { type: 'edit', id: item.id, revision: item.revision + 1, ...undoBase(command), text: item.text, back }
     case 'check':
       return command.done === item.done ? null : { type: 'check', id: item.id, done: item.done, back }
     case 'move':
@@ -55,8 +55,8 @@ function inverseOnItem(
     case 'take': {
       const had = item.holder ?? null
       const has = command.taken ? back.from : null
-      const isIdle = command.back === undefined && !command.taken && command.from !== had
-      return had === has || isIdle ? null : { type: 'take', id: item.id, taken: had !== null, from: has, back }
+      const isNoop = command.back === undefined && !command.taken && command.from !== had
+      return had === has || isNoop ? null : { type: 'take', id: item.id, taken: had !== null, from: has, back }
     }
     case 'delete':
       return slot.deleted ? null : { type: 'restore', id: item.id, back }
@@ -67,8 +67,8 @@ function inverseOnItem(
   }
 }
 
-/** An undo reverts only the user's own words if others have changed the text since. */
-function seen({ was, text }: Command & { type: 'edit' }): { readonly was?: string } {
+/** The base text for an edit's undo, so that it reverts only the user's own words if others have changed the text since. */
+function undoBase({ was, text }: Command & { type: 'edit' }): { readonly was?: string } {
   return was === undefined ? {} : { was: text }
 }
 

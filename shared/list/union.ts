@@ -1,4 +1,4 @@
-/** Brings into a list what another state of it had and this one never saw, as one command. Large unions are sent in parts. */
+/** The union command, which atomically merges the changes of another state of the list. Large unions are sent in parts. */
 import { LEVELS, UNION_LEVEL } from '../limits.ts'
 import { sessionOf } from './commands.ts'
 import type { Command, CommandId, CommandResult } from './commands.ts'
@@ -7,7 +7,7 @@ import type { ConflictRecords } from './conflicts.ts'
 import type { List } from './list.ts'
 import { isCount, isFields, isId, parseCommand } from './parse.ts'
 
-/** The most parts of one union, and of all unfinished unions together. */
+/** The maximum number of parts of one union, and (below) of unfinished unions. */
 const PARTS_MAX = 10_000
 export const UNFINISHED_MAX = 8
 
@@ -91,13 +91,13 @@ export class Unfinished {
 }
 
 /**
- * Applies all commands or none. Returns false if somebody has since changed what was compared; then it must be compared again. Deletions
- * of items that are gone already are skipped.
+ * Applies all commands or none. Returns false if a compared value has changed since, in which case the states must be compared again.
+ * Deletions of items that are already gone are skipped.
  */
 export function unite(list: List, level: number, commands: readonly (readonly [CommandId, Command])[]): boolean {
-  const rehearsal = list.clone()
+  const dryRun = list.clone()
   const fits = (result: CommandResult, { type }: Command): boolean => result.ok || (type === 'delete' && result.reason === 'gone')
-  if (!commands.every(([id, command]) => fits(rehearsal.apply(level, command, { id }), command))) return false
+  if (!commands.every(([id, command]) => fits(dryRun.apply(level, command, { id }), command))) return false
   for (const [id, command] of commands) list.apply(level, command, { id })
   return true
 }

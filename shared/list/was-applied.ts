@@ -1,4 +1,4 @@
-/** Finds out from the list whether a command was applied. After its session has expired, nothing else can tell. */
+/** Infers from the list's contents whether a command was applied. After its session has expired, this is the only evidence. */
 import { COMMANDS } from './commands.ts'
 import type { Command, CommandId, CommandResult } from './commands.ts'
 import type { List } from './list.ts'

@@ -1,16 +1,16 @@
-/** Changes a state as if it were an ordinary object. The old state stays as it is, and so does every part that did not change. */
+/** Copy-on-write drafts, as in Immer: a command mutates a proxy, the old state stays unchanged, and unchanged parts are shared. */
 import { LIMITS } from '../limits.ts'
 
 /** An object or an array. */
 export type Branch = Record<string, unknown>
 
-/** No leader could run this command, or store this value. The message says what to do. */
+/** A command or value that no leader could run or store. The message tells the developer what to change. */
 export class Unfit extends Error {}
 
 export interface Edited<S> {
   /** Frozen. The same object as before if nothing changed. */
   readonly state: S
-  /** Plain, too. Undefined if the change returned nothing. */
+  /** The change's return value, as frozen plain data. Undefined if it returned nothing. */
   readonly answer: unknown
 }
 
@@ -19,10 +19,10 @@ interface Draft {
   readonly copy: Branch
 }
 
-/** A place in a value, from the inside out. It becomes a text only for an error. */
-type DraftPlace = readonly [within: DraftPlace, key: string] | string
+/** A path into a value, as a linked list from the innermost key. It is turned into a string only for an error. */
+type ValuePath = readonly [within: ValuePath, key: string] | string
 
-/** Rethrows what `change` throws. Then there is no new state. */
+/** Runs `change` on a draft of `state`. Rethrows its exceptions, leaving no new state. */
 export function edit<S>(state: S, change: (draft: S) => unknown): Edited<S> {
   const drafts = new Map<unknown, Draft>()
   const draft = drafted(state, drafts) as S
@@ -32,7 +32,9 @@ export function edit<S>(state: S, change: (draft: S) => unknown): Edited<S> {
   return { state: finish(draft, 'state') as S, answer: answer === undefined ? undefined : finish(answer, 'answer') }
 }
 
-/** The value as a state can have it: frozen, and without what is undefined. Throws Unfit; `name` says what it is. */
+/**
+ * A deeply frozen copy of the value without undefined properties. Throws `Unfit` if it is not plain data; `name` labels it in the message.
+ */
 export function plain<T>(value: T, name: string): T {
   const finished = finisher(new Map())(value, name) as T
   if (!isFrozenWithin(finished, LIMITS.roomDepth)) throw new Unfit(`${name} ${TOO_DEEP}`)
@@ -41,7 +43,7 @@ export function plain<T>(value: T, name: string): T {
 
 export const TOO_DEEP = `is nested too deep. Arrays and objects may be within each other ${LIMITS.roomDepth} times.`
 
-/** Freezes the value. False if arrays and objects are nested deeper than this. */
+/** Deeply freezes the value. False if arrays and objects are nested deeper than `depth`. */
 export function isFrozenWithin(value: unknown, depth: number): boolean {
   if (!isBranch(value)) return true
   if (depth <= 0) return false
@@ -53,14 +55,14 @@ export function isBranch(value: unknown): value is Branch {
   return typeof value === 'object' && value !== null
 }
 
-/** Parts become drafts when they are looked at, so that a large state costs no more than a small one. */
+/** Nested parts become drafts lazily, on access, so that a large state costs no more than a small one. */
 function drafted(state: unknown, drafts: Map<unknown, Draft>): unknown {
-  let looks = 0
+  let reads = 0
   const draftOf = (base: Branch): Branch => {
     const copy = (Array.isArray(base) ? [...base] : { ...base }) as Branch
     const draft = new Proxy(copy, {
       get(target, key, receiver) {
-        if (++looks > LIMITS.roomLooks) throw new Unfit(`This command has looked at the state ${LIMITS.roomLooks} times. Does it end?`)
+        if (++reads > LIMITS.roomLooks) throw new Unfit(`This command has looked at the state ${LIMITS.roomLooks} times. Does it end?`)
         const value: unknown = Reflect.get(target, key, receiver)
         const isUntouched = typeof key === 'string' && isBranch(value) && Object.hasOwn(base, key) && base[key] === value
         return isUntouched ? (target[key] = draftOf(value)) : value
@@ -73,10 +75,10 @@ function drafted(state: unknown, drafts: Map<unknown, Draft>): unknown {
 }
 
 /** Turns drafts, and values that have drafts in them, into parts of a state. */
-function finisher(drafts: ReadonlyMap<unknown, Draft>): (value: unknown, place: DraftPlace) => unknown {
-  /** Null while its parts are being looked at. */
+function finisher(drafts: ReadonlyMap<unknown, Draft>): (value: unknown, place: ValuePath) => unknown {
+  /** The value is null while its parts are being visited, which detects cycles. */
   const finished = new Map<Branch, unknown>()
-  const finish = (value: unknown, place: DraftPlace): unknown => {
+  const finish = (value: unknown, place: ValuePath): unknown => {
     if (!isBranch(value)) return leaf(value, place)
     if (finished.has(value)) return finished.get(value) ?? refuse(place, 'contains itself')
     finished.set(value, null)
@@ -103,25 +105,25 @@ function haveSameParts(one: Branch, other: Branch): boolean {
   return keys.length === Object.keys(other).length && keys.every((key) => Object.hasOwn(other, key) && one[key] === other[key])
 }
 
-/** Objects of another window have another prototype, which has none itself. */
+/** True for plain objects, including those of another window, whose `Object.prototype` is a different object. */
 function isRecord(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value)
   return prototype === null || Object.getPrototypeOf(prototype) === null
 }
 
-function leaf(value: unknown, place: DraftPlace): unknown {
+function leaf(value: unknown, place: ValuePath): unknown {
   if (value === null || typeof value === 'boolean') return value
-  // There is only one zero on the wire.
+  // Adding 0 turns -0 into 0, because the wire format has only one zero.
   if (typeof value === 'number') return Number.isFinite(value) ? value + 0 : refuse(place, `is ${value}`)
   if (typeof value === 'string') return textOf(value, place)
   return refuse(place, value === undefined ? 'is undefined' : `is a ${typeof value}`)
 }
 
-function textOf(text: string, place: DraftPlace): string {
+function textOf(text: string, place: ValuePath): string {
   return text.isWellFormed() ? text : refuse(place, 'has half a character')
 }
 
-function refuse(place: DraftPlace, why: string): never {
-  const path = (of: DraftPlace): string => (typeof of === 'string' ? of : `${path(of[0])}.${of[1]}`)
+function refuse(place: ValuePath, why: string): never {
+  const path = (of: ValuePath): string => (typeof of === 'string' ? of : `${path(of[0])}.${of[1]}`)
   throw new Unfit(`${path(place)} ${why}. Use null, booleans, finite numbers, texts, arrays and plain objects.`)
 }

@@ -7,7 +7,7 @@ import type { MachineHistory } from '../replica/state-machine.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
 import type { RoomCall } from './payload.ts'
 
-/** Every newcomer downloads the history, so large commands shorten it. */
+/** The history's size limit. Every joining member downloads the history, so large commands shorten it. */
 export const HISTORY_BYTES = 1024 * 1024
 
 export interface NumberedCall extends RoomCall {
@@ -15,9 +15,9 @@ export interface NumberedCall extends RoomCall {
   readonly seq: number
 }
 
-/** The argument stays packed: nested in a snapshot, it could exceed the depth that can be read. */
+/** The argument stays packed: nested in a snapshot, it could exceed the decoder's depth limit. */
 type Recorded = NumberedCall & { readonly argument: Uint8Array }
-/** What many commands have in common is stored once. */
+/** The fields that many commands share, stored once per snapshot. */
 type Caller = readonly [session: string, name: string, by: string, version: number]
 type Row = readonly [caller: number, seq: number, argument: Uint8Array]
 

@@ -9,12 +9,15 @@ import type { RoomReplica } from './room-replica.ts'
 
 const RETRY = '_retry-'
 
-/** In the order in which the copy ran them, each with the session and number under which to submit it. */
+/**
+ * The commands of `copy` that `now` has not run, in their original order, each with the session and sequence number under which to submit
+ * it.
+ */
 export function missingCommands(copy: Copy<RoomReplica>, now: RoomReplica): readonly NumberedCall[] {
   const calls = callsIn(copy)
   const filled = new Set(now.history.calls.filter(isFiller).map(idOf))
   return [...calls.values()].flatMap((numbered) => {
-    // A retry counts as the command whose number was filled, because `now` may have that one under its own number.
+    // A retry is represented by the filler that took its original number, because `now` may have the command under that number.
     if (isRetry(numbered.session)) return []
     const { session, seq } = numbered
     const call = (isFiller(numbered) ? calls.get(idOf(retryOf(numbered))) : undefined) ?? numbered
@@ -30,8 +33,8 @@ export function isRetry(session: string): boolean {
 type CommandNumber = Pick<NumberedCall, 'session' | 'seq'>
 
 /**
- * A member that lacked a command may have filled its number to get later ones through (C6). The command then gets a session of its own,
- * which every member derives alike, so it still runs once.
+ * A member that lacked a command may have filled its sequence number with a no-op to get later ones through (C6). The command is then
+ * retried in its own session, which every member derives identically, so it still runs once.
  */
 function retryOf({ session, seq }: CommandNumber): CommandNumber {
   const digits = Array.from(checksum(pack([session, seq])), (byte) => byte.toString(16).padStart(2, '0'))

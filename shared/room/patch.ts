@@ -1,22 +1,22 @@
-/** What changed between two states, small enough for a log entry, and the same change made elsewhere. */
+/** Computes and applies patches between two room states, compact enough for a log entry. */
 import { LIMITS } from '../limits.ts'
 import { isBranch, isFrozenWithin, type Branch } from './draft.ts'
 
 type Path = readonly (string | number)[]
 
-/** `[path, value]`: replaced or added. `[path]`: deleted. `[path, at, removed, added]`: an array that has other elements from `at` on. */
+/** `[path, value]`: sets a value. `[path]`: deletes a key. `[path, at, removed, added]`: splices an array. */
 export type Change =
   | readonly [path: Path, value: unknown]
   | readonly [path: Path]
   | readonly [path: Path, at: number, removed: number, added: readonly unknown[]]
 
-/** A state is the first of several values that are patched together. */
+/** One more than a state's depth limit, because the state is patched as the first element of a tuple. */
 const DEPTH = LIMITS.roomDepth + 1
 
-/** To be made in this order. Empty if nothing changed. */
+/** Changes to apply in order. Empty if nothing changed. */
 export type Patch = readonly Change[]
 
-/** Both states are plain. Parts that are the same object need no look. */
+/** The patch from `before` to `after`, which must be plain data. Identical objects are skipped without traversal. */
 export function compare(before: unknown, after: unknown): Patch {
   return changesIn(before, after, [])
 }
@@ -26,20 +26,20 @@ function changesIn(before: unknown, after: unknown, path: Path): Patch {
   if (!isBranch(before) || !isBranch(after) || Array.isArray(before) !== Array.isArray(after)) return [[path, after]]
   const changes = Array.isArray(before) && Array.isArray(after) ? changesInArray(before, after, path) : changesInRecord(before, after, path)
   const whole: Patch = [[path, after]]
-  // Parts of it that are objects and did not change must stay the same objects.
+  // Replace the whole value only if it has no nested objects, because unchanged ones must keep their identity.
   const mayReplace = changes.length > 1 && !Object.values(after).some(isBranch)
-  return mayReplace && roomAfter(whole, MUCH - roomAfter(changes, MUCH)) > 0 ? whole : changes
+  return mayReplace && budgetAfter(whole, LARGE_BUDGET - budgetAfter(changes, LARGE_BUDGET)) > 0 ? whole : changes
 }
 
-const MUCH = 1e9
+const LARGE_BUDGET = 1e9
 
-/** About how many bytes are left of `room` after this value. Stops once there are none, so a large value costs little. */
-function roomAfter(value: unknown, room: number): number {
-  if (!isBranch(value)) return room - (typeof value === 'string' ? value.length + 1 : 2)
-  let left = room - 1
+/** Roughly how many bytes of `budget` remain after this value. Stops early once it is negative, so a large value is cheap to measure. */
+function budgetAfter(value: unknown, budget: number): number {
+  if (!isBranch(value)) return budget - (typeof value === 'string' ? value.length + 1 : 2)
+  let left = budget - 1
   for (const key of Object.keys(value)) {
     if (left < 0) return left
-    left = roomAfter(value[key], Array.isArray(value) ? left : left - key.length - 1)
+    left = budgetAfter(value[key], Array.isArray(value) ? left : left - key.length - 1)
   }
   return left
 }
@@ -65,40 +65,40 @@ function changesInArray(before: readonly unknown[], after: readonly unknown[], p
   const old = before.slice(at, before.length - end)
   const now = after.slice(at, after.length - end)
   return (
-    movedOn(old, now, at, path) ??
+    queueShift(old, now, at, path) ??
     (old.length === now.length ? now.flatMap((one, k) => changesIn(old[k], one, [...path, at + k])) : [[path, at, old.length, now]])
   )
 }
 
-/** A queue that lost elements at one end and got others at the other. Null if it is none. */
-function movedOn(old: readonly unknown[], now: readonly unknown[], at: number, path: Path): Patch | null {
+/** The patch for a queue that lost elements at one end and gained others at the other. Null if the change is of another kind. */
+function queueShift(old: readonly unknown[], now: readonly unknown[], at: number, path: Path): Patch | null {
   const continues = (one: readonly unknown[], other: readonly unknown[], from: number): boolean =>
     from > 0 && one.length - from <= other.length && one.slice(from).every((part, k) => part === other[k])
   const lost = old.indexOf(now[0])
   if (continues(old, now, lost)) {
-    const kept = old.length - lost
+    const retained = old.length - lost
     return [
       [path, at, lost, []],
-      [path, at + kept, 0, now.slice(kept)],
+      [path, at + retained, 0, now.slice(retained)],
     ]
   }
   const gained = now.indexOf(old[0])
   if (!continues(now, old, gained)) return null
-  const kept = now.length - gained
+  const retained = now.length - gained
   return [
-    [path, at + kept, old.length - kept, []],
+    [path, at + retained, old.length - retained, []],
     [path, at, 0, now.slice(0, gained)],
   ]
 }
 
 /**
- * The state after a patch, frozen. Never throws: the patch may come from a page of somebody else's making, and a change that does not fit is
- * left out, on every machine alike.
+ * The state after a patch, frozen. Never throws: the patch may come from a modified page, so an invalid change is skipped, in the same way
+ * on every replica.
  */
 export function patched(state: unknown, patch: unknown): unknown {
-  /** What was copied here and may still be changed. */
+  /** The objects that this call has copied, and may therefore mutate. */
   const own = new Set<Branch>()
-  const opened = (part: unknown): Branch | null => {
+  const writable = (part: unknown): Branch | null => {
     if (!isBranch(part) || own.has(part)) return part as Branch | null
     const copy = (Array.isArray(part) ? [...part] : { ...part }) as Branch
     own.add(copy)
@@ -107,20 +107,20 @@ export function patched(state: unknown, patch: unknown): unknown {
   const root: Branch = { state }
   for (const change of listOf(patch)) {
     const [path, ...rest] = listOf(change)
-    make(root, ['state', ...listOf(path)], rest, opened)
+    applyChange(root, ['state', ...listOf(path)], rest, writable)
   }
   for (const part of own) Object.freeze(part)
   return root['state']
 }
 
-function make(root: Branch, path: readonly unknown[], change: readonly unknown[], opened: (part: unknown) => Branch | null): void {
+function applyChange(root: Branch, path: readonly unknown[], change: readonly unknown[], writable: (part: unknown) => Branch | null): void {
   const isSplice = change.length === 3
   let parent = root
-  // An object may have a `toString` that is none.
+  // Reject objects as path steps: `String()` would throw if their `toString` is not a function.
   if (path.some(isBranch)) return
   for (const step of isSplice ? path : path.slice(0, -1)) {
     const key = String(step)
-    const part = Object.hasOwn(parent, key) ? opened(parent[key]) : null
+    const part = Object.hasOwn(parent, key) ? writable(parent[key]) : null
     if (!isBranch(part)) return
     parent = parent[key] = part
   }
@@ -137,10 +137,10 @@ function splice(parent: Branch, [at, removed, added]: readonly unknown[]): void 
     parent.splice(at, removed, ...listOf(added))
 }
 
-/** False if the state would be nested too deep. Freezes what is new in it. */
+/** False if the change would nest the state too deeply. Also freezes the new values. */
 export function fits([path, ...change]: readonly unknown[]): boolean {
-  const room = DEPTH - listOf(path).length
-  return change.length === 3 ? listOf(change[2]).every((part) => isFrozenWithin(part, room - 1)) : isFrozenWithin(change[0], room)
+  const budget = DEPTH - listOf(path).length
+  return change.length === 3 ? listOf(change[2]).every((part) => isFrozenWithin(part, budget - 1)) : isFrozenWithin(change[0], budget)
 }
 
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])

@@ -1,20 +1,20 @@
-/** A command of a room, as its tab submits it and as the leader completes it (docs/formats.md). */
+/** The encoding of a room's command, as submitted by a tab and as completed by the leader with its patch and result (docs/formats.md). */
 import { LIMITS } from '../limits.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
 import type { Patch } from './patch.ts'
 
 const VERSION = 1
 
-/** What a command returned, or why it was refused. */
+/** `[0]` or `[0, value]`: what a command returned. `[1, message]`: why it was refused. */
 export type RoomAnswer = readonly [0] | readonly [0, unknown] | readonly [1, string]
 
 export interface RoomCall {
-  /** Empty for a command of the room itself. */
+  /** Empty for the room's internal commands. */
   readonly name: string
   readonly argument: unknown
-  /** The id of the person who gave it. */
+  /** The id of the person who submitted the command. */
   readonly by: string
-  /** The version of the app that gave it. */
+  /** The app version that submitted the command. */
   readonly version: number
 }
 
@@ -23,7 +23,7 @@ export interface Completed extends RoomCall {
   readonly answer: RoomAnswer
 }
 
-/** Throws if the argument is not plain. */
+/** Throws if the argument is not plain data. */
 export function packGiven({ name, argument, by, version }: RoomCall): Uint8Array {
   return pack([VERSION, name, argument, by, version])
 }
@@ -32,13 +32,13 @@ export function packCompleted({ name, argument, by, version, patch, answer }: Co
   return pack([VERSION, name, argument, by, version, patch, answer])
 }
 
-/** A command that a leader has completed can be read as the one that was given. Null if the bytes are none. */
+/** Decodes a submitted command, or the submitted part of a completed one. Null if the bytes are neither. */
 export function readGiven(bytes: Uint8Array): RoomCall | null {
   const [given] = read(bytes)
   return given
 }
 
-/** Null if no leader has completed it. The patch is not checked: `patched` takes any. */
+/** Null if no leader has completed the command. The patch is not validated, because `patched` accepts any value. */
 export function readCompleted(bytes: Uint8Array): Completed | null {
   const [given, patch, answer] = read(bytes)
   return given === null || !Array.isArray(patch) || !isAnswer(answer) ? null : { ...given, patch: patch as Patch, answer }

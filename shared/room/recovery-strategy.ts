@@ -1,6 +1,6 @@
 /**
- * Rooms as `ClusterClient` needs them. What another cluster agreed on, and this one never saw, is run again: the same commands under the same numbers,
- * so it does not matter how many tabs bring them.
+ * The recovery strategy for rooms. Commands that another cluster agreed on and this one never saw are run again under their original
+ * sessions and sequence numbers, so each runs once however many tabs submit it.
  */
 import type { RecoveryStrategy } from '../recovery/strategy.ts'
 import type { StoredSession } from '../host/proposals.ts'
@@ -11,22 +11,22 @@ import { isRetry, missingCommands } from './missing-commands.ts'
 import { RoomReplica, type Rules } from './room-replica.ts'
 import { packGiven, readGiven, type RoomAnswer } from './payload.ts'
 
-/** `by`: the person at this tab, for commands of the room itself. */
+/** `by` is this tab's person id, used for the room's internal commands. */
 export function roomKind(replication: ReplicaSettings, rules: Rules, by: string): RecoveryStrategy<RoomAnswer, RoomReplica> {
   const empty = (): RoomReplica => new RoomReplica(replication, rules)
-  const own = (argument: number | null): Uint8Array => packGiven({ name: '', argument, by, version: rules.version })
+  const internalCommand = (argument: number | null): Uint8Array => packGiven({ name: '', argument, by, version: rules.version })
   return {
     empty,
-    content: () => ({ replica: empty(), filler: own(null), tooLong: [1, 'too long'], wordsOf: (bytes) => readGiven(bytes)?.name ?? '' }),
-    advanceTimeCommand: own,
+    content: () => ({ replica: empty(), filler: internalCommand(null), tooLong: [1, 'too long'], wordsOf: (bytes) => readGiven(bytes)?.name ?? '' }),
+    advanceTimeCommand: internalCommand,
     hasAll: (now, copy) => missingCommands(copy, now).length === 0,
     async missingCommands({ log, replica, supervisor, newSession, bindToCluster }) {
       const unseen = bySession(missingCommands({ log, replica }, supervisor.replica), supervisor.replica)
       for (const { session } of unseen) if (isRetry(session)) bindToCluster(session)
       const latest = Math.max(0, ...unseen.map(({ session }) => birthOf(session)))
       if (latest <= supervisor.replica.time) return unseen
-      // Until then, these sessions seem to come from the future.
-      return [{ session: await newSession(), settled: 0, last: 1, commands: [{ seq: 1, command: own(latest) }] }]
+      // First advance the log time. Until then, these sessions would seem to have been created in the future.
+      return [{ session: await newSession(), settled: 0, last: 1, commands: [{ seq: 1, command: internalCommand(latest) }] }]
     },
   }
 }

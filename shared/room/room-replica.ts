@@ -1,6 +1,6 @@
 /**
- * The state of a room. The leader runs each command once and writes into the log what it changed; all others take that over. So commands may
- * use clocks and random numbers, and tabs of an older version follow newer rules.
+ * The replica of a room. The leader runs each command once and logs the resulting patch, which all others apply. So commands may use clocks
+ * and random numbers, and tabs of an older version follow newer rules.
  */
 import type { LeaderExecution } from '../host/hosted-replica.ts'
 import type { Millis } from '../host/ports.ts'
@@ -14,17 +14,17 @@ import { compare, fits, patched, type Patch } from './patch.ts'
 import { isAnswer, packCompleted, readCompleted, readGiven, type RoomAnswer, type RoomCall } from './payload.ts'
 
 export interface Context {
-  /** The id of the person who gave the command. */
+  /** The id of the person who submitted the command. */
   readonly by: string
-  /** In ms since 1970. Never goes back, whoever leads. */
+  /** In ms since 1970. Never decreases, even across leader changes. */
   readonly now: number
 }
 
-/** What one version of an app makes of a state. */
+/** The commands and the migration of one version of an app. */
 export interface Rules {
   readonly version: number
   readonly commands: Readonly<Record<string, (state: never, argument: never, context: Context) => unknown>>
-  /** Changes the state of an older version. */
+  /** Migrates the state of an older version, in place. */
   readonly upgrade?: ((state: never, from: number) => void) | undefined
   readonly wall: () => Millis
 }
@@ -34,12 +34,12 @@ export function call({ commands }: Rules, name: string, state: unknown, argument
   return commands[name]!.call(commands, state as never, argument as never, context)
 }
 
-/** The latest time that a command was told, and the version by whose rules the state was changed last. */
-type Kept = readonly [state: unknown, told: Millis, version: number]
+/** The replicated value: the app's state, the latest `now` that a command read, and the app version that last changed the state. */
+type RoomValue = readonly [state: unknown, told: Millis, version: number]
 
-const NOTHING: Kept = Object.freeze([Object.freeze({}), 0, 0])
+const NOTHING: RoomValue = Object.freeze([Object.freeze({}), 0, 0])
 const LOST: RoomAnswer = [1, 'Nobody knows whether this command was run: this browser was away for too long.']
-/** On the same levels as a list's, the host keeps links to tabs of other clusters. */
+/** Version 1 maps to level 3, from which the host stays connected to tabs of other clusters, as it does for lists. */
 const levelOf = (version: number): number => 2 + version
 
 /** The same in all tabs of a room, except for the newest level, which follows from the version of the app. */
@@ -48,15 +48,15 @@ export function replicationOf(version: number, { sessions, ...others }: Omit<Rep
 }
 
 export class RoomReplica extends HostedReplica<RoomAnswer> {
-  override readonly completing: LeaderExecution<Kept>
-  readonly #machine: KeptState
+  override readonly completing: LeaderExecution<RoomValue>
+  readonly #machine: PatchMachine
   readonly #rules: Rules
-  /** By how much the room's time is ahead of this computer's clock. */
+  /** How far the room's time is ahead of this computer's clock. */
   #ahead: Millis = 0
-  #shown: { readonly of: Kept; readonly state: unknown } | null = null
+  #upgradedCache: { readonly of: RoomValue; readonly state: unknown } | null = null
 
   constructor(settings: ReplicaSettings, rules: Rules) {
-    const machine = new KeptState()
+    const machine = new PatchMachine()
     super(machine, settings)
     this.#machine = machine
     this.#rules = rules
@@ -67,29 +67,29 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     }
   }
 
-  /** Makes this the replica of a new room. `start` is plain. */
+  /** Initializes the replica of a new room. `start` must be plain data. */
   begin(start: unknown, time: Millis): void {
     const replica = { version: 1, lastApplied: 1, level: this.levels.max, time, sessions: [], forgottenAt: null }
     this.restore(packState({ ...replica, machine: [start, 0, this.#rules.version] }))
   }
 
-  /** In the shape of this version, though the room may still have to be upgraded. */
+  /** The agreed state, migrated locally to this app version even if the room has not been upgraded yet. */
   get agreed(): unknown {
     const { kept } = this.#machine
-    if (this.#shown?.of !== kept) this.#shown = { of: kept, state: this.#upgraded(kept) }
-    return this.#shown.state
+    if (this.#upgradedCache?.of !== kept) this.#upgradedCache = { of: kept, state: this.#upgraded(kept) }
+    return this.#upgradedCache.state
   }
 
   get history(): CommandHistory {
     return this.#machine.history
   }
 
-  /** A leader of this version has not changed the state yet. */
+  /** True if the state was last changed by an older app version. */
   get isOutdated(): boolean {
     return this.lastApplied > 0 && this.#machine.kept[2] < this.#rules.version
   }
 
-  /** The state after these commands, if nobody comes first. */
+  /** The optimistic state after these commands, assuming that no other command comes first. */
   expected(waiting: readonly { readonly bytes: Uint8Array }[]): unknown {
     return waiting.reduce((state, { bytes }) => {
       const given = readGiven(bytes)
@@ -97,7 +97,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     }, this.agreed)
   }
 
-  /** Otherwise the command waits for a leader with its version of the app. */
+  /** False while the command must wait for a leader that runs its version of the app. */
   override isValid(bytes: Uint8Array): boolean {
     const given = readGiven(bytes)
     return this.stop === null && this.level === this.levels.max && (given === null || given.version <= this.#rules.version)
@@ -107,23 +107,24 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     return LOST
   }
 
-  #complete(kept: Kept, bytes: Uint8Array): { readonly state: Kept; readonly bytes: Uint8Array } {
+  #complete(kept: RoomValue, bytes: Uint8Array): { readonly state: RoomValue; readonly bytes: Uint8Array } {
     const given = readGiven(bytes) ?? { name: '', argument: null, by: '', version: 1 }
     try {
       const { state, answer, told } = this.#run(this.#upgraded(kept), given, kept[1])
       const patch = compare(kept, [state, told, this.#rules.version])
-      return this.#entered(kept, given, patch, answer)
+      return this.#toEntry(kept, given, patch, answer)
     } catch (error) {
-      return this.#entered(kept, given, [], [1, messageOf(error)])
+      return this.#toEntry(kept, given, [], [1, messageOf(error)])
     }
   }
 
-  #entered(kept: Kept, given: RoomCall, patch: Patch, answer: RoomAnswer): { readonly state: Kept; readonly bytes: Uint8Array } {
+  #toEntry(kept: RoomValue, given: RoomCall, patch: Patch, answer: RoomAnswer): { readonly state: RoomValue; readonly bytes: Uint8Array } {
     if (!patch.every(fits) || !isFrozenWithin(answer, LIMITS.roomDepth + 1))
-      return this.#entered(kept, given, [], [1, `The state ${TOO_DEEP}`])
+      return this.#toEntry(kept, given, [], [1, `The state ${TOO_DEEP}`])
     const bytes = packCompleted({ ...given, patch, answer })
-    // The refusal may not fit beside the argument. The name goes with it, or another cluster would run the command without its argument.
-    if (bytes.length > LIMITS.entryBytes) return this.#entered(kept, { ...given, name: '', argument: null }, [], [1, tooMuch(bytes.length)])
+    // The refusal may not fit beside the argument, so drop the argument. Drop the name too, or another cluster would run the command
+    // without its argument.
+    if (bytes.length > LIMITS.entryBytes) return this.#toEntry(kept, { ...given, name: '', argument: null }, [], [1, tooLargeMessage(bytes.length)])
     return { bytes, state: this.#machine.complete(kept, bytes, patch) }
   }
 
@@ -132,64 +133,64 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     if (name === '') return { state, answer: [0], told }
     if (!Object.hasOwn(this.#rules.commands, name)) return { state, answer: [1, `This version of the app has no command ${name}.`], told }
     const now = this.#now(told)
-    let isAsked = false
+    let isNowRead = false
     const context = {
       by,
       get now() {
-        isAsked = true
+        isNowRead = true
         return now
       },
     }
     try {
       const { state: next, answer }: Edited<unknown> = edit(state, (draft) => call(this.#rules, name, draft, argument, context))
-      return { state: next, answer: answer === undefined ? [0] : [0, answer], told: isAsked ? now : told }
+      return { state: next, answer: answer === undefined ? [0] : [0, answer], told: isNowRead ? now : told }
     } catch (error) {
       return { state, answer: [1, messageOf(error)], told }
     }
   }
 
-  /** Goes on from the latest time that a command was told, if that leader's clock was ahead of this one. */
+  /** The wall clock, shifted so that it never falls behind `told`, which a leader with a faster clock may have set. */
   #now(told: Millis): Millis {
     const wall = this.#rules.wall()
     this.#ahead = Math.max(this.#ahead, told - wall)
     return wall + this.#ahead
   }
 
-  #upgraded([state, , version]: Kept): unknown {
+  #upgraded([state, , version]: RoomValue): unknown {
     const { upgrade, version: own } = this.#rules
     if (upgrade === undefined || version === 0 || version >= own) return state
     return edit(state, (draft) => upgrade(draft as never, version)).state
   }
 }
 
-const tooMuch = (bytes: number): string =>
+const tooLargeMessage = (bytes: number): string =>
   `This command changes and returns ${Math.ceil(bytes / 1024)} KB, and there is room for ${LIMITS.entryBytes / 1024}. Change less at once.`
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error)).toWellFormed().slice(0, 1_000)
 
-/** The part that is the same in all versions of all apps: it takes over what a leader has written. */
-class KeptState implements StateMachine<RoomAnswer> {
+/** The app-independent state machine: it only applies the patches that leaders have logged. */
+class PatchMachine implements StateMachine<RoomAnswer> {
   kept = NOTHING
   readonly history = new CommandHistory()
-  /** What is known of commands that this tab has completed and not applied yet. */
-  readonly #ahead = new WeakMap<Uint8Array, { readonly from: Kept; readonly to: Kept }>()
+  /** Caches the states before and after each command that this tab has completed but not yet applied. */
+  readonly #ahead = new WeakMap<Uint8Array, { readonly from: RoomValue; readonly to: RoomValue }>()
 
-  complete(from: Kept, bytes: Uint8Array, patch: Patch): Kept {
-    const to = keptAfter(from, patch)
+  complete(from: RoomValue, bytes: Uint8Array, patch: Patch): RoomValue {
+    const to = valueAfter(from, patch)
     this.#ahead.set(bytes, { from, to })
     return to
   }
 
-  after(kept: Kept, bytes: Uint8Array): Kept {
+  after(kept: RoomValue, bytes: Uint8Array): RoomValue {
     const known = this.#ahead.get(bytes)
-    return known?.from === kept ? known.to : keptAfter(kept, readCompleted(bytes)?.patch ?? [])
+    return known?.from === kept ? known.to : valueAfter(kept, readCompleted(bytes)?.patch ?? [])
   }
 
   apply(_level: number, bytes: Uint8Array, { session, seq }: CommandContext): Applied<RoomAnswer> {
     const completed = readCompleted(bytes)
     if (completed === null) return { known: true, result: LOST }
     this.kept = this.after(this.kept, bytes)
-    // Every entry would keep a state alive.
+    // Otherwise every log entry would keep a state alive.
     this.#ahead.delete(bytes)
     this.history.add(session, seq, completed)
     const { name, argument: time, answer } = completed
@@ -202,7 +203,7 @@ class KeptState implements StateMachine<RoomAnswer> {
   }
 
   restore(value: unknown): boolean {
-    if (!isKept(value) || !isFrozenWithin(value, LIMITS.roomDepth + 1)) return false
+    if (!isRoomValue(value) || !isFrozenWithin(value, LIMITS.roomDepth + 1)) return false
     this.kept = value
     return true
   }
@@ -212,11 +213,11 @@ class KeptState implements StateMachine<RoomAnswer> {
   }
 }
 
-function keptAfter(kept: Kept, patch: Patch): Kept {
+function valueAfter(kept: RoomValue, patch: Patch): RoomValue {
   const next = patched(kept, patch)
-  return isKept(next) ? next : kept
+  return isRoomValue(next) ? next : kept
 }
 
-function isKept(value: unknown): value is Kept {
+function isRoomValue(value: unknown): value is RoomValue {
   return Array.isArray(value) && value.length === 3 && isBranch(value[0]) && Number.isFinite(value[1]) && Number.isSafeInteger(value[2])
 }

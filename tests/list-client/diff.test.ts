@@ -6,8 +6,8 @@ import type { Command } from '../../shared/list/commands.ts'
 import { BEFORE, Copy, deeds, perform, SINCE } from './two-states.ts'
 import type { Deed, Fact, Facts } from './two-states.ts'
 
-/** One list until the two separate. Pages that go on with the new one begin new sessions. */
-function part(before: readonly Deed[], there: readonly Deed[], here: readonly Deed[]): Record<'base' | 'old' | 'now', Copy> {
+/** Builds a list with the steps `before`, then forks it and applies `there` to the old copy and `here`, in new sessions, to the new one. */
+function fork(before: readonly Deed[], there: readonly Deed[], here: readonly Deed[]): Record<'base' | 'old' | 'now', Copy> {
   const base = new Copy()
   base.do('first', { type: 'rename', name: 'Camping' })
   for (const one of before) perform(base, one, BEFORE)
@@ -17,7 +17,7 @@ function part(before: readonly Deed[], there: readonly Deed[], here: readonly De
   return { base, old, now }
 }
 
-/** By itself, or its item as a whole. */
+/** True if a conflict covers this value, or the presence of its item. */
 function isListed(conflicts: readonly Conflict[], { id, what }: Fact): boolean {
   const isAbout = (command: Command): boolean => id === null || ('id' in command && command.id === id)
   return conflicts.some((one) => (one.what === what || (id !== null && one.what === 'presence')) && one.use.some(isAbout))
@@ -31,22 +31,22 @@ interface Outcome {
   readonly conflicts: readonly Conflict[]
 }
 
-/** What must happen to a value of the old state, judged by its value when the two separated. The comparison does not know that value. */
+/** Checks the merged value against the value at the fork, which the comparison itself does not know. Null if it is correct. */
 function problemWith(name: string, fact: Fact, { base, old, now, united, conflicts }: Outcome): string | null {
   const [first, there, here, is] = [base, old, now, united].map((facts) => facts.get(name)?.value ?? false)
   const isShown = (facts: Facts): boolean => fact.id === null || facts.get(`${fact.id} presence`)?.value === true
   if (fact.what !== 'presence' && !(isShown(old) && isShown(united))) return null
-  if (there === first && is !== here) return 'the old state changed nothing, and something changed'
+  if (there === first && is !== here) return 'a value changed although the old state did not change it'
   if (there === first || there === here) return null
-  // Whoever gave an item back has nothing to lose, and one that was given back here can be taken.
+  // A user who gave an item back has nothing to lose, and an item that is free in the new state can be taken.
   if (fact.what === 'holder' && there === false) return null
-  if (fact.what === 'holder' && here === false) return is === there ? null : 'a take met nobody and is gone'
-  if (here !== first && is !== here) return 'what is newer gave way'
-  return is === there || isListed(conflicts, fact) ? null : 'what was agreed is gone and not listed'
+  if (fact.what === 'holder' && here === false) return is === there ? null : 'a take of a free item was lost'
+  if (here !== first && is !== here) return 'a newer value was overwritten'
+  return is === there || isListed(conflicts, fact) ? null : 'an agreed value was lost without a conflict'
 }
 
-/** Describes what went wrong when the old state was added. */
-function problemsOf({ base, old, now }: ReturnType<typeof part>): readonly unknown[] {
+/** Merges the old state into the new one, and returns every violation. */
+function problemsOf({ base, old, now }: ReturnType<typeof fork>): readonly unknown[] {
   const found = unseen(old, now, 0)
   const united = now.clone()
   const refused = united.unite(old, found)
@@ -64,32 +64,32 @@ const SMALL = [
   ),
 ]
 
-describe('edits that an old state has and the new one never had', () => {
-  test('comes in once or is listed, and nothing that is newer gives way', () => {
+describe('diffLists', () => {
+  test('each change of the old state is merged once or reported as a conflict, and never overwrites a newer value', () => {
     fc.assert(
       fc.property(deeds(8), deeds(6), deeds(6), (before, there, here) => {
-        expect(problemsOf(part(before, there, here))).toEqual([])
+        expect(problemsOf(fork(before, there, here))).toEqual([])
       }),
       { seed: 19, numRuns: 2_000 },
     )
   })
 
-  test('comes in or is listed after any three things that may happen, on either side', () => {
+  test('each change is merged or reported as a conflict, for every combination of up to three steps on both sides', () => {
     const beginning = SMALL.filter(({ what }) => what === 'add').flatMap((add) => [add, add])
     const upToOne = [[], ...SMALL.map((one) => [one])]
     const upToTwo = [...upToOne, ...SMALL.flatMap((one) => SMALL.map((other) => [one, other]))]
-    const ways = upToTwo.flatMap((there) => upToTwo.map((here) => ({ there, here })))
-    const problems = ways
+    const combinations = upToTwo.flatMap((there) => upToTwo.map((here) => ({ there, here })))
+    const problems = combinations
       .filter(({ there, here }) => there.length + here.length < 4)
-      .map(({ there, here }) => ({ there, here, found: problemsOf(part(beginning, there, here)) }))
+      .map(({ there, here }) => ({ there, here, found: problemsOf(fork(beginning, there, here)) }))
       .filter(({ found }) => found.length > 0)
     expect(problems.slice(0, 3)).toEqual([])
   })
 
-  test('is all that there is where nobody went on with the new one: the same items in the same order', () => {
+  test("merging into an unchanged new state reproduces the old state's items and order, without conflicts", () => {
     fc.assert(
       fc.property(deeds(8), deeds(8), (before, there) => {
-        const { old, now } = part(before, there, [])
+        const { old, now } = fork(before, there, [])
         const found = unseen(old, now, 0)
         now.unite(old, found)
         expect(now.picture).toBe(old.picture)
@@ -99,10 +99,10 @@ describe('edits that an old state has and the new one never had', () => {
     )
   })
 
-  test('comes in from two old copies, whichever is first', () => {
+  test('merges an older and a newer copy of the old state in either order', () => {
     fc.assert(
       fc.property(deeds(6), deeds(4), deeds(4), deeds(4), fc.boolean(), (before, there, later, here, isOlderFirst) => {
-        const { old: older, now } = part(before, there, here)
+        const { old: older, now } = fork(before, there, here)
         const newer = older.clone()
         for (const one of later) perform(newer, one, BEFORE)
         const listed = (isOlderFirst ? [older, newer] : [newer, older]).flatMap((copy) => {
@@ -120,14 +120,14 @@ describe('edits that an old state has and the new one never had', () => {
     )
   })
 
-  test('is listed where nobody can tell any more who saw what', () => {
+  test('reports a conflict if an expired session hides which state saw an edit', () => {
     const add: Deed = { what: 'add', who: 0, item: 0, other: 0 }
-    const { old, now } = part([add], [{ ...add, what: 'edit', who: 1 }], [{ ...add, what: 'edit', who: 2 }])
+    const { old, now } = fork([add], [{ ...add, what: 'edit', who: 1 }], [{ ...add, what: 'edit', who: 2 }])
     ;[old.time, now.time] = [100, 200]
     now.forget('ben', 100)
     const of = (shared: number): readonly string[] => unseen(old, now, shared).conflicts.map(({ what }) => what)
     expect(of(0)).toEqual(['text'])
-    // Both have everything from before they separated.
+    // A session last used before the fork is known to both states.
     old.forget('ben', 50)
     expect([of(50), of(51)]).toEqual([['text'], []])
   })

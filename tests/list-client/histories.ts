@@ -1,4 +1,7 @@
-/** Histories of a list that goes on in several clusters, which meet again. Each is a row of choices, so that a failing one can be made small. */
+/**
+ * Random histories of a list that forks into several clusters and merges again. Each is an array of choices, so that fast-check can shrink
+ * it.
+ */
 import fc from '../support/fast-check.ts'
 import { unionOf } from '../../shared/list-client/union-plan.ts'
 import type { ListDiff } from '../../shared/list-client/diff.ts'
@@ -9,7 +12,7 @@ import { sessionName } from '../../shared/replica/session-name.ts'
 import { Copy } from '../supervisor/replicas.ts'
 
 const KINDS = ['add', 'add', 'edit', 'edit', 'delete', 'restore', 'part', 'unite', 'guest'] as const
-/** A union that was refused this often is refused for ever. */
+/** A union that is refused this often counts as never succeeding. */
 const ATTEMPTS = 5
 const CLUSTERS_MAX = 4
 
@@ -17,7 +20,7 @@ export interface Step {
   readonly what: (typeof KINDS)[number]
   readonly where: number
   readonly item: number
-  /** The item to stand after, or the cluster to bring in. */
+  /** The anchor of an added item, or the cluster to merge. */
   readonly other: number
 }
 
@@ -37,7 +40,7 @@ interface Change {
   readonly item: ItemId
   /** Null for a deletion. */
   readonly text: string | null
-  /** What was seen in the cluster where it was agreed. */
+  /** The changes that its cluster had seen when it was agreed. */
   readonly after: ReadonlySet<CommandId>
 }
 
@@ -51,20 +54,20 @@ export class Simulation {
     this.#clusters = [{ copy: new Copy(undefined, undefined, level), seen: new Set() }]
   }
 
-  /** Runs a history, brings all clusters together in the first, and returns the words that were agreed and are lost. */
+  /** Runs a history, merges all clusters into the first, and returns the agreed texts that were lost. */
   run(history: readonly Step[]): readonly string[] {
-    for (const step of history) this.#take(step)
-    for (const from of this.#clusters.slice(1)) this.#unite(from, this.#clusters[0]!, null)
+    for (const step of history) this.#runStep(step)
+    for (const from of this.#clusters.slice(1)) this.#merge(from, this.#clusters[0]!, null)
     return this.#changes.filter((change) => change.text !== null && !this.#isAccountedFor(change)).map(({ text }) => text!)
   }
 
-  #take(step: Step): void {
+  #runStep(step: Step): void {
     const at = step.where % this.#clusters.length
     const [cluster, other] = [this.#clusters[at]!, this.#clusters[step.other % this.#clusters.length]!]
     if (step.what === 'part') {
       if (this.#clusters.length < CLUSTERS_MAX) this.#clusters.push({ copy: cluster.copy.clone(), seen: new Set(cluster.seen) })
     } else if (step.what !== 'unite' && step.what !== 'guest') this.#edit(at, step)
-    else if (other !== cluster) this.#unite(other, cluster, { ...step, what: 'edit' }, step.what === 'guest')
+    else if (other !== cluster) this.#merge(other, cluster, { ...step, what: 'edit' }, step.what === 'guest')
   }
 
   #edit(at: number, { what, item, other }: Step): void {
@@ -90,8 +93,8 @@ export class Simulation {
     seen.add(change)
   }
 
-  /** `late`: agreed after the two were compared, and before the union is. A guest forgets the conflicts that it finds. */
-  #unite(from: Cluster, to: Cluster, late: Step | null, isGuest = false): void {
+  /** `late` is an edit agreed between the comparison and the union. A guest does not store the conflicts that it finds. */
+  #merge(from: Cluster, to: Cluster, late: Step | null, isGuest = false): void {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const union = unionOf(from.copy.replica, to.copy.replica, 0, isGuest)
       if (!isGuest) this.#listed.push(...union.unrecorded)
@@ -99,15 +102,15 @@ export class Simulation {
       if (attempt === 0 && late !== null) this.#edit(this.#clusters.indexOf(to), late)
       const result = to.copy.unite(from.copy, sessionName(to.copy.replica.time, `union-${++this.#unions}`), union)
       if (result?.ok !== true) continue
-      // Nobody there sees what a guest leaves to others.
+      // Texts in conflicts that a guest did not store do not count as seen in the target cluster.
       const left = isGuest ? union.unrecorded.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text : []))) : []
       const isLeft = (id: CommandId): boolean => this.#changes.some((change) => change.id === id && left.includes(change.text ?? ''))
       for (const id of from.seen) if (!isLeft(id)) to.seen.add(id)
     }
-    throw new Error('a copy that never comes in')
+    throw new Error('the union was refused on every attempt')
   }
 
-  /** It is on the list, or in a conflict, or somebody who had seen it replaced or deleted it. */
+  /** True if the text is on the list or in a conflict, or was replaced or deleted by a user who had seen it. */
   #isAccountedFor({ id, item, text }: Change): boolean {
     const { agreed, conflicts } = this.#clusters[0]!.copy.replica
     const isThere = agreed.view().items.some((one) => one.id === item && one.text === text)

@@ -5,8 +5,8 @@ import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
-describe('a phone goes on without the laptop', () => {
-  test('G1 to G9: both edit apart, meet again, and have everything once; where both changed the same it is listed', async () => {
+describe('ListClient after forcing a new cluster', () => {
+  test('G1 to G9: two clusters that edited separately merge every change once and report a conflict where both changed one text', async () => {
     const fixture = await Scene.open()
     const { laptop, phone } = await fixture.twoVoters()
     expect(phone.canForceNewCluster).toBe(false)
@@ -16,15 +16,15 @@ describe('a phone goes on without the laptop', () => {
     await fixture.until(() => phone.canForceNewCluster)
     await fixture.give(laptop, add('bread'))
     await fixture.give(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
-    const waits = fixture.give(phone, add('salt'))
-    const goesOn = phone.forceNewCluster()
-    expect(await waits).toMatchObject({ ok: true })
-    expect(await goesOn).toBe(true)
+    const pending = fixture.give(phone, add('salt'))
+    const forced = phone.forceNewCluster()
+    expect(await pending).toMatchObject({ ok: true })
+    expect(await forced).toBe(true)
     expect(await fixture.give(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })).toMatchObject({ ok: true })
     expect(phone.host.cluster).not.toBe(laptop.host.cluster)
 
     fixture.laptop.net.get('a')!.heal()
-    // No id can be less than the first id of this list.
+    // The laptop's cluster wins the merge, because its id is the lowest possible.
     await fixture.until(() => [laptop, phone].every((list) => texts(list).toSorted().join() === 'bread,oat milk,salt'))
     expect(phone.host.cluster).toBe(laptop.host.cluster)
     await fixture.until(() => phone.conflicts.length > 0)
@@ -35,25 +35,25 @@ describe('a phone goes on without the laptop', () => {
     await fixture.until(() => texts(phone).join() === texts(laptop).join())
   })
 
-  test('G5: nothing that a page showed is out of sight while it moves, and nothing is told twice', async () => {
+  test('G5: during a cluster switch no visible item disappears and no command is reported twice', async () => {
     const fixture = await Scene.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
     await fixture.give(laptop, add('milk'))
-    const told: string[] = []
+    const reported: string[] = []
     const own: string[] = []
     const lost: string[] = []
     const seen = new Set<string>()
-    const look = (): void => {
+    const checkVisible = (): void => {
       const now = phone === null ? [] : texts(phone)
       lost.push(...[...seen].filter((text) => !now.includes(text)))
       for (const text of now) seen.add(text)
     }
     let phone: ListClient | null = null
     const applied = ({ session, seq, command }: AppliedCommand): void => {
-      told.push(`${session}.${seq}`)
+      reported.push(`${session}.${seq}`)
       if (command.type === 'add' && phone?.proposals.isOwn(session) === true) own.push(command.text)
     }
-    phone = await fixture.tab(fixture.phone, 'b', look, { applied })
+    phone = await fixture.tab(fixture.phone, 'b', checkVisible, { applied })
     await fixture.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
 
     fixture.laptop.net.get('a')!.cut(['b'])
@@ -62,9 +62,9 @@ describe('a phone goes on without the laptop', () => {
     void phone.read('linearizable').then((answer) => (read = answer))
     await fixture.pass(3_000)
     expect(read).toBe(null)
-    const waits = fixture.give(phone, add('sugar'))
+    const pending = fixture.give(phone, add('sugar'))
     expect(await phone.forceNewCluster()).toBe(true)
-    expect(await waits).toMatchObject({ ok: true })
+    expect(await pending).toMatchObject({ ok: true })
     await fixture.until(() => read !== null)
     await fixture.give(phone, add('salt'))
     await fixture.give(laptop, add('bread'))
@@ -73,38 +73,38 @@ describe('a phone goes on without the laptop', () => {
     await fixture.until(() => texts(phone).length === 4 && texts(laptop).length === 4)
     expect([...seen].toSorted()).toEqual(['bread', 'milk', 'salt', 'sugar'])
     expect(lost).toEqual([])
-    expect(new Set(told).size).toBe(told.length)
-    // The page tells only what others did.
+    expect(new Set(reported).size).toBe(reported.length)
+    // The phone's own commands are still recognized as its own after the switch.
     expect(own).toEqual(['sugar', 'salt'])
     await fixture.until(() => [...fixture.phone.storage.nodes.values(), ...fixture.laptop.storage.nodes.values()].length === 2)
   })
 
-  test('G7, G9: a guest brings what only it and a lost device had, and its next edit does not wait for it', async () => {
+  test('G7, G9: a guest merges an edit that only it and a lost device had, without delaying its next edit', async () => {
     const fixture = await Scene.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
     await fixture.give(laptop, add('milk'))
     const phone = await fixture.tab(fixture.phone, 'b')
     const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
     await fixture.until(() => texts(phone).length === 1 && texts(guest).length === 1 && phone.status.voters.length === 2)
-    // The laptop goes on alone, and is then lost together with everything that the phone never received.
+    // The laptop becomes the only voter, and is then lost with everything that the phone never received.
     fixture.laptop.net.get('b')!.cut(['a', 'g'])
     await fixture.until(() => laptop.status.voters.length === 1)
     await fixture.give(guest, add('salt'))
     laptop.leave()
     fixture.laptop.net.get('a')!.cut(['b', 'g'])
-    const waits = fixture.give(guest, add('tea'))
+    const pending = fixture.give(guest, add('tea'))
     await fixture.until(() => phone.canForceNewCluster)
     expect(await phone.forceNewCluster()).toBe(true)
     fixture.laptop.net.get('b')!.heal()
     fixture.laptop.net.get('a')!.cut(['b', 'g'])
     await fixture.until(() => guest.host.cluster === phone.host.cluster)
     const met = fixture.laptop.clock.now()
-    expect(await waits).toMatchObject({ ok: true })
+    expect(await pending).toMatchObject({ ok: true })
     expect(fixture.laptop.clock.now() - met).toBeLessThan(5_000)
     await fixture.until(() => [phone, guest].every((list) => texts(list).toSorted().join() === 'milk,salt,tea'))
   })
 
-  test('G9: a conflict is kept by the browser that stores the copy, though a guest with the same one is there first', async () => {
+  test('G9: the browser that stores a copy gets its conflict, even if a guest with the same copy switches clusters first', async () => {
     const fixture = await Scene.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
     await fixture.give(laptop, add('milk'))
@@ -128,10 +128,10 @@ describe('a phone goes on without the laptop', () => {
     expect(guest.conflicts).toEqual([])
   })
 
-  test('G4: a tab without a copy that waits beside one decides, too', async () => {
+  test("G4: a tab without a copy can force a new cluster from a connected tab's copy", async () => {
     const fixture = await Scene.open()
     const { laptop, phone } = await fixture.twoVoters()
-    // Before its farewell, after which the phone could lead.
+    // Cut before the laptop's farewell, which would let the phone lead.
     fixture.laptop.net.get('a')!.cut(['b', 'c'])
     laptop.leave()
     const tablet = await fixture.tab(new Machine(), 'c')
@@ -144,7 +144,7 @@ describe('a phone goes on without the laptop', () => {
     expect(await fixture.give(tablet, add('bread'))).toMatchObject({ ok: true })
   })
 
-  test('G4: a tab that opened after the loss goes on with the copy that another tab of its browser left', async () => {
+  test('G4: a tab opened after the leader was lost can force a new cluster from the copy of a closed tab of its browser', async () => {
     const fixture = await Scene.open()
     const { laptop, phone } = await fixture.twoVoters()
     fixture.laptop.net.get('a')!.cut(['b', 'c'])
@@ -157,7 +157,7 @@ describe('a phone goes on without the laptop', () => {
     await fixture.until(() => texts(later).join() === 'milk')
   })
 
-  test('G4: not while somebody in touch is led, and never from nothing', async () => {
+  test('G4: refuses to force a new cluster without a copy or while there is a leader', async () => {
     const fixture = await Scene.open()
     const phone = await fixture.tab(fixture.phone, 'b')
     expect([phone.canForceNewCluster, await phone.forceNewCluster()]).toEqual([false, false])

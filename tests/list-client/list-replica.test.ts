@@ -1,4 +1,4 @@
-/** The list in one tab: entries, snapshots, and bytes that are no command. */
+/** ListReplica: applying entries, snapshots, and invalid commands. */
 import { expect, test } from 'vitest'
 import { ListReplica } from '../../shared/list-client/list-replica.ts'
 import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
@@ -15,7 +15,7 @@ const command = (seq: number, bytes: Uint8Array): Body => ({
   command: { header: { session: 's', seq, settled: 0 }, bytes },
 })
 
-class Scene {
+class Fixture {
   readonly told: AppliedCommand[] = []
   readonly replica = new ListReplica(REPLICA, (applied) => this.told.push(applied))
 
@@ -29,8 +29,8 @@ class Scene {
   }
 }
 
-test('C3 C7: a command is applied once and told once, answered as often as it comes, and other entries say nothing', () => {
-  const fixture = new Scene()
+test('C3 C7: a duplicated command is applied and reported once but answered each time, and other entries return null', () => {
+  const fixture = new Fixture()
   const answer = { session: 's', seq: 1, result: { ok: true, id: 's.1', revision: 1, overwrote: false } }
   const answers = fixture.apply(level(LEVELS.min), command(1, milk), command(1, milk), { type: 'noop' })
   expect(answers).toMatchObject([null, answer, answer, null])
@@ -38,8 +38,8 @@ test('C3 C7: a command is applied once and told once, answered as often as it co
   expect(fixture.texts).toEqual(['milk'])
 })
 
-test('C21: a command that the level in force does not know loses what is new in it, if it has an older form', () => {
-  const fixture = new Scene()
+test('C21: a command with fields above the current level is downgraded by dropping them, if it has an older form', () => {
+  const fixture = new Fixture()
   fixture.apply(level(PAST_LEVEL - 1))
   const timed = packCommand({ type: 'add', text: 'milk', after: null, at: 29_000_000 })
   expect(fixture.replica.isValid(timed)).toBe(false)
@@ -48,8 +48,8 @@ test('C21: a command that the level in force does not know loses what is new in 
   expect([milk, take, NONSENSE, NO_COMMAND].map((bytes) => fixture.replica.reworded(bytes))).toEqual([null, null, null, null])
 })
 
-test('bytes that are no command are refused, and told to nobody', () => {
-  const fixture = new Scene()
+test('an invalid command is refused and not reported to the applied callback', () => {
+  const fixture = new Fixture()
   fixture.apply(level(LEVELS.min))
   for (const bytes of [NO_COMMAND, NONSENSE]) {
     expect([fixture.replica.isValid(bytes), fixture.replica.read(bytes)]).toEqual([false, null])
@@ -60,8 +60,8 @@ test('bytes that are no command are refused, and told to nobody', () => {
   expect(fixture.replica.isValid(milk)).toBe(true)
 })
 
-test('I2: a snapshot is the list, and nothing of it is told; what is none changes nothing', () => {
-  const [from, to] = [new Scene(), new Scene()]
+test('I2: restoring a snapshot yields the list without reporting commands, and an invalid snapshot changes nothing', () => {
+  const [from, to] = [new Fixture(), new Fixture()]
   from.apply(level(LEVELS.min), command(1, milk))
   expect(to.replica.restore(NO_COMMAND)).toBe(false)
   expect([to.texts, to.replica.lastApplied]).toEqual([[], 0])
@@ -69,7 +69,7 @@ test('I2: a snapshot is the list, and nothing of it is told; what is none change
   expect([to.texts, to.replica.lastApplied, to.told]).toEqual([['milk'], 2, []])
 })
 
-test('C11: no snapshot is taken of what a long batch brought unless it agrees with what the leader noted in it', () => {
+test("C11: takes no snapshot after a batch whose state does not match the leader's checksum", () => {
   const replica = new ListReplica({ ...REPLICA, checksumEvery: 3 })
   const bodies: readonly Body[] = [
     level(LEVELS.min),
@@ -84,8 +84,8 @@ test('C11: no snapshot is taken of what a long batch brought unless it agrees wi
   expect(replica.stop).toEqual({ type: 'checksum', index: 3 })
 })
 
-test('C13: a tab that met a newer level takes no snapshot, since it has not applied all of its log', () => {
-  const fixture = new Scene()
+test('C13: takes no snapshot after stopping at an unsupported level', () => {
+  const fixture = new Fixture()
   fixture.apply(level(LEVELS.min))
   expect(fixture.replica.snapshot()).not.toBe(null)
   fixture.apply(level(LEVELS.max + 1))

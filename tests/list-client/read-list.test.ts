@@ -1,10 +1,10 @@
-/** Reading the list with `flotilla.read`: as this tab knows it, or with everything that was agreed before. */
+/** `readList`, which backs `flotilla.read`: local and linearizable reads. */
 import { expect, test } from 'vitest'
 import { ListClient, readList } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
 
-test('Q5: a linearizable read waits for a leader and sees what was agreed before it; a local one sees what is here', async () => {
+test('Q5: a linearizable read waits for a leader and includes earlier commands, while a local read returns at once', async () => {
   const machine = await Machine.withList()
   const client = await ListClient.open(machine.options('t1'), () => {})
   const read = async (by: 'local' | 'linearizable'): Promise<unknown> => {

@@ -18,12 +18,12 @@ const MILK = 't0_base.1'
 const edit = (text: string, id = MILK): Command => ({ type: 'edit', id, revision: 1, text })
 let sessions = 0
 
-/** Each command has a session of its own. */
-function give(copy: Copy, person: string, command: object): void {
+/** Commits a command in a new session of this person. */
+function commit(copy: Copy, person: string, command: object): void {
   expect(copy.commit(`t0_${person}${++sessions}`, 1, packCommand(command))).toMatchObject({ ok: true })
 }
 
-/** Also checks that one union is enough, and that a snapshot has all of it. */
+/** Merges `old` into `now`. Also checks that one union is enough, and that the result survives a snapshot round trip. */
 function reconcile(old: Copy, now: Copy): void {
   expect(now.unite(old, `t0_keeper00${++sessions}`)).toMatchObject({ ok: true })
   const snapshot = now.replica.snapshot()
@@ -38,12 +38,12 @@ function forked(items = 1): { readonly old: Copy; readonly now: Copy } {
   return { old, now: old.clone() }
 }
 
-/** Ben's texts lose against Ann's. */
+/** A fork in which Ben's texts lose against Ann's. */
 function conflicting(items = 1, text = 'soy milk'): ReturnType<typeof forked> {
   const { old, now } = forked(items)
   for (let seq = 1; seq <= items; seq++) {
-    give(old, BEN, edit(text, `t0_base.${seq}`))
-    give(now, ANN, edit('oat milk', `t0_base.${seq}`))
+    commit(old, BEN, edit(text, `t0_base.${seq}`))
+    commit(now, ANN, edit('oat milk', `t0_base.${seq}`))
   }
   return { old, now }
 }
@@ -52,12 +52,12 @@ const shown = ({ replica }: Copy, person: string): readonly OpenConflict[] =>
   shownTo({ person, present: new Set() }, replica.conflicts.open, replica.agreed)
 
 function decide(copy: Copy, by: string, used = false): void {
-  give(copy, by, { type: 'resolve', conflict: shown(copy, by)[0]!.id, by, used })
+  commit(copy, by, { type: 'resolve', conflict: shown(copy, by)[0]!.id, by, used })
 }
 
 test('G13: a conflict stays open until every author of the losing text has dismissed it', () => {
   const { old, now } = conflicting()
-  give(old, CHI, edit('soy milk, 2 bottles'))
+  commit(old, CHI, edit('soy milk, 2 bottles'))
   reconcile(old, now)
   decide(now, CHI)
   expect([ANN, BEN, CHI].map((person) => shown(now, person).length)).toEqual([0, 1, 0])
@@ -90,10 +90,10 @@ test('G13: conflicts and decisions are carried through further reconciliations, 
   }
 })
 
-test('G13: a losing text is still offered after somebody else has deleted its item, and after the item is forgotten', () => {
+test('G13: a losing text is still offered after another user deleted its item, and after the tombstone is evicted', () => {
   const { old, now } = conflicting()
   reconcile(old, now)
-  give(now, ANN, { type: 'delete', id: MILK })
+  commit(now, ANN, { type: 'delete', id: MILK })
   expect(shown(now, BEN)).toMatchObject([{ use: [{ type: 'restore' }, { type: 'edit', text: 'soy milk' }] }])
   addAndDelete(now, LIMITS.tombstones)
   expect(shown(now, BEN)).toMatchObject([{ use: [{ type: 'add', text: 'soy milk' }] }])
@@ -102,17 +102,17 @@ test('G13: a losing text is still offered after somebody else has deleted its it
 test('G13: a losing take is still offered after the winner has given the item back', () => {
   const { old, now } = forked()
   const take = { type: 'take', id: MILK, taken: true, from: null }
-  give(old, BEN, take)
-  give(now, ANN, take)
+  commit(old, BEN, take)
+  commit(now, ANN, take)
   reconcile(old, now)
-  give(now, ANN, { ...take, taken: false, from: now.replica.agreed.order.find(MILK)!.item.holder })
+  commit(now, ANN, { ...take, taken: false, from: now.replica.agreed.order.find(MILK)!.item.holder })
   expect(shown(now, BEN)).toMatchObject([{ use: [take] }])
 })
 
 test.each([
   ['number', 14, 'soy milk', 12],
   ['text', 12, 'あ'.repeat(2_000), 11],
-])('G13: conflicts beyond the limit of their %s are left for their author to find', (_, items, text, recorded) => {
+])('G13: conflicts beyond the %s limit are not recorded, and their author still finds them', (_, items, text, recorded) => {
   const { old, now } = conflicting(items, text)
   const union = unionOf(old.replica, now.replica, 0, false, CHI)
   expect(now.unite(old, 't0_tab', union)).toMatchObject({ ok: true })
@@ -120,10 +120,10 @@ test.each([
   expect(unionOf(old.replica, now.replica, 0, false, BEN)).toMatchObject({ commands: [], unrecorded: union.unrecorded })
 })
 
-test('G13: a full list refuses more conflicts, and makes space by closing one that somebody has dismissed', () => {
+test('G13: a list at its conflict limit refuses more, and makes space by closing a dismissed one', () => {
   const { old, now } = conflicting(LIMITS.conflicts)
   const other = old.clone()
-  give(other, CHI, edit('rice milk'))
+  commit(other, CHI, edit('rice milk'))
   const late = unionOf(other.replica, now.replica, 0)
   reconcile(old, now)
   expect(now.unite(other, 't0_late', late)).toEqual({ ok: false, reason: 'changed' })
@@ -133,7 +133,7 @@ test('G13: a full list refuses more conflicts, and makes space by closing one th
   expect(shown(now, CHI).filter(({ isOwn }) => isOwn)).toMatchObject([{ use: [{ text: 'rice milk' }] }])
 })
 
-test('G13: a list at level 4 accepts neither conflicts nor decisions, so whoever reconciles stores those of the old copy', () => {
+test("G13: a list at level 4 rejects conflict records and resolve commands, so the old copy's conflicts stay unrecorded", () => {
   const { old, now } = conflicting()
   const [withConflicts] = unionOf(old.replica, now.replica, 0).commands
   reconcile(old, now)
@@ -152,28 +152,28 @@ function addAndDelete(copy: Copy, count: number, session = `t0_${CHI}${++session
   }
 }
 
-/** The old copy has deleted the milk and forgotten it. The list still has it. */
+/** A fork in which the old copy has deleted the milk and evicted its tombstone, while the list still has it. */
 function forgotten(level: number): ReturnType<typeof forked> {
   const old = new Copy(SESSIONS, 1_000, level)
   old.give('t0_base', 1, add('milk'))
   const now = old.clone()
-  give(old, BEN, { type: 'delete', id: MILK })
+  commit(old, BEN, { type: 'delete', id: MILK })
   addAndDelete(old, LIMITS.tombstones, 't0_shopping')
   return { old, now }
 }
 
-test.each([3, 4, 5])('G7: an item that the old copy deleted and forgot is deleted in a stale list at level %i', (level) => {
+test.each([3, 4, 5])('G7: at level %i, a union deletes an item whose tombstone the old copy has evicted', (level) => {
   const { old, now } = forgotten(level)
-  give(now, ANN, add('tea'))
+  commit(now, ANN, add('tea'))
   expect(unionOf(old.replica, now.replica, 0).conflicts).toEqual([])
   reconcile(old, now)
   expect(now.texts).toEqual(['tea'])
 })
 
-test('G9: a forgotten deletion is a conflict if the item is edited before the union is applied', () => {
+test('G9: a deletion without a tombstone becomes a conflict if the item is edited before the union is applied', () => {
   const { old, now } = forgotten(5)
   const late = unionOf(old.replica, now.replica, 0)
-  give(now, ANN, edit('oat milk'))
+  commit(now, ANN, edit('oat milk'))
   expect(now.unite(old, 't0_late', late)).toEqual({ ok: false, reason: 'changed' })
   reconcile(old, now)
   expect(now.texts).toEqual(['oat milk'])
@@ -181,15 +181,15 @@ test('G9: a forgotten deletion is a conflict if the item is edited before the un
 })
 
 test.each<[string, (old: Copy) => void]>([
-  ['has restored another item', (old) => give(old, BEN, { type: 'restore', id: 't0_shopping.1' })],
+  ['has restored another item', (old) => commit(old, BEN, { type: 'restore', id: 't0_shopping.1' })],
   [
     'has forgotten the session that added the item',
     (old) => {
       old.pass(SESSIONS.idle + 1)
-      give(old, BEN, add('tea'))
+      commit(old, BEN, add('tea'))
     },
   ],
-])('G9: a forgotten deletion is a conflict if the old copy %s', (_, change) => {
+])('G9: a deletion without a tombstone becomes a conflict if the old copy %s', (_, change) => {
   const { old, now } = forgotten(5)
   change(old)
   reconcile(old, now)

@@ -1,4 +1,4 @@
-/** Data stored by released builds opens completely. */
+/** Data stored by released builds opens without loss. */
 import { expect, test } from 'vitest'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
@@ -30,7 +30,7 @@ async function stored(
   return { machine, options, agreed }
 }
 
-test.each(BUILDS)('a list of build %s has the same items, name and waiting edits, and its node goes on', async (build) => {
+test.each(BUILDS)('a list stored by build %s opens with the same node, items, name and pending edits', async (build) => {
   const { machine, options, agreed } = await stored(build)
   const client = await ListClient.open(options, () => {})
   await machine.clock.pass(1_000)
@@ -46,10 +46,10 @@ test.each(BUILDS)('a list of build %s has the same items, name and waiting edits
 })
 
 test.each(BUILDS)(
-  '%s: it goes on without the other browser, which is lost, with all of it, and the waiting edits are agreed',
+  'a list stored by build %s keeps all items after forcing a new cluster, and its pending edits are agreed',
   async (build) => {
     const { machine, options, agreed } = await stored(build)
-    // A list goes on at the least level at which lists unite, unless it has a higher one.
+    // A new cluster starts at the lowest level with unions, unless the list already has a higher one.
     const level = build === 'c2ae9ae' || build === '17beb1e' ? REPLICA.eagerLevel : UNION_LEVEL
     const replication = { ...REPLICA, levels: { min: 1, max: level } }
     const list = await ListClient.open({ ...options, replication }, () => {})
@@ -65,7 +65,7 @@ test.each(BUILDS)(
   },
 )
 
-test.each(BUILDS)('K9: a list of build %s is read as its page shows it, without being opened', async (build) => {
+test.each(BUILDS)('K9: storedList reads a list of build %s as its page would show it, without writing', async (build) => {
   const { machine, options, agreed } = await stored(build)
   const before = JSON.stringify([...machine.storage.journals].map(([node, records]) => [node, records.size]))
   const read = await storedList(options, options.room)

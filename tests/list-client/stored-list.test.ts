@@ -1,4 +1,4 @@
-/** A list read from what a browser stored has what its page shows, whoever has it open and whatever is under way. */
+/** `storedList` returns what the list's page shows, also while it is open in a tab or edits are in flight. */
 import { expect, test } from 'vitest'
 import { randomId } from '../../shared/adapters/random-id.ts'
 import { createList } from '../../client/tab/create-list.ts'
@@ -12,7 +12,7 @@ import { Machine, ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
-/** The texts in the copy. */
+/** The item texts that `storedList` reads from this machine. */
 async function copyOf(fixture: Scene, machine: Machine): Promise<readonly string[] | null> {
   let read: readonly string[] | null | undefined
   void storedList(fixture.options(machine, 'reader'), ROOM).then((list) => (read = list?.items.map(({ text }) => text) ?? null))
@@ -27,7 +27,7 @@ async function twoMachines(latency = 0): Promise<{ readonly fixture: Scene; read
   return { fixture, laptop, phone }
 }
 
-test('K9: what was agreed a moment ago is in the copy, in every browser that shows it', async () => {
+test('K9: the stored list includes a command that was agreed a moment ago, on leader and follower', async () => {
   const { fixture, laptop, phone } = await twoMachines()
   void fixture.give(laptop, add('salt'))
   await fixture.until(() => texts(phone).length === 2)
@@ -38,7 +38,7 @@ test('K9: what was agreed a moment ago is in the copy, in every browser that sho
   expect(await copyOf(fixture, fixture.laptop)).toEqual(texts(laptop))
 })
 
-test('K9: an edit of somebody else that is not agreed changes nothing in the copy, and one of this browser does', async () => {
+test("K9: the stored list includes this browser's uncommitted edits, but not those of other users", async () => {
   const { fixture, laptop } = await twoMachines()
   const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
   await fixture.until(() => texts(guest).length === 1)
@@ -55,8 +55,8 @@ test('K9: an edit of somebody else that is not agreed changes nothing in the cop
 
 test.each([
   ['has nothing of the other cluster', 0],
-  ['has its log, but has not brought in its own edits', 1],
-] as const)('K9: a page that closes on the way to another cluster, when it %s, leaves a copy with all that it showed', async (_, least) => {
+  ['has the new log but has not merged its own edits', 1],
+] as const)('K9: the stored list has every visible item if the page closes during a cluster switch when it %s', async (_, least) => {
   const { fixture, laptop, phone } = await twoMachines(5)
   fixture.laptop.net.get('a')!.cut(['b'])
   await fixture.until(() => phone.canForceNewCluster)
@@ -73,14 +73,14 @@ test.each([
   expect(await copyOf(fixture, machine)).toEqual(shown)
 })
 
-test('K9: without a copy there is nothing to read', async () => {
+test('K9: storedList returns null if the browser has no copy', async () => {
   const fixture = await Scene.open()
   expect(await copyOf(fixture, fixture.phone)).toBe(null)
   await fixture.phone.newcomer('empty')
   expect(await copyOf(fixture, fixture.phone)).toBe(null)
 })
 
-test('K9: the copy of a node that never runs again can still be saved', async () => {
+test('K9: storedList reads the journal of a retired node', async () => {
   const fixture = await Scene.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))
@@ -90,11 +90,11 @@ test('K9: the copy of a node that never runs again can still be saved', async ()
   expect(await copyOf(fixture, fixture.laptop)).toEqual(['milk'])
 })
 
-test('K9: an edit whose session the list has forgotten is in the copy once', async () => {
+test('K9: the stored list has an edit once if its session has expired and it is still in the outbox', async () => {
   const machine = await Machine.withList()
   const forgetful = { ...REPLICA, sessions: { from: 2, count: 1, idle: Infinity } }
   const options = (tab: string): SupervisorOptions => ({ ...machine.options(tab), randomId, replication: forgetful })
-  const give = async (tab: string, text: string): Promise<string> => {
+  const submit = async (tab: string, text: string): Promise<string> => {
     const client = await ListClient.open(options(tab), () => {})
     await machine.clock.pass(2_000)
     const given = client.submit(packCommand(add(text)))
@@ -104,8 +104,8 @@ test('K9: an edit whose session the list has forgotten is in the copy once', asy
     await machine.clock.pass(1_000)
     return result.ok ? result.id! : ''
   }
-  const [session, seq] = sessionOf(await give('a', 'milk'))!
-  await give('b', 'salt')
+  const [session, seq] = sessionOf(await submit('a', 'milk'))!
+  await submit('b', 'salt')
   const { outbox } = options('c')
   await outbox.put(ROOM, session, seq, packCommand(add('milk')))
   await outbox.put(ROOM, session, seq + 1, packCommand(add('tea')))
@@ -113,7 +113,7 @@ test('K9: an edit whose session the list has forgotten is in the copy once', asy
   expect(copy?.items.map(({ text }) => text).toSorted()).toEqual(['milk', 'salt', 'tea'])
 })
 
-test('K4: a list that begins with items has them all at once, ticked and in order, and goes on as any other', async () => {
+test('K4: a list created with 5,000 items stores them in order with their ticks, and accepts further edits', async () => {
   const machine = new Machine()
   const items = Array.from({ length: 5_000 }, (_, at) => ({ text: `${at} ${'語'.repeat(100)}`, done: at % 3 === 0 }))
   const browser = { ...machine.options('t'), randomId, remembered: { get: () => null, set: () => {} } }

@@ -1,11 +1,11 @@
-/** Two copies of a list that went on apart, in which people took the same items. */
+/** Merging two forked copies of a list in which users took the same items. */
 import { expect, test } from 'vitest'
 import { unionOf } from '../../shared/list-client/union-plan.ts'
 import type { CommandId } from '../../shared/list/commands.ts'
 import { add, Copy } from '../supervisor/replicas.ts'
 
-/** Ada's page was in the old copy, Ben's in the one that goes on. */
-function parted(): { readonly old: Copy; readonly now: Copy } {
+/** Forks a list. Ada works in the old copy, Ben in the surviving one. */
+function forked(): { readonly old: Copy; readonly now: Copy } {
   const old = new Copy()
   old.give('t0_ada', 1, add('Tent'))
   return { old, now: old.clone() }
@@ -13,8 +13,8 @@ function parted(): { readonly old: Copy; readonly now: Copy } {
 const take = (from: CommandId | null = null) => ({ type: 'take', id: 't0_ada.1', taken: true, from }) as const
 const holderIn = ({ replica }: Copy): CommandId | undefined => replica.agreed.order.find('t0_ada.1')!.item.holder
 
-test('C19, G7: a take that only the old copy has comes in, also if somebody here had the item and gave it back', () => {
-  const { old, now } = parted()
+test('C19, G7: a take in the old copy is merged, even if the item was taken and given back in the new one', () => {
+  const { old, now } = forked()
   old.give('t0_ada', 2, take())
   now.give('t0_ben', 1, take())
   now.give('t0_ben', 2, { ...take('t0_ben.1'), taken: false })
@@ -24,16 +24,16 @@ test('C19, G7: a take that only the old copy has comes in, also if somebody here
   expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
 })
 
-test('C19, G7: so does a give-back of an item that nobody here took since', () => {
-  const { old, now } = parted()
+test('C19, G7: a give-back in the old copy is merged if the item was not taken again in the new one', () => {
+  const { old, now } = forked()
   for (const copy of [old, now]) copy.give('t0_ada', 2, take())
   old.give('t0_ada', 3, { ...take('t0_ada.2'), taken: false })
   expect(now.unite(old, 't0_tab')).toMatchObject({ ok: true })
   expect(holderIn(now)).toBe(undefined)
 })
 
-test('C19, G7: a give-back comes in although somebody here took the item over and undid that', () => {
-  const { old, now } = parted()
+test('C19, G7: a give-back in the old copy is merged if a takeover in the new one was undone', () => {
+  const { old, now } = forked()
   for (const copy of [old, now]) copy.give('t0_ada', 2, take())
   old.give('t0_ada', 3, { ...take('t0_ada.2'), taken: false })
   now.give('t0_ben', 1, take('t0_ada.2'))
@@ -44,8 +44,8 @@ test('C19, G7: a give-back comes in although somebody here took the item over an
   expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
 })
 
-test('C19, G7: an item that both deleted is still taken when somebody restores it', () => {
-  const { old, now } = parted()
+test("C19, G7: an item deleted in both copies has the old copy's holder when it is restored", () => {
+  const { old, now } = forked()
   old.give('t0_ada', 2, take())
   old.give('t0_ada', 3, { type: 'delete', id: 't0_ada.1' })
   now.give('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
@@ -56,8 +56,8 @@ test('C19, G7: an item that both deleted is still taken when somebody restores i
   expect(holderIn(now)).toBe('t0_ada.2')
 })
 
-test('C19, G9: whoever has the item here keeps it, and the other take is listed', () => {
-  const { old, now } = parted()
+test("C19, G9: if both copies took an item, the new copy's holder keeps it and the other take is a conflict", () => {
+  const { old, now } = forked()
   old.give('t0_ada', 2, take())
   now.give('t0_ben', 1, take())
   const union = unionOf(old.replica, now.replica, 0)
@@ -66,8 +66,8 @@ test('C19, G9: whoever has the item here keeps it, and the other take is listed'
   expect(holderIn(now)).toBe('t0_ben.1')
 })
 
-test('C19, G7: somebody who takes the item before the union is applied keeps it', () => {
-  const { old, now } = parted()
+test('C19, G7: a union is refused if the item is taken after the comparison, and the new holder keeps it', () => {
+  const { old, now } = forked()
   old.give('t0_ada', 2, take())
   const late = unionOf(old.replica, now.replica, 0)
   now.give('t0_ben', 1, take())
@@ -75,7 +75,7 @@ test('C19, G7: somebody who takes the item before the union is applied keeps it'
   expect(holderIn(now)).toBe('t0_ben.1')
 })
 
-test('G7: a list that an older build keeps below level 4 takes in everything but the takes', () => {
+test('G7: a union into a list below level 4 merges everything except takes', () => {
   const old = new Copy()
   const now = new Copy(undefined, undefined, 3)
   old.give('t0_ada', 1, add('Tent'))

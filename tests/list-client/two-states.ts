@@ -1,4 +1,4 @@
-/** A list that continues in two places, as a sequence of choices, so that a failing run can be reduced, and the union of the two. */
+/** A model of a list that forks and is merged again, driven by a sequence of choices that fast-check can shrink. */
 import fc from '../support/fast-check.ts'
 import type { State, ListDiff } from '../../shared/list-client/diff.ts'
 import { commandId } from '../../shared/list/commands.ts'
@@ -12,7 +12,7 @@ export class Copy implements State {
   readonly level: number
   time = 0
   #seqs = new Map<string, number>()
-  /** For each forgotten session, the log time of its last command. */
+  /** For each expired session, the log time of its last command. */
   readonly #forgotten = new Map<string, number>()
   #undos = new Map<string, Command[]>()
   #refused = new Map<CommandId, CommandResult>()
@@ -65,7 +65,7 @@ export class Copy implements State {
     if (command !== undefined) this.agreed.apply(this.level, command, { id: this.#next(session) })
   }
 
-  /** Applies all commands at once and notes them as seen. Returns the refused ones. */
+  /** Applies a diff and marks the other copy's commands as seen. Returns the results of the refused commands. */
   unite(other: Copy, { commands }: ListDiff): readonly CommandResult[] {
     const results = commands.map(({ id, command }) => this.agreed.apply(this.level, command, { id }))
     for (const [session, seq] of other.#seqs) this.#seqs.set(session, Math.max(seq, this.lastSeq(session)))
@@ -103,7 +103,7 @@ export interface Fact {
 
 export type Facts = ReadonlyMap<string, Fact>
 
-/** Somebody changes something that exists. */
+/** A random user action. Its indexes are taken modulo what exists. */
 export interface Deed {
   readonly who: number
   readonly what: 'add' | 'edit' | 'check' | 'move' | 'take' | 'delete' | 'restore' | 'rename' | 'undo'
@@ -126,7 +126,7 @@ export function perform(copy: Copy, { who, what, item, other }: Deed, sessions: 
     edit: { type: 'edit', id, revision, text },
     check: { type: 'check', id, done: !done },
     move: { type: 'move', id, after },
-    // Some press without having seen who has the item.
+    // Some takes are made without having seen the current holder.
     take: { type: 'take', id, taken: other % 3 > 0, from: other < 5 ? holder : null },
     delete: { type: 'delete', id },
     restore: { type: 'restore', id },
@@ -135,14 +135,14 @@ export function perform(copy: Copy, { who, what, item, other }: Deed, sessions: 
 }
 
 const KINDS = ['add', 'add', 'edit', 'edit', 'check', 'move', 'take', 'take', 'delete', 'restore', 'rename', 'undo'] as const
-const deed: fc.Arbitrary<Deed> = fc.record({
+const modelStep: fc.Arbitrary<Deed> = fc.record({
   what: fc.constantFrom(...KINDS),
   who: fc.nat({ max: 2 }),
   item: fc.nat({ max: 5 }),
   other: fc.nat({ max: 7 }),
 })
-export const deeds = (maxLength: number): fc.Arbitrary<readonly Deed[]> => fc.array(deed, { maxLength, size: 'max' })
+export const deeds = (maxLength: number): fc.Arbitrary<readonly Deed[]> => fc.array(modelStep, { maxLength, size: 'max' })
 
-/** The pages before the two separated. Those that go on elsewhere begin new sessions. */
+/** The sessions before the fork. In the new cluster the same users have the sessions in `SINCE`. */
 export const BEFORE = ['ada', 'ben', 'chi']
 export const SINCE = ['ada-2', 'ben-2', 'chi-2']

@@ -9,8 +9,8 @@ const OK = { ok: true, id: null, revision: null, overwrote: false }
 const CHANGED = { ok: false, reason: 'changed' }
 const edit = (id: string, text: string): Command => ({ type: 'edit', id, revision: 1, text })
 
-/** Both have milk. The old copy also has bread, and the page that added it does not know that it is agreed. */
-function parted(sessions = SESSIONS, level: number = LEVELS.max): { old: Copy; now: Copy } {
+/** A fork in which both copies have milk. The old copy also has bread, whose author has not yet received the result. */
+function forked(sessions = SESSIONS, level: number = LEVELS.max): { old: Copy; now: Copy } {
   const old = new Copy(sessions, undefined, level)
   old.give('t0_ada', 1, add('milk'))
   const now = old.clone()
@@ -18,9 +18,9 @@ function parted(sessions = SESSIONS, level: number = LEVELS.max): { old: Copy; n
   return { old, now }
 }
 
-describe('what an old copy brings in', () => {
-  test('is there once, though its writer gives it again, and though somebody else brings the same', () => {
-    const { old, now } = parted()
+describe('unionOf', () => {
+  test('a merged command is applied once, even if its author resends it and a second tab submits the same union', () => {
+    const { old, now } = forked()
     const twice = unionOf(old.replica, now.replica, 0)
     expect(now.unite(old, 't0_first-tab')).toEqual(OK)
     expect(now.texts).toEqual(['milk', 'bread'])
@@ -31,8 +31,8 @@ describe('what an old copy brings in', () => {
     expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
   })
 
-  test('is compared again where somebody changed the same meanwhile', () => {
-    const { old, now } = parted()
+  test('a union is refused if the same text changed after the comparison, and the next comparison reports a conflict', () => {
+    const { old, now } = forked()
     old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
     const late = unionOf(old.replica, now.replica, 0)
     now.give('t0_ben', 1, edit('t0_ada.1', 'soy milk'))
@@ -49,8 +49,8 @@ describe('what an old copy brings in', () => {
     ['ticks', { type: 'check', id: 't0_ada.1', done: true }],
     ['takes', { type: 'take', id: 't0_ada.1', taken: true, from: null }],
     ['deletes', { type: 'delete', id: 't0_ada.1' }],
-  ])('deletes nothing that somebody here %s meanwhile: that is listed', (does, command) => {
-    const { old, now } = parted()
+  ])('a union that deletes an item is refused if a user %s that item after the comparison', (does, command) => {
+    const { old, now } = forked()
     now.unite(old, 't0_tab')
     old.give('t0_ada', 3, { type: 'delete', id: 't0_ada.1' })
     const late = unionOf(old.replica, now.replica, 0)
@@ -64,10 +64,10 @@ describe('what an old copy brings in', () => {
     expect(now.texts).toHaveLength(does === 'deletes' ? 1 : 2)
   })
 
-  test('is listed where the same command was refused here and agreed there, though this list is newer', () => {
-    const { old, now } = parted(SESSIONS, 4)
+  test('reports a conflict if one edit was applied in the old copy but refused in the new one, even after later edits', () => {
+    const { old, now } = forked(SESSIONS, 4)
     now.unite(old, 't0_tab')
-    // The item was deleted only here when the edit came, so that the edit took effect only there.
+    // The item is deleted only in the new copy when the edit arrives, so the edit takes effect only in the old one.
     now.give('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
     old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'), 1)
     expect(now.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'), 1)).toEqual({ ok: false, reason: 'deleted' })
@@ -76,8 +76,8 @@ describe('what an old copy brings in', () => {
     expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [{ what: 'text', use: [{ text: 'oat milk' }] }] })
   })
 
-  test('is found again by whoever compares the same copy after a guest that left its conflicts to others', () => {
-    const { old, now } = parted(SESSIONS, 4)
+  test('a conflict that a guest did not store is found again by the next comparison of the same copy', () => {
+    const { old, now } = forked(SESSIONS, 4)
     old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
     old.give('t0_ada', 4, add('salt', 't0_ada.2'))
     now.give('t0_ben', 1, edit('t0_ada.1', 'soy milk'))
@@ -88,8 +88,8 @@ describe('what an old copy brings in', () => {
     expect(ofGuest.conflicts).toMatchObject([{ what: 'text', use: [{ text: 'oat milk' }] }])
   })
 
-  test('is listed where one edit was merged with other words here and there', () => {
-    const { old, now } = parted()
+  test('reports a conflict if the same edit merged into different texts in the two copies', () => {
+    const { old, now } = forked()
     now.unite(old, 't0_tab')
     old.give('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'oat milk' })
     const late = { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'milk, 2 bottles' } as const
@@ -101,8 +101,8 @@ describe('what an old copy brings in', () => {
   test.each([
     ['changed', { type: 'edit', id: 't0_ada.1', revision: 2, was: 'milk, 2 bottles', text: 'milk, 3 bottles' }, 'text'],
     ['deleted', { type: 'delete', id: 't0_ada.1' }, 'presence'],
-  ] as const)('is listed where the words of an edit agreed in both are %s there, and were merged with others here', (_, later, what) => {
-    const { old, now } = parted()
+  ] as const)('reports a conflict if a shared edit was merged with other words in the new copy and then %s in the old one', (_, later, what) => {
+    const { old, now } = forked()
     now.unite(old, 't0_tab')
     now.give('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'oat milk' })
     const late = { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'milk, 2 bottles' } as const
@@ -116,8 +116,8 @@ describe('what an old copy brings in', () => {
     ])
   })
 
-  test('are the last words of an item that both deleted: it is restored with them', () => {
-    const { old, now } = parted()
+  test("an item deleted in both copies gets the old copy's newest contents, which a later restore shows", () => {
+    const { old, now } = forked()
     old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
     old.give('t0_ada', 4, { type: 'check', id: 't0_ada.1', done: true })
     old.give('t0_ada', 5, { type: 'delete', id: 't0_ada.1' })
@@ -129,8 +129,8 @@ describe('what an old copy brings in', () => {
     expect(now.texts).toEqual(['bread', 'oat milk✓'])
   })
 
-  test('comes in though the list forgets the oldest deleted item with it, after which something new stood', () => {
-    const { old, now } = parted()
+  test('a union succeeds even if its deletion evicts the tombstone that one of its additions uses as an anchor', () => {
+    const { old, now } = forked()
     now.unite(old, 't0_tab')
     for (let seq = 1; seq <= LIMITS.tombstones; seq++) now.give('t0_chi', seq, add('x'))
     const other = now.clone()
@@ -142,8 +142,8 @@ describe('what an old copy brings in', () => {
     expect(now.texts).toEqual(['x', 'salt'])
   })
 
-  test('comes in parts where it is large: all at once with the last, after a reload too', () => {
-    const { old, now } = parted()
+  test('a large union is split into parts and applied atomically with the last one, also across snapshot restores', () => {
+    const { old, now } = forked()
     for (let seq = 3; seq < 700; seq++) old.give('t0_ada', seq, add(`item ${seq}`), 1)
     const { commands } = unionOf(old.replica, now.replica, 0)
     expect(commands.length).toBeGreaterThan(5)
@@ -158,8 +158,8 @@ describe('what an old copy brings in', () => {
     expect(now.give('t0_ada', 699, add('item 699'), 1)).toMatchObject({ ok: true, id: 't0_ada.699' })
   })
 
-  test('is nothing without all of its parts', () => {
-    const { old, now } = parted()
+  test('a union changes nothing if one of its parts is missing or was evicted', () => {
+    const { old, now } = forked()
     for (let seq = 3; seq < 400; seq++) old.give('t0_ada', seq, add(`item ${seq}`))
     const { commands } = unionOf(old.replica, now.replica, 0)
     expect(now.commit('t0_late', 1, commands.at(-1)!)).toEqual(CHANGED)
@@ -169,23 +169,23 @@ describe('what an old copy brings in', () => {
     expect([now.texts, now.replica.lastSeq('t0_ada')]).toEqual([['milk'], 1])
   })
 
-  test('takes log time along: sessions of the other that were born later than this log go on, and none here expires for it', () => {
+  test("a union advances log time so that the old copy's newer sessions continue, without expiring local sessions", () => {
     const limits = { ...SESSIONS, idle: 5_000 }
-    const { old, now } = parted(limits)
+    const { old, now } = forked(limits)
     old.pass(9_000)
-    const born = `t${Math.floor(old.replica.time + 8_000).toString(36)}_ben`
-    old.give(born, 1, add('tent'), 0)
+    const newerSession = `t${Math.floor(old.replica.time + 8_000).toString(36)}_ben`
+    old.give(newerSession, 1, add('tent'), 0)
     now.give('t0_chi', 1, add('stove'))
     expect(now.unite(old, 't0_tab')).toEqual(OK)
     expect(now.replica.time).toBeGreaterThan(9_000)
-    expect(now.give(born, 1, add('tent'), 0)).toMatchObject({ ok: true, id: `${born}.1` })
-    expect(now.give(born, 2, add('rope'))).toMatchObject({ ok: true })
+    expect(now.give(newerSession, 1, add('tent'), 0)).toMatchObject({ ok: true, id: `${newerSession}.1` })
+    expect(now.give(newerSession, 2, add('rope'))).toMatchObject({ ok: true })
     expect([now.replica.isExpired('t0_chi'), now.replica.lastSeq('t0_chi')]).toEqual([false, 1])
     expect(now.texts.toSorted()).toEqual(['bread', 'milk', 'rope', 'stove', 'tent'])
   })
 
-  test('is no larger than one entry may be: the rest is listed', () => {
-    const { old, now } = parted()
+  test('an addition that would exceed the item limit becomes a conflict', () => {
+    const { old, now } = forked()
     for (let seq = 1; seq < LIMITS.items; seq++) now.give('t0_chi', seq, add('x'))
     const union = unionOf(old.replica, now.replica, 0)
     expect(union.conflicts).toMatchObject([{ what: 'presence', use: [{ type: 'add', after: 't0_ada.1', text: 'bread' }] }])
@@ -193,16 +193,16 @@ describe('what an old copy brings in', () => {
     expect(now.replica.agreed.size).toBe(LIMITS.items)
   })
 
-  test('is listed thing by thing, though two have the same words', () => {
-    const { old, now } = parted()
+  test('two additions with the same text become conflicts with different ids', () => {
+    const { old, now } = forked()
     old.give('t0_ada', 3, add('bread', 't0_ada.1'))
     for (let seq = 1; seq < LIMITS.items; seq++) now.give('t0_chi', seq, add('x'))
     const ids = unionOf(old.replica, now.replica, 0).conflicts.map(({ id }) => id)
     expect([ids.length, new Set(ids).size]).toEqual([2, 2])
   })
 
-  test('C20: keeps the time at which it was done, if the old copy knows it', () => {
-    const { old, now } = parted()
+  test("C20: a union preserves the timestamps from the old copy's history", () => {
+    const { old, now } = forked()
     old.give('t0_ada', 3, { ...edit('t0_ada.1', 'oat milk'), at: 700 })
     old.give('t0_ada', 4, { ...add('salt', 't0_ada.2'), at: 710 })
     old.give('t0_ada', 5, { type: 'check', id: 't0_ada.4', done: true, at: 720 })
@@ -218,22 +218,22 @@ describe('what an old copy brings in', () => {
     expect(['t0_ada.1', 't0_ada.4', 't0_ben.1'].map((id) => past!.addedAt(id))).toEqual([null, 710, 900])
   })
 
-  test('C20: leaves the texts in between to the history of the item, in their order', () => {
-    const { old, now } = parted()
+  test("C20: a union adds an item's intermediate texts to its history, in order", () => {
+    const { old, now } = forked()
     const texts = ['oat milk', 'soy milk', 'rice milk']
     for (const id of ['t0_ada.1', 't0_ada.2'])
       texts.forEach((text, n) => old.give(`t0_${id.at(-1)}${n}`, 1, { ...edit(id, text), at: 700 + 10 * n }))
     now.give('t0_ben', 1, { type: 'check', id: 't0_ada.1', done: true })
     expect(now.unite(old, 't0_tab')).toEqual(OK)
     expect(now.texts).toEqual(['rice milk✓', 'rice milk'])
-    const told = (id: string) => now.replica.agreed.past!.of(id).flatMap(({ at, was }) => (was === null ? [] : `${at} ${was}`))
-    expect(told('t0_ada.1')).toEqual(['700 milk', '710 oat milk', '720 soy milk'])
-    expect(told('t0_ada.2')).toEqual(['700 bread', '710 oat milk', '720 soy milk'])
+    const editsOf = (id: string) => now.replica.agreed.past!.of(id).flatMap(({ at, was }) => (was === null ? [] : `${at} ${was}`))
+    expect(editsOf('t0_ada.1')).toEqual(['700 milk', '710 oat milk', '720 soy milk'])
+    expect(editsOf('t0_ada.2')).toEqual(['700 bread', '710 oat milk', '720 soy milk'])
     expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
   })
 
-  test('has no command below level 3', () => {
-    const { old, now } = parted()
+  test('a union is an invalid command below level 3', () => {
+    const { old, now } = forked()
     const [bytes] = unionOf(old.replica, now.replica, 0).commands
     const young = new ListReplica({ levels: LEVELS, checksumEvery: 1_000, sessions: SESSIONS })
     expect([now.replica.isValid(bytes!), young.isValid(bytes!)]).toEqual([true, false])

@@ -1,4 +1,4 @@
-/** Random commands with few ids, so that they refer to the same items. */
+/** fast-check arbitraries for commands. They use few ids, so that commands often refer to the same items. */
 import fc from '../support/fast-check.ts'
 import type { Command } from '../../shared/list/commands.ts'
 
@@ -33,7 +33,7 @@ export const anyCommand: fc.Arbitrary<Command> = fc
   )
   .map(withoutUndefined)
 
-/** Commands as a person gives them. Only undo and redo have `back`. */
+/** Commands without the fields `back`, `was` and `untouched`, so none is an undo or a redo. */
 export const anyPlainCommand: fc.Arbitrary<Command> = anyCommand.map((command) =>
   withoutUndefined({ ...command, back: undefined, was: undefined, untouched: undefined }),
 )

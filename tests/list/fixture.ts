@@ -1,4 +1,4 @@
-/** Helpers for tests of the list: people submit commands, and pictures show the items. */
+/** A list fixture: named users submit and undo commands, and `summary` shows the items as one string. */
 import { commandId } from '../../shared/list/commands.ts'
 import type { Anchor, Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { LEVELS } from '../../shared/limits.ts'

@@ -4,21 +4,21 @@ import { REFUSALS } from '../../shared/list/commands.ts'
 import { hash, tally } from './golden.ts'
 import type { Golden } from './golden.ts'
 
-/** All levels that ever existed. Never change a hash in these files: the meaning of a level is fixed. */
+/** Every level that was ever released. Never change a hash in the golden files: the meaning of a level is fixed. */
 describe.each([1, 2, 3, 4, 5])('level %i', (level) => {
   const golden = JSON.parse(readFileSync(new URL(`golden-level-${level}.json`, import.meta.url), 'utf8')) as Golden
 
-  test('its golden log comes to the same states and outcomes as ever', () => {
+  test('replaying the golden log gives the recorded hashes of states and outcomes', () => {
     const counts = golden.hashes.map(([count]) => count)
     expect(counts.at(-1)).toBe(golden.rows.length)
     expect(hash(level, golden.rows, counts)).toEqual(golden.hashes)
   })
 
-  test('its golden log meets every refusal and every kind of outcome', () => {
-    const met = [...tally(level, golden.rows).keys()]
-    expect(met).toEqual(
+  test('the golden log covers every refusal and every kind of outcome', () => {
+    const covered = [...tally(level, golden.rows).keys()]
+    expect(covered).toEqual(
       expect.arrayContaining([...REFUSALS, 'ok', 'repeated', 'settled', 'gap', 'none', ...(level >= 2 ? ['expired'] : [])]),
     )
-    expect(met).not.toContain('stopped')
+    expect(covered).not.toContain('stopped')
   })
 })

@@ -1,4 +1,4 @@
-/** A golden log: rows that represent entries, and the results that they must always have at one level. */
+/** Replays and hashes golden logs: rows that stand for log entries, whose results at one level must never change. */
 import { createHash } from 'node:crypto'
 import { SESSIONS } from '../../shared/limits.ts'
 import { ListMachine } from '../../shared/list/state-machine.ts'
@@ -47,13 +47,13 @@ export function hash(level: number, rows: readonly Row[], counts: readonly numbe
   return hashes
 }
 
-/** The format when the first hashes were made: sessions did not have the time of their last use. */
+/** Converts a snapshot to the format of the level 1 hashes, in which sessions had no last-used time. */
 function asOfLevel1(value: unknown): unknown {
   const snapshot = value as { readonly sessions: readonly (readonly unknown[])[] }
   return { ...snapshot, sessions: snapshot.sessions.map(([name, last, settled, , results]) => [name, last, settled, results]) }
 }
 
-/** How many outcomes and refusals of each kind these rows cause. A rule that never applies is not tested. */
+/** Counts the outcomes and refusals of each kind that these rows cause, to check that the log exercises every rule. */
 export function tally(level: number, rows: readonly Row[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>()
   play(level, rows, (_, outcome) => {
@@ -66,11 +66,11 @@ export function tally(level: number, rows: readonly Row[]): ReadonlyMap<string, 
 
 type Played = Replica<CommandResult>
 
-/** `heard` is called with each outcome, and with null at the end of each row. */
+/** Applies the rows to a new replica. `onOutcome` is called with each outcome, and with null at the end of each row. */
 function play(
   level: number,
   rows: readonly Row[],
-  heard: (replica: Played, outcome: Outcome<CommandResult> | null, at: number) => void,
+  onOutcome: (replica: Played, outcome: Outcome<CommandResult> | null, at: number) => void,
 ): void {
   const replica: Played = new Replica(new ListMachine(unpack), { min: level, max: level }, UNHASHED, SESSIONS)
   let waited = 0
@@ -78,9 +78,9 @@ function play(
     if (row[0] === 'wait') waited += row[1]
     for (const body of bodies(row, replica.time)) {
       const index = replica.lastApplied + 1
-      heard(replica, replica.applyEntry({ index, time: 1_700_000_000_000 + waited + index * 7, body }), at)
+      onOutcome(replica, replica.applyEntry({ index, time: 1_700_000_000_000 + waited + index * 7, body }), at)
     }
-    heard(replica, null, at)
+    onOutcome(replica, null, at)
   })
 }
 

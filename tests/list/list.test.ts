@@ -6,7 +6,7 @@ const no = (reason: string) => ({ ok: false, reason })
 const yes = expect.objectContaining({ ok: true })
 
 describe('adding', () => {
-  test('an item is named by its command and stands where it was asked for', () => {
+  test("an added item gets its command's id and the requested position", () => {
     const fixture = new Scene()
     expect(fixture.do('ada', { type: 'add', after: 'end', text: 'bread' })).toEqual({
       ok: true,
@@ -20,7 +20,7 @@ describe('adding', () => {
     expect(fixture.picture).toBe('first bread butter milk')
   })
 
-  test('of two adds after the same item, the later one in the log stands nearer to it', () => {
+  test('of two adds after the same item, the later one in the log is placed nearer to it', () => {
     const fixture = new Scene()
     const bread = fixture.add('ada', 'bread')
     fixture.add('ada', 'one', bread)
@@ -28,7 +28,7 @@ describe('adding', () => {
     expect(fixture.picture).toBe('bread two one')
   })
 
-  test('a deleted item still is a place to add after, a forgotten or invented one is gone', () => {
+  test('a deleted item is a valid anchor for an add, and an unknown one is refused as gone', () => {
     const fixture = new Scene()
     const bread = fixture.add('ada', 'bread')
     fixture.add('ada', 'milk')
@@ -40,7 +40,7 @@ describe('adding', () => {
     expect(fixture.picture).toBe('bread butter milk')
   })
 
-  test('text is counted in UTF-16 units, and one too many is refused', () => {
+  test('a text or name one UTF-16 unit over its limit is refused as too long', () => {
     const fixture = new Scene()
     const longest = '🛶'.repeat(LIMITS.itemText / 2)
     fixture.add('ada', longest)
@@ -62,7 +62,7 @@ describe('adding', () => {
 })
 
 describe('editing', () => {
-  test('the last edit in the log wins, and is told when it wrote over a text it had not seen', () => {
+  test('the last edit in the log wins, and its result says if it overwrote an unseen text', () => {
     const fixture = new Scene()
     const id = fixture.add('ada', 'bread')
     expect(fixture.do('ada', { type: 'edit', id, revision: 1, text: 'rye bread' })).toEqual({ ok: true, id, revision: 2, overwrote: false })
@@ -75,7 +75,7 @@ describe('editing', () => {
     expect(fixture.picture).toBe('bread rolls')
   })
 
-  test('wanting what is so already is accepted and changes nothing', () => {
+  test('a command that sets the current value is accepted and leaves the view unchanged', () => {
     const fixture = new Scene()
     const id = fixture.add('ada', 'bread')
     fixture.do('ada', { type: 'rename', name: 'Food' })
@@ -90,7 +90,7 @@ describe('editing', () => {
     expect(fixture.list.view()).toBe(before)
   })
 
-  test('a command given up has its number and nothing else', () => {
+  test('a skip command consumes its sequence number and changes nothing', () => {
     const fixture = new Scene()
     expect(fixture.do('ada', { type: 'skip' })).toEqual(no('skipped'))
     expect(fixture.add('ada', 'bread')).toBe('ada.2')
@@ -98,7 +98,7 @@ describe('editing', () => {
 })
 
 describe('deleting', () => {
-  test('commands that no longer make sense for a deleted item are refused, and restoring brings it back as it was', () => {
+  test('edits, checks and moves of a deleted item are refused, and a restore returns it unchanged', () => {
     const fixture = new Scene()
     const id = fixture.add('ada', 'bread')
     fixture.add('ada', 'milk')
@@ -113,7 +113,7 @@ describe('deleting', () => {
     expect(fixture.picture).toBe('bread✓ milk')
   })
 
-  test('the newest deletions are kept, older ones are gone for every command', () => {
+  test('after the tombstone limit is exceeded, every command on the oldest deleted item is refused as gone', () => {
     const fixture = new Scene()
     for (let n = 1; n <= LIMITS.tombstones + 2; n += 1) fixture.add('ada', `${n}`)
     fixture.do('ben', { type: 'delete', id: 'ada.2' })
@@ -132,8 +132,8 @@ describe('deleting', () => {
   })
 })
 
-describe('what a page relies on', () => {
-  test('a view and an item are the same object until they change', () => {
+describe('views, clones and invariants', () => {
+  test('a view and its items keep their object identity until they change', () => {
     const fixture = new Scene()
     fixture.add('ada', 'bread')
     fixture.add('ada', 'milk')
@@ -147,7 +147,7 @@ describe('what a page relies on', () => {
     expect(after.items[0]).toEqual({ ...before.items[1], done: true })
   })
 
-  test('a clone goes its own way', () => {
+  test('commands applied to a clone do not affect the original list', () => {
     const fixture = new Scene()
     fixture.add('ada', 'bread')
     fixture.add('ada', 'milk')
@@ -163,7 +163,7 @@ describe('what a page relies on', () => {
     expect(fixture.picture).toBe('milk bread')
   })
 
-  test('a list used for long forgets what is gone, and its clones do not mind', () => {
+  test('clones stay correct after the original evicts thousands of items and rebuilds its index', () => {
     const fixture = new Scene()
     const goes = fixture.add('ada', 'goes')
     const stays = fixture.add('ada', 'stays')
@@ -187,7 +187,7 @@ describe('what a page relies on', () => {
     expect(fixture.picture).toBe('stays 15998 16000 last')
   })
 
-  test('the same id twice, or a command of a level not reached, is a broken invariant', () => {
+  test('apply throws for a duplicate id or a command above the current level', () => {
     const fixture = new Scene()
     fixture.add('ada', 'bread')
     expect(() => fixture.list.apply(1, { type: 'add', after: null, text: '' }, { id: 'ada.1' })).toThrow('an id is given once')

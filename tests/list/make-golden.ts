@@ -18,15 +18,15 @@ import type { Golden, Row } from './golden.ts'
 const HASH_EVERY = 40
 
 const level = Number(process.argv[2])
-if (!Number.isSafeInteger(level) || level < 1) throw new Error('which level?')
+if (!Number.isSafeInteger(level) || level < 1) throw new Error('usage: make-golden.ts <level>')
 
 const rows = [
-  ...byHand(),
-  ...(level >= 3 ? [...byUnion(), ...byMerge()] : []),
-  ...(level >= 5 ? [...byCondition(), ...byConflicts()] : []),
-  ...byChance(),
-  ...byTheThousand(),
-  ...(level >= 2 ? byExpiry() : []),
+  ...handwrittenRows(),
+  ...(level >= 3 ? [...unionRows(), ...mergeRows()] : []),
+  ...(level >= 5 ? [...conditionRows(), ...conflictRows()] : []),
+  ...randomRows(),
+  ...limitRows(),
+  ...(level >= 2 ? expiryRows() : []),
 ]
 const counts = [...rows.keys()].map((at) => at + 1).filter((count) => count % HASH_EVERY === 0 || count === rows.length)
 const golden: Golden = { level, hashes: hash(level, rows, counts), rows }
@@ -34,8 +34,8 @@ const lines = (all: readonly unknown[]) => all.map((one) => `    ${JSON.stringif
 const text = `{\n  "level": ${level},\n  "hashes": [\n${lines(golden.hashes)}\n  ],\n  "rows": [\n${lines(rows)}\n  ]\n}\n`
 writeFileSync(new URL(`golden-level-${level}.json`, import.meta.url), text, { flag: 'wx' })
 
-/** Cases that chance would miss: levels, the first entries, every kind of text, invalid commands, repetitions, gaps. */
-function byHand(): readonly Row[] {
+/** Handwritten cases that random commands would miss: levels, the first entries, unusual texts, invalid commands, duplicates and gaps. */
+function handwrittenRows(): readonly Row[] {
   return [
     ['noop'],
     ['level', level],
@@ -58,7 +58,7 @@ function byHand(): readonly Row[] {
 }
 
 /** From level 3 on: unions in one part and in two, valid and refused, and repeated. */
-function byUnion(): readonly Row[] {
+function unionRows(): readonly Row[] {
   const time = 1_700_000_000_000
   const union = (at: number, more: boolean, sessions: readonly unknown[], commands: readonly unknown[]) => ({
     type: 'union',
@@ -100,7 +100,7 @@ function byUnion(): readonly Row[] {
 }
 
 /** From level 3 on: two people change one text. */
-function byMerge(): readonly Row[] {
+function mergeRows(): readonly Row[] {
   return [...BOTH_STAY, ...LATER_STANDS].flatMap(([, was, earlier, later], at): readonly Row[] => [
     ['mia', 2 * at + 1, 2 * at, { type: 'add', after: null, text: was }],
     ['mia', 2 * at + 2, 2 * at, { type: 'edit', id: `mia.${2 * at + 1}`, revision: 1, was, text: earlier }],
@@ -109,7 +109,7 @@ function byMerge(): readonly Row[] {
 }
 
 /** From level 5 on: conditions that hold and that fail, on the command's own item and on another. */
-function byCondition(): readonly Row[] {
+function conditionRows(): readonly Row[] {
   const milk = { id: 'ola.1', text: 'Milk 🥛', done: false }
   const eggs = { id: 'ola.2', text: 'Eggs', done: false }
   const commands: readonly Command[] = [
@@ -127,7 +127,7 @@ function byCondition(): readonly Row[] {
 }
 
 /** From level 5 on: conflicts that are recorded, dismissed, used, closed by a union, and not opened again. */
-function byConflicts(): readonly Row[] {
+function conflictRows(): readonly Row[] {
   const union = (open: readonly unknown[], closed: readonly string[] = []) => {
     return { type: 'union', at: 0, more: false, time: 0, sessions: [], forgottenAt: null, commands: [], conflicts: { open, closed } }
   }
@@ -147,8 +147,8 @@ function byConflicts(): readonly Row[] {
   return commands.map((command, at) => ['cora', at + 1, at, command])
 }
 
-/** Three people who edit, undo and repeat commands. The rows are stored, not the seed. */
-function byChance(): readonly Row[] {
+/** Random edits, undos and duplicates by three users. The rows are stored, not the seed. */
+function randomRows(): readonly Row[] {
   const list = new List()
   const rows: Row[] = []
   const seqs = new Map<string, number>()
@@ -159,7 +159,7 @@ function byChance(): readonly Row[] {
   })
   for (const { who, what, chance } of turns) {
     const undo = chance < 25 ? undos.get(who)?.pop() : undefined
-    // From level 4 on, commands say when they were given, by clocks that differ.
+    // From level 4 on, commands carry timestamps, here from skewed clocks.
     const command = level < 4 ? (undo ?? what) : { ...(undo ?? what), at: 29_000_000 + Math.floor(rows.length / 5) + (chance % 3) }
     const seq = (seqs.get(who) ?? 0) + 1
     const id = `${who}.${seq}`
@@ -173,7 +173,7 @@ function byChance(): readonly Row[] {
 }
 
 /** From level 2 on: sessions that expire, and sessions above the limit. */
-function byExpiry(): readonly Row[] {
+function expiryRows(): readonly Row[] {
   const begin = 1_700_000_000_000
   const [young, old, late] = [sessionName(begin + SESSION_LIMITS.idle, 'young'), sessionName(begin, 'old'), sessionName(2 * begin, 'late')]
   return [
@@ -192,8 +192,8 @@ function byExpiry(): readonly Row[] {
   ]
 }
 
-/** Reaches the limits: a full list, and more deleted items than are remembered. */
-function byTheThousand(): readonly Row[] {
+/** Reaches the limits: a full list, and more deletions than there are tombstones. */
+function limitRows(): readonly Row[] {
   return [
     ['add', { session: 'many', count: 5_010 }],
     ['lou', 1, 0, { type: 'restore', id: 'ada.1' }],

@@ -5,8 +5,8 @@ import type { Command, CommandId, CommandResult } from '../../shared/list/comman
 import { List } from '../../shared/list/list.ts'
 import { inverse } from '../../shared/list/undo.ts'
 
-/** One item that two people edit, each with the text that they saw last. */
-class Shared {
+/** One item that two users edit, each based on the state at their last `sync`. */
+class SharedItem {
   readonly list = new List()
   readonly #undos = new Map<string, Command[]>()
   readonly #saw = new Map<string, List>()
@@ -31,7 +31,7 @@ class Shared {
     const name = this.#next(person)
     const undo = inverse(before, command, name)
     const result = this.list.apply(UNION_LEVEL, command, { id: name })
-    // Until the person looks again, the page shows the own edit on top of what they saw.
+    // Until the next `sync`, the user sees their own edit on top of their last state.
     before.apply(UNION_LEVEL, command, { id: name })
     if (undo !== null && result.ok) this.#undos.set(person, [...(this.#undos.get(person) ?? []), undo])
     return result
@@ -54,9 +54,9 @@ class Shared {
 
 const yes = expect.objectContaining({ ok: true, overwrote: false })
 
-describe('two people edit one item', () => {
-  test('the words of both stay, in whichever order the log has them', () => {
-    const shared = new Shared('Water filter')
+describe('concurrent edits of one item', () => {
+  test('concurrent edits of different words are both preserved', () => {
+    const shared = new SharedItem('Water filter')
     for (const person of ['ada', 'ben']) shared.look(person)
     expect(shared.edit('ada', (text) => `Small ${text}`)).toEqual(yes)
     expect(shared.edit('ben', (text) => `${text}, two`)).toEqual(yes)
@@ -65,16 +65,16 @@ describe('two people edit one item', () => {
     expect(shared.text).toBe('Very Small Water filter, two')
   })
 
-  test('where both changed the same words, the later version stands, and its result says so', () => {
-    const shared = new Shared('Tent for four')
+  test('if concurrent edits change the same words, the later one wins and reports an overwrite', () => {
+    const shared = new SharedItem('Tent for four')
     for (const person of ['ada', 'ben']) shared.look(person)
     shared.edit('ada', () => 'Tent for six')
     expect(shared.edit('ben', () => 'Tent for five, green')).toEqual({ ok: true, id: 'chi.1', revision: 3, overwrote: true })
     expect(shared.text).toBe('Tent for five, green')
   })
 
-  test('an undo reverts the own words only, whoever was last', () => {
-    const shared = new Shared('Water filter')
+  test("an undo of a merged edit reverts only its author's words, even if another edit came later", () => {
+    const shared = new SharedItem('Water filter')
     for (const person of ['ada', 'ben']) shared.look(person)
     shared.edit('ada', (text) => `Small ${text}`)
     shared.edit('ben', (text) => `${text}, two`)
@@ -84,8 +84,8 @@ describe('two people edit one item', () => {
     expect(shared.text).toBe('Water filter')
   })
 
-  test('an undo of words that somebody has changed is refused', () => {
-    const shared = new Shared('Tent')
+  test('an undo is refused if another user has changed the same words', () => {
+    const shared = new SharedItem('Tent')
     shared.look('ada')
     shared.edit('ada', () => 'Tent for six')
     shared.look('ben')
@@ -94,8 +94,8 @@ describe('two people edit one item', () => {
     expect(shared.text).toBe('Tent for five')
   })
 
-  test('two texts that fit, but not together, leave the first and refuse the second', () => {
-    const shared = new Shared('Tent')
+  test('an edit is refused as too long if the merged text would exceed the limit', () => {
+    const shared = new SharedItem('Tent')
     for (const person of ['ada', 'ben']) shared.look(person)
     const long = 'x'.repeat(LIMITS.itemText / 2)
     shared.edit('ada', (text) => `${long} ${text}`)
@@ -103,12 +103,12 @@ describe('two people edit one item', () => {
     expect(shared.text).toBe(`${long} Tent`)
   })
 
-  test('no undo removes words of others', () => {
+  test("an undo never removes another user's words, for random concurrent edits", () => {
     const outcomes = { clean: 0, refused: 0 }
     const turn = fc.record({ person: fc.constantFrom('ada', 'ben'), looks: fc.boolean(), at: fc.nat(), replaces: fc.boolean() })
     fc.assert(
       fc.property(fc.array(turn, { minLength: 2, maxLength: 8 }), (turns) => {
-        const shared = new Shared('one two three four five six')
+        const shared = new SharedItem('one two three four five six')
         for (const person of ['ada', 'ben']) shared.look(person)
         const results = turns.map(({ person, looks, at, replaces }, count) => {
           if (looks) shared.look(person)

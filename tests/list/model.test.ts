@@ -17,11 +17,11 @@ vi.mock('../../shared/limits.ts', () => ({
 }))
 
 /** Called tens of thousands of times, so `expect` is used only to report a difference. */
-function same(got: unknown, wanted: unknown): void {
+function expectSame(got: unknown, wanted: unknown): void {
   if (JSON.stringify(got) !== JSON.stringify(wanted)) expect(got).toEqual(wanted)
 }
 
-/** `aim`: the existing item that the command is about. Null leaves the command as it is. */
+/** `aim` is the index of an existing item to which the command is redirected. Null leaves the command as it is. */
 const turn = fc.record({
   session: fc.constantFrom(...SESSIONS),
   command: anyCommand,
@@ -36,32 +36,32 @@ interface Turn {
 }
 
 /** Numbers the commands, directs them at items of the naive list, and applies them to it. */
-function* told(turns: readonly Turn[], naive = new Naive(LIMITS)) {
+function* withExpected(turns: readonly Turn[], naive = new Naive(LIMITS)) {
   const seqs = new Map<string, number>()
   for (const { session, command, aim } of turns) {
     const seq = (seqs.get(session) ?? 0) + 1
     seqs.set(session, seq)
     const id = `${session}.${seq}`
     const aimed = aim === null ? command : naive.aim(command, aim)
-    // The clocks of devices differ, and some commands do not say when they were given.
+    // Device clocks differ, and some commands have no timestamp.
     const timed = seq % 4 === 0 ? aimed : { ...aimed, at: (seq * 3) % 7 }
     yield { id, command: timed, expected: naive.apply(aimed, id) }
   }
 }
 
-describe('the list against the naive one', () => {
-  test('every result, the order of all items, and the author of each value are the same after every command', () => {
+describe('List compared with the reference implementation', () => {
+  test('List matches the reference in results, item order and last writers for random commands', () => {
     const reasons = new Set<string>()
     fc.assert(
       fc.property(log, (turns) => {
         const list = new List()
         const naive = new Naive(LIMITS)
-        for (const { id, command, expected } of told(turns, naive)) {
+        for (const { id, command, expected } of withExpected(turns, naive)) {
           const result = list.apply(4, command, { id })
           if (!result.ok) reasons.add(result.reason)
-          same(result, expected)
-          same(list.view(), { name: naive.name, items: naive.items })
-          same(list.size, naive.items.length)
+          expectSame(result, expected)
+          expectSame(list.view(), { name: naive.name, items: naive.items })
+          expectSame(list.size, naive.items.length)
         }
         expect(snapshot(list).items.map(([id]) => id)).toEqual(naive.rows.map((row) => row.id))
         expect(list.namedBy).toBe(naive.namedBy)
@@ -72,34 +72,34 @@ describe('the list against the naive one', () => {
     expect([...reasons].sort()).toEqual(['changed', 'deleted', 'full', 'gone', 'skipped', 'too-long'])
   })
 
-  test('forwards and backwards it is one chain, and every item is in it once', () => {
+  test('the linked list is the same forwards and backwards, without duplicates, after every random command', () => {
     fc.assert(
       fc.property(log, (turns) => {
         const list = new List()
-        for (const { id, command } of told(turns)) {
+        for (const { id, command } of withExpected(turns)) {
           list.apply(4, command, { id })
           const forwards: string[] = []
           for (let slot = list.order.first; slot !== null; slot = slot.next) forwards.push(slot.item.id)
           const backwards: string[] = []
           for (let slot = list.order.last; slot !== null; slot = slot.previous) backwards.unshift(slot.item.id)
-          same(backwards, forwards)
-          same(new Set(forwards).size, forwards.length)
-          same(forwards.filter((one) => list.order.find(one)?.deleted === true).sort(), [...list.tombstones].sort())
+          expectSame(backwards, forwards)
+          expectSame(new Set(forwards).size, forwards.length)
+          expectSame(forwards.filter((one) => list.order.find(one)?.deleted === true).sort(), [...list.tombstones].sort())
         }
       }),
     )
   })
 
-  test('a snapshot at any point is invisible: what was restored goes on alike and has the same snapshot', () => {
+  test('a list restored from a snapshot at any point gives the same later results and snapshot', () => {
     fc.assert(
       fc.property(log, fc.nat({ max: 60 }), (turns, at) => {
         const list = new List()
         let other = new List()
         let count = 0
-        for (const { id, command } of told(turns)) {
+        for (const { id, command } of withExpected(turns)) {
           if (count === at) other = restore(JSON.parse(JSON.stringify(snapshot(other))))!
           count += 1
-          same(other.apply(4, command, { id }), list.apply(4, command, { id }))
+          expectSame(other.apply(4, command, { id }), list.apply(4, command, { id }))
         }
         expect(JSON.stringify(snapshot(other))).toBe(JSON.stringify(snapshot(list)))
         expect(other.view()).toEqual(list.view())
@@ -107,7 +107,7 @@ describe('the list against the naive one', () => {
     )
   })
 
-  test('clones of clones, made at any point, go their own ways', () => {
+  test('nested clones made at any point evolve independently', () => {
     const branching = fc.record({ branch: fc.nat(), clones: fc.boolean(), turn })
     fc.assert(
       fc.property(fc.array(branching, { maxLength: 80, size: 'max' }), (turns) => {
@@ -117,11 +117,11 @@ describe('the list against the naive one', () => {
           if (clones && branches.length < 5) branches.push({ list: list.clone(), naive: naive.clone() })
           const id = `${session}.${at + 1}`
           const aimed = aim === null ? command : naive.aim(command, aim)
-          same(list.apply(4, aimed, { id }), naive.apply(aimed, id))
+          expectSame(list.apply(4, aimed, { id }), naive.apply(aimed, id))
         })
         for (const { list, naive } of branches) {
-          same(list.view(), { name: naive.name, items: naive.items })
-          same(
+          expectSame(list.view(), { name: naive.name, items: naive.items })
+          expectSame(
             snapshot(list).items.map(([id]) => id),
             naive.rows.map((row) => row.id),
           )

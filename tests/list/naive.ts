@@ -1,4 +1,4 @@
-/** A second implementation of the list's rules, as simple as possible and without regard to speed: an array and a search. */
+/** A reference implementation of the list's rules, as simple as possible: an array with linear search. */
 import { merge } from '../../shared/list/text-merge.ts'
 import type { Back, Command, CommandResult, Refusal } from '../../shared/list/commands.ts'
 
@@ -14,9 +14,9 @@ interface Row {
   text: string
   revision: number
   done: boolean
-  /** The number of the deletion. Null if the item is not deleted. */
+  /** The serial number of the deletion. Null if the item is not deleted. */
   deletedAt: number | null
-  /** The take by which somebody has the item. */
+  /** The id of the take command that holds the item. */
   holder: string | null
   by: { text: string; done: string; place: string; presence: string; holder: string }
 }
@@ -46,7 +46,7 @@ export class Naive {
     return clone
   }
 
-  /** The same command for an existing item, if there is one, with a matching undo. */
+  /** Redirects a command to an existing item, if there is one, and makes its undo guard match. */
   aim(command: Command, at: number): Command {
     const row = this.rows[at % Math.max(1, this.rows.length)]
     const named = 'id' in command && row ? { ...command, id: row.id } : command

@@ -22,14 +22,14 @@ function breadAndMilk(): Scene {
 
 const texts = (items: readonly { readonly text: string }[]) => items.map((item) => item.text).join(' ')
 
-describe('the list as its user sees it', () => {
-  test('with nothing pending it is the agreed view', () => {
+describe('the optimistic list', () => {
+  test('overlay returns the agreed items if no command is pending', () => {
     const { list } = breadAndMilk()
     const seen = overlay(4, list, [])
     expect(seen.items).toBe(list.view().items)
   })
 
-  test('one’s own commands show at once, on items not yet agreed too, and agreed items keep their identity', () => {
+  test('overlay applies pending commands, also to pending items, and unchanged items keep their identity', () => {
     const { list } = breadAndMilk()
     const before = snapshot(list)
     const seen = overlay(
@@ -48,7 +48,7 @@ describe('the list as its user sees it', () => {
     expect(snapshot(list)).toEqual(before)
   })
 
-  test('a command that would be refused changes nothing, and its item is found where it stood', () => {
+  test("overlay ignores commands that would be refused, and visibleBefore finds a deleted item's position", () => {
     const fixture = breadAndMilk()
     fixture.add('ben', 'jam')
     fixture.do('ben', { type: 'delete', id: 'ben.1' })
@@ -65,7 +65,7 @@ describe('the list as its user sees it', () => {
     expect(visibleBefore(seen.list, 'zoe.1')).toBe(null)
   })
 
-  test('a pending command can be undone while it is pending', () => {
+  test('overlay applies the undo of a command that is still pending', () => {
     const { list } = breadAndMilk()
     const edit: Command = { type: 'edit', id: 'ben.1', revision: 1, text: 'rye' }
     const undo = inverse(overlay(4, list, []).list, edit, 'me.1')!
@@ -73,7 +73,7 @@ describe('the list as its user sees it', () => {
     expect(texts(seen.items)).toBe('bread milk')
   })
 
-  test('once all is agreed in the same order, the agreed list is what was shown', () => {
+  test('the agreed list equals the optimistic one once the pending commands are agreed in order', () => {
     fc.assert(
       fc.property(fc.array(anyCommand, { maxLength: 15 }), fc.array(anyCommand, { maxLength: 15 }), (agreed, pending) => {
         const list = new List()
@@ -81,7 +81,7 @@ describe('the list as its user sees it', () => {
         const seen = overlay(4, list, mine(...pending))
         for (const { session, seq, command } of mine(...pending)) list.apply(4, command, { id: `${session}.${seq}` })
         expect({ name: seen.name, items: seen.items }).toEqual(list.view())
-        // Only the agreed list remembers its past.
+        // Only the agreed list has a history.
         expect({ ...snapshot(seen.list), past: null }).toEqual({ ...snapshot(list), past: null })
       }),
     )

@@ -8,8 +8,8 @@ import { anyCommand } from './arbitrary.ts'
 const malformed = (field: string) => ({ ok: false, error: { type: 'malformed', field } })
 const unknown = (got: string) => ({ ok: false, error: { type: 'unknown-command', got } })
 
-describe('commands from strangers', () => {
-  test('every command comes through as it is, as another object', () => {
+describe('parseCommand', () => {
+  test('parseCommand returns an equal copy of every valid command', () => {
     const types = new Set<string>()
     fc.assert(
       fc.property(anyCommand, (command) => {
@@ -52,11 +52,11 @@ describe('commands from strangers', () => {
     [{ type: 'skip', if: [{ id: 'a.1', textHash: 'milk' }] }, 'if'],
     [{ type: 'skip', if: [{ id: 'a.1', textHash: 1, done: false }] }, 'if'],
     [{ type: 'skip', if: Array.from({ length: 9 }, () => ({ id: 'a.1', textHash: 1 })) }, 'if'],
-  ])('%j is malformed in %s', (value, field) => {
+  ])('parseCommand rejects %j as malformed in %s', (value, field) => {
     expect(parseCommand(value, LEVELS.max)).toEqual(malformed(field))
   })
 
-  test('a type, a field or a level that this build does not have is unknown, never malformed', () => {
+  test('an unsupported type, field or level is reported as unknown, not as malformed', () => {
     expect(parseCommand({ type: 'claim', id: 'a.1' }, 1)).toEqual(unknown('claim'))
     expect(parseCommand({ type: 'take', id: 'a.1', taken: true, from: null }, TAKE_LEVEL - 1)).toEqual(unknown('take'))
     expect(parseCommand({ type: 'toString' }, 1)).toEqual(unknown('toString'))
@@ -65,7 +65,7 @@ describe('commands from strangers', () => {
     expect(parseCommand({ type: 'skip' }, 0)).toEqual(unknown('skip'))
   })
 
-  test('a field that came with a later level is unknown below it, and left out of commands for that level', () => {
+  test('a field is unknown below the level that introduced it, and forLevel drops it', () => {
     const edit = { type: 'edit', id: 'a.1', revision: 1, was: 'milk', text: 'oat milk' } as const
     expect(parseCommand(edit, UNION_LEVEL - 1)).toEqual(unknown('edit.was'))
     const { was: _, ...older } = edit
@@ -76,7 +76,7 @@ describe('commands from strangers', () => {
     expect([forLevel(PAST_LEVEL - 1, timed), forLevel(PAST_LEVEL, timed)]).toEqual([edit, timed])
   })
 
-  test('C31: conditions are unknown below level 5, but are never left out of a command', () => {
+  test('C31: conditions are unknown below level 5, but forLevel never drops them', () => {
     const command = { type: 'delete', id: 'a.1', if: [{ id: 'a.1', textHash: 7, done: true }] } as const
     expect(parseCommand(command, CONDITION_LEVEL)).toEqual({ ok: true, value: command })
     expect(parseCommand(command, CONDITION_LEVEL - 1)).toEqual(unknown('delete.if'))
@@ -84,7 +84,7 @@ describe('commands from strangers', () => {
     expect(forLevel(1, { ...command, at: 29_000_000 })).toEqual(command)
   })
 
-  test('any value at all ends in a command or a reason', () => {
+  test('parseCommand never throws for arbitrary values', () => {
     fc.assert(
       fc.property(
         fc.oneof(
@@ -107,7 +107,7 @@ describe('commands from strangers', () => {
     )
   })
 
-  test('a command names its item', () => {
+  test('commandId joins the session and sequence number with a dot', () => {
     expect(commandId('k3f', 12)).toBe('k3f.12')
   })
 })

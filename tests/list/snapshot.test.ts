@@ -17,7 +17,7 @@ function fixture(): Scene {
 }
 
 describe('snapshot', () => {
-  test('holds all there is in plain values', () => {
+  test('a snapshot holds the name, items, last writers, tombstones and history as plain values', () => {
     expect(snapshot(fixture().list)).toEqual({
       version: 1,
       name: 'Food',
@@ -39,7 +39,7 @@ describe('snapshot', () => {
     })
   })
 
-  test('bytes that are no snapshot are refused', () => {
+  test('restore returns null for malformed snapshots', () => {
     const good = snapshot(fixture().list)
     expect(restore(structuredClone(good))).not.toBe(null)
     const milk = good.items[0]!
@@ -68,14 +68,14 @@ describe('snapshot', () => {
     )
   })
 
-  test('tells from level 3 on who undid something last, as long as nobody changed it since', () => {
+  test('from level 3 on, a snapshot records an undo as the last change until the value changes again', () => {
     const list = new List()
-    const give = (level: number, id: string, command: Command) => list.apply(level, command, { id })
-    give(3, 'ada.1', { type: 'add', after: null, text: 'milk' })
-    give(3, 'ada.2', { type: 'edit', id: 'ada.1', revision: 1, text: 'oats' })
+    const apply = (level: number, id: string, command: Command) => list.apply(level, command, { id })
+    apply(3, 'ada.1', { type: 'add', after: null, text: 'milk' })
+    apply(3, 'ada.2', { type: 'edit', id: 'ada.1', revision: 1, text: 'oats' })
     const undo: Command = { type: 'edit', id: 'ada.1', revision: 2, text: 'milk', back: { from: 'ada.2', to: 'ada.1' } }
     const before = list.clone()
-    give(2, 'ada.3', undo)
+    apply(2, 'ada.3', undo)
     expect(snapshot(list).wentBack).toBe(undefined)
     before.apply(3, undo, { id: 'ada.3' })
     before.apply(3, { type: 'rename', name: 'Food' }, { id: 'ada.4' })
@@ -94,7 +94,7 @@ describe('snapshot', () => {
     expect(snapshot(before).wentBack).toBe(undefined)
   })
 
-  test('results come back checked', () => {
+  test('readResult accepts valid command results and rejects malformed ones', () => {
     const results = [
       { ok: true, id: 'a.1', revision: 2, overwrote: true },
       { ok: true, id: null, revision: null, overwrote: false },

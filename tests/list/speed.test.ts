@@ -3,7 +3,7 @@ import type { Command } from '../../shared/list/commands.ts'
 import { List } from '../../shared/list/list.ts'
 import { overlay } from '../../shared/list/optimistic.ts'
 
-/** The median processor time in milliseconds, so that other load does not count. The limits are five times the aim. */
+/** The median CPU time in milliseconds, so that other load does not count. The tests' limits are five times the target. */
 function median(times: number, act: () => void): number {
   const all = Array.from({ length: times }, () => {
     const before = process.cpuUsage()
@@ -27,12 +27,12 @@ function full(): List {
   return list
 }
 
-describe('a full list', () => {
-  test('takes 50,000 commands in far less than a second', () => {
+describe('performance of a full list', () => {
+  test('a list applies 50,000 commands within 1.5 s of CPU time', () => {
     expect(median(3, full)).toBeLessThan(1_500)
   })
 
-  test('is cloned and overlaid within a frame', () => {
+  test('a full list is cloned within 10 ms and overlaid with pending commands within 15 ms', () => {
     const list = full()
     const pending = Array.from({ length: 10 }, (_, n) => ({
       session: 'me',

@@ -13,8 +13,8 @@ function machine(): ListMachine {
   })
 }
 
-describe('the list as a machine', () => {
-  test('bytes in, results out', () => {
+describe('ListMachine', () => {
+  test('ListMachine applies an encoded add command and returns its result', () => {
     const list = machine()
     expect(list.apply(1, pack({ type: 'add', after: 'end', text: 'bread' }), { session: 'ada', seq: 1 })).toEqual({
       known: true,
@@ -23,7 +23,7 @@ describe('the list as a machine', () => {
     expect(list.list.view().items).toEqual([{ id: 'ada.1', text: 'bread', revision: 1, done: false }])
   })
 
-  test('bytes without sense are a refusal, a command of a newer build is none', () => {
+  test("ListMachine refuses malformed bytes, and reports a newer build's command as unknown", () => {
     const malformed = { known: true, result: { ok: false, reason: 'malformed' } }
     const list = machine()
     expect(list.apply(1, new Uint8Array([0xff]), { session: 'ada', seq: 1 })).toEqual(malformed)
@@ -31,7 +31,7 @@ describe('the list as a machine', () => {
     expect(list.apply(1, pack({ type: 'claim', id: 'ada.1' }), { session: 'ada', seq: 3 })).toEqual({ known: false })
   })
 
-  test('a bad snapshot changes nothing', () => {
+  test('restoring an invalid snapshot leaves the list unchanged', () => {
     const list = machine()
     list.apply(1, pack({ type: 'add', after: 'end', text: 'bread' }), { session: 'ada', seq: 1 })
     const before = list.list

@@ -10,7 +10,7 @@ import { inverse } from '../../shared/list/undo.ts'
 const OK = { ok: true, id: 'chi.1', revision: 1, overwrote: false }
 const NO = { ok: false, reason: 'changed' }
 
-/** One item, and people who take it. */
+/** A list with one item that named users take. */
 class Tent {
   list = new List()
   readonly #seqs = new Map<string, number>()
@@ -49,14 +49,14 @@ class Tent {
   }
 }
 
-describe('an item that people take', () => {
-  test('C19: has one holder, the first in the log, and whoever did not see that take is refused', () => {
+describe('takes', () => {
+  test('C19: the first take in the log wins, and takes that did not see it are refused', () => {
     const tent = new Tent()
     expect([tent.take('ada'), tent.take('ben'), tent.take('ada')]).toEqual([OK, NO, NO])
     expect(tent.holder).toBe('ada.1')
   })
 
-  test('C19: is free again once its holder gives it back, and only then', () => {
+  test('C19: a give-back frees an item only if it names the current take', () => {
     const tent = new Tent()
     tent.take('ada')
     expect(tent.giveBack('ben', null)).toEqual(OK)
@@ -67,7 +67,7 @@ describe('an item that people take', () => {
     expect(tent.holder).toBe('ben.2')
   })
 
-  test('C19: can be taken over by one who saw who has it, and a late give-back takes it from nobody', () => {
+  test("C19: a take that names the current take overrides it, and the old holder's late give-back does nothing", () => {
     const tent = new Tent()
     tent.take('ada')
     expect([tent.take('ben', 'ada.1'), tent.take('chi', 'ada.1')]).toEqual([OK, NO])
@@ -75,7 +75,7 @@ describe('an item that people take', () => {
     expect(tent.holder).toBe('ben.1')
   })
 
-  test('stays with its holder when it is edited, ticked, moved, deleted and restored', () => {
+  test('an item keeps its holder when it is edited, ticked, deleted and restored', () => {
     const tent = new Tent()
     tent.take('ada')
     tent.do('ben', { type: 'edit', id: 'chi.1', revision: 1, text: 'Big tent' })
@@ -86,13 +86,13 @@ describe('an item that people take', () => {
     expect(tent.list.view().items).toEqual([{ id: 'chi.1', text: 'Big tent', revision: 2, done: true, holder: 'ada.1' }])
   })
 
-  test('is not deleted by the undo of the add that brought it', () => {
+  test('the undo of an add is refused once another user has taken the item', () => {
     const tent = new Tent()
     tent.take('ada')
     expect(tent.do('chi', { type: 'delete', id: 'chi.1', untouched: true })).toEqual(NO)
   })
 
-  test('goes back to whoever had it when a take is undone, and undo and redo take it from nobody else', () => {
+  test("undoing a take restores the previous holder, and undo and redo are refused after another user's take", () => {
     const tent = new Tent()
     tent.take('ada')
     tent.take('ben', 'ada.1')
@@ -111,7 +111,7 @@ describe('an item that people take', () => {
     expect(tent.undo('ben')).toBe(null)
   })
 
-  test('is in a snapshot with its holder, also after it was given back, and a snapshot without takes does not mention them', () => {
+  test('a snapshot records holders and give-backs, and omits the field if there were no takes', () => {
     const tent = new Tent()
     expect(snapshot(tent.list)).not.toHaveProperty('holders')
     tent.take('ada')

@@ -1,6 +1,6 @@
 /** Pairs of changes to one text. The golden log of level 3 fixes their results. */
 
-/** [case, text that both saw, earlier in the log, later in the log, result]. */
+/** Edits that merge cleanly: [case, base text, earlier edit, later edit, result]. */
 export const BOTH_STAY = [
   ['at both ends', 'Water filter', 'Small water filter', 'Water filter, two', 'Small water filter, two'],
   ['at the same end', 'Milk', 'Milk, 2 l', 'Milk, oat', 'Milk, 2 l, oat'],
@@ -20,7 +20,7 @@ export const BOTH_STAY = [
   ['pictures', 'Cake 🎂👍🏽', 'Cake 🎂🎂👍🏽', 'Big Cake 🎂👍🏽', 'Big Cake 🎂🎂👍🏽'],
 ]
 
-/** The same columns. */
+/** Conflicting edits, in which the later one wins. The columns are those of `BOTH_STAY`. */
 export const LATER_STANDS = [
   ['the same word', 'Tent for four', 'Tent for six', 'Tent for five', 'Tent for five'],
   ['the same word, and another one', 'Tent for four', 'Big tent for six', 'Tent for five', 'Big tent for five'],

@@ -4,11 +4,11 @@ import { merge } from '../../shared/list/text-merge.ts'
 import { BOTH_STAY, LATER_STANDS } from './text-merge-cases.ts'
 
 describe('merging two changes of one text', () => {
-  test.each(BOTH_STAY)('keeps the words of both: %s', (_, base, earlier, later, text) => {
+  test.each(BOTH_STAY)('merge preserves the words of both edits: %s', (_, base, earlier, later, text) => {
     expect(merge(base, earlier, later)).toEqual({ text, isConflict: false })
   })
 
-  test.each(LATER_STANDS)('keeps the later version of the same words: %s', (_, base, earlier, later, text) => {
+  test.each(LATER_STANDS)('merge reports a conflict and prefers the later edit: %s', (_, base, earlier, later, text) => {
     expect(merge(base, earlier, later)).toEqual({ text, isConflict: true })
   })
 
@@ -16,7 +16,7 @@ describe('merging two changes of one text', () => {
     .array(fc.constantFrom('milk', 'oat', ',', ' ', '牛', '👍🏽', '\u200D', 'é', 'e\u0301'), { maxLength: 8 })
     .map((all) => all.join(''))
 
-  test('a change that only one side made stands, and equal changes are made once', () => {
+  test('merge applies a one-sided change, and applies identical changes once', () => {
     fc.assert(
       fc.property(words, words, (base, now) => {
         expect(merge(base, now, base)).toEqual({ text: now, isConflict: false })
@@ -27,7 +27,7 @@ describe('merging two changes of one text', () => {
     )
   })
 
-  test('every added word is in the result, unless the changes conflict', () => {
+  test('a merged text has the words that both edits added, unless they conflict', () => {
     const seen = { isConflict: 0, merges: 0 }
     fc.assert(
       fc.property(fc.array(fc.nat(9), { minLength: 2, maxLength: 9 }), fc.nat(), fc.nat(), fc.boolean(), (numbers, a, b, replaces) => {
@@ -44,7 +44,7 @@ describe('merging two changes of one text', () => {
     expect(seen.isConflict).toBeGreaterThan(0)
   })
 
-  test('long texts are merged as well, if need be with one change for each side', () => {
+  test("merge handles long texts by treating each side's differences as one change", () => {
     const base = '木'.repeat(1_999)
     const [earlier, later] = [`${'林'.repeat(1_000)}${base.slice(1_000)}`, `${base.slice(0, 1_500)}${'森'.repeat(499)}`]
     expect(merge(base, earlier, later)).toEqual({ text: `${'林'.repeat(1_000)}${'木'.repeat(500)}${'森'.repeat(499)}`, isConflict: false })

@@ -13,7 +13,7 @@ function breadAndMilk(): Scene {
   return fixture
 }
 
-describe('undo takes back one’s own newest command', () => {
+describe("undo and redo of a user's own commands", () => {
   test.each([
     ['an add', { type: 'add', after: null, text: 'jam' }, 'jam bread milk'],
     ['an edit', { type: 'edit', id: 'ben.1', revision: 1, text: 'rye' }, 'rye milk'],
@@ -22,7 +22,7 @@ describe('undo takes back one’s own newest command', () => {
     ['a move to the start', { type: 'move', id: 'ben.2', after: null }, 'milk bread'],
     ['a delete', { type: 'delete', id: 'ben.1' }, 'milk'],
     ['a name', { type: 'rename', name: 'Food' }, 'Food: bread milk'],
-  ] as const)('%s, and redo gives it again', (_, command, done) => {
+  ] as const)('undo reverts %s, and redo applies it again', (_, command, done) => {
     const fixture = breadAndMilk()
     const before = fixture.picture
     expect(fixture.do('ada', command)).toEqual(yes)
@@ -33,7 +33,7 @@ describe('undo takes back one’s own newest command', () => {
     expect(fixture.picture).toBe(before)
   })
 
-  test('several steps of one item come back one by one', () => {
+  test('several commands on one item are undone one by one, newest first', () => {
     const fixture = breadAndMilk()
     const jam = fixture.add('ada', 'jam')
     fixture.do('ada', { type: 'edit', id: jam, revision: 1, text: 'plum jam' })
@@ -44,7 +44,7 @@ describe('undo takes back one’s own newest command', () => {
     expect(pictures).toEqual(['plum jam bread milk', 'bread milk plum jam', 'bread milk jam', 'bread milk'])
   })
 
-  test('a command that changed nothing is not undone', () => {
+  test('a command that changed nothing has no undo', () => {
     const fixture = breadAndMilk()
     fixture.do('ada', { type: 'check', id: 'ben.1', done: false })
     fixture.do('ada', { type: 'move', id: 'ben.2', after: 'end' })
@@ -53,8 +53,8 @@ describe('undo takes back one’s own newest command', () => {
   })
 })
 
-describe('undo never reverts others', () => {
-  test('an undo marks what it sets as it was marked before, even where the value is the same', () => {
+describe("undo after other users' changes", () => {
+  test('an undo restores the previous setter id even if the value does not change', () => {
     const fixture = breadAndMilk()
     fixture.do('ben', { type: 'rename', name: 'Food' })
     fixture.do('ben', { type: 'rename', name: 'Food', back: { from: 'ben.3', to: 'chi.9' } })
@@ -67,7 +67,7 @@ describe('undo never reverts others', () => {
     ['a move', { type: 'move', id: 'ben.1', after: 'end' }, { type: 'move', id: 'ben.1', after: null }],
     ['a delete', { type: 'delete', id: 'ben.1' }, { type: 'restore', id: 'ben.1' }],
     ['a name', { type: 'rename', name: 'Food' }, { type: 'rename', name: 'Shopping' }],
-  ] as const)('%s that somebody has changed since is refused', (_, mine, theirs) => {
+  ] as const)('the undo of %s is refused if another user has changed that value since', (_, mine, theirs) => {
     const fixture = breadAndMilk()
     fixture.do('ada', mine)
     fixture.do('chi', theirs)
@@ -76,7 +76,7 @@ describe('undo never reverts others', () => {
     expect(fixture.picture).toBe(picture)
   })
 
-  test('a check that others took away and gave again is theirs now', () => {
+  test('the undo of a tick is refused if another user removed the tick and set it again', () => {
     const fixture = breadAndMilk()
     fixture.do('ada', { type: 'check', id: 'ben.1', done: true })
     fixture.do('chi', { type: 'check', id: 'ben.1', done: false })
@@ -85,7 +85,7 @@ describe('undo never reverts others', () => {
     expect(fixture.picture).toBe('bread✓ milk')
   })
 
-  test('an added item that somebody has touched stays', () => {
+  test('the undo of an add is refused if another user has changed the item', () => {
     const fixture = breadAndMilk()
     const jam = fixture.add('ada', 'jam')
     fixture.do('chi', { type: 'check', id: jam, done: true })
@@ -93,7 +93,7 @@ describe('undo never reverts others', () => {
     expect(fixture.picture).toBe('bread milk jam✓')
   })
 
-  test('a change that others made to another property of the item does not prevent it', () => {
+  test('an undo succeeds if other users changed only other properties of the item', () => {
     const fixture = breadAndMilk()
     fixture.do('ada', { type: 'edit', id: 'ben.1', revision: 1, text: 'rye' })
     fixture.do('chi', { type: 'check', id: 'ben.1', done: true })
@@ -102,7 +102,7 @@ describe('undo never reverts others', () => {
     expect(fixture.picture).toBe('milk bread✓')
   })
 
-  test('an undone edit written over another’s puts back the other’s, and goes no further', () => {
+  test("undoing an edit restores the other user's text that it replaced, and the next undo is refused", () => {
     const fixture = breadAndMilk()
     fixture.do('ada', { type: 'edit', id: 'ben.1', revision: 1, text: 'rye' })
     fixture.do('chi', { type: 'edit', id: 'ben.1', revision: 2, text: 'rolls' })
@@ -113,7 +113,7 @@ describe('undo never reverts others', () => {
     expect(fixture.picture).toBe('rolls milk')
   })
 
-  test('if the item was deleted meanwhile, nothing is undone', () => {
+  test('an undo is refused if the item has been deleted since', () => {
     const fixture = breadAndMilk()
     fixture.do('ada', { type: 'check', id: 'ben.1', done: true })
     fixture.do('chi', { type: 'delete', id: 'ben.1' })
@@ -122,31 +122,31 @@ describe('undo never reverts others', () => {
 })
 
 describe('undoing everything', () => {
-  test('whatever one person did alone comes back as it was, in its order', () => {
+  test("undoing all of a user's commands restores the original values and order if no other user intervened", () => {
     fc.assert(
       fc.property(fc.array(anyPlainCommand, { maxLength: 12 }), fc.array(anyPlainCommand, { maxLength: 25 }), (theirs, mine) => {
         const fixture = five()
         for (const command of theirs) fixture.do('ben', command)
-        const before = sides(fixture)
+        const before = propertiesOf(fixture)
         const order = fixture.list.view().items.map((item) => item.id)
         for (const command of mine) fixture.do('ada', command)
         for (let undone = fixture.undo('ada'); undone !== null; undone = fixture.undo('ada')) expect(undone).toEqual(yes)
         expect(fixture.list.view().items.map((item) => item.id)).toEqual(order)
-        expect(kept(before, sides(fixture))).toEqual(before)
+        expect(restrictedTo(before, propertiesOf(fixture))).toEqual(before)
       }),
     )
   })
 
-  test('between the commands of others it leaves whatever they were the last to set', () => {
+  test("undoing all of a user's commands preserves every value that another user set last", () => {
     const outcomes = new Set<string>()
     const turn = fc.record({ person: fc.constantFrom('ada', 'ben'), command: anyPlainCommand })
     fc.assert(
       fc.property(fc.array(turn, { maxLength: 40, size: 'max' }), (turns) => {
         const fixture = five()
         for (const { person, command } of turns) fixture.do(person, command)
-        const theirs = new Map([...sides(fixture)].filter(([, { by }]) => by.startsWith('ben.')))
+        const theirs = new Map([...propertiesOf(fixture)].filter(([, { by }]) => by.startsWith('ben.')))
         for (let undone = fixture.undo('ada'); undone !== null; undone = fixture.undo('ada')) outcomes.add(undone.ok ? 'ok' : undone.reason)
-        expect(kept(theirs, sides(fixture))).toEqual(theirs)
+        expect(restrictedTo(theirs, propertiesOf(fixture))).toEqual(theirs)
       }),
       { seed: 3, numRuns: 300 },
     )
@@ -161,20 +161,20 @@ function five(): Scene {
   return fixture
 }
 
-type Sides = ReadonlyMap<string, { readonly value: unknown; readonly by: string }>
+type Properties = ReadonlyMap<string, { readonly value: unknown; readonly by: string }>
 
 /** For every item, each value that can be set separately, and the command that set it. */
-function sides({ list }: Scene): Sides {
+function propertiesOf({ list }: Scene): Properties {
   const all = new Map<string, { value: unknown; by: string }>([['name', { value: list.name, by: list.namedBy ?? '' }]])
   for (let slot = list.order.first; slot !== null; slot = slot.next) {
     const values = { text: slot.item.text, done: slot.item.done, place: null, presence: slot.deleted }
-    for (const side of ['text', 'done', 'place', 'presence'] as const) {
-      all.set(`${side} of ${slot.item.id}`, { value: values[side], by: slot.setBy[side] })
+    for (const property of ['text', 'done', 'place', 'presence'] as const) {
+      all.set(`${property} of ${slot.item.id}`, { value: values[property], by: slot.setBy[property] })
     }
   }
   return all
 }
 
-function kept(some: Sides, all: Sides): Sides {
-  return new Map([...some.keys()].flatMap((side) => (all.has(side) ? [[side, all.get(side)!]] : [])))
+function restrictedTo(some: Properties, all: Properties): Properties {
+  return new Map([...some.keys()].flatMap((property) => (all.has(property) ? [[property, all.get(property)!]] : [])))
 }

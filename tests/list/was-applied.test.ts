@@ -8,7 +8,7 @@ const MILK: Command = { type: 'add', after: null, text: 'milk' }
 const EGGS: Command = { type: 'add', after: 'a.1', text: 'eggs' }
 const UNKNOWN = { ok: false, reason: 'unknown' }
 
-/** Commands a.1, a.2 and so on. */
+/** A list with these commands applied under the ids a.1, a.2 and so on. */
 function listOf(...commands: readonly Command[]): List {
   const list = new List()
   commands.forEach((command, at) => list.apply(1, command, { id: `a.${at + 1}` }))
@@ -23,14 +23,14 @@ const CHANGES: readonly Command[] = [
   { type: 'rename', name: 'Camping' },
 ]
 
-describe('C16: how the list shows that a command was applied', () => {
-  test('an item that was added is there, and is so when it was deleted', () => {
+describe('C16: inferring from the list whether a command was applied', () => {
+  test('an add counts as applied if its item exists, even as a tombstone', () => {
     expect(traceOf(listOf(MILK), MILK, 'a.1')).toEqual({ ok: true, id: 'a.1', revision: 1, overwrote: false })
     expect(traceOf(listOf(MILK, { type: 'delete', id: 'a.1' }), MILK, 'a.1')).toMatchObject({ ok: true })
     expect(traceOf(listOf(MILK), MILK, 'b.1')).toEqual(UNKNOWN)
   })
 
-  test('one that is forgotten is not', () => {
+  test("an add's result is unknown once its item's tombstone is evicted", () => {
     const list = listOf(MILK, { type: 'delete', id: 'a.1' })
     for (let n = 1; n <= LIMITS.tombstones; n++) {
       list.apply(1, { type: 'add', after: null, text: `${n}` }, { id: `b.${n}` })
@@ -39,12 +39,12 @@ describe('C16: how the list shows that a command was applied', () => {
     expect(traceOf(list, MILK, 'a.1')).toEqual(UNKNOWN)
   })
 
-  test.each(CHANGES)('$type: until it is done over', (change) => {
+  test.each(CHANGES)('a $type command counts as applied until another command sets the same value', (change) => {
     const list = listOf(MILK, EGGS)
     expect(traceOf(list, change, 'b.1')).toEqual(UNKNOWN)
     list.apply(1, change, { id: 'b.1' })
     expect(traceOf(list, change, 'b.1')).toMatchObject({ ok: true, overwrote: false })
-    expect(traceOf(list, change, 'b.2'), 'somebody else did').toEqual(UNKNOWN)
+    expect(traceOf(list, change, 'b.2'), 'another command set this value').toEqual(UNKNOWN)
     const over: Record<string, Command> = {
       edit: { type: 'edit', id: 'a.1', revision: 2, text: 'soy milk' },
       check: { type: 'check', id: 'a.1', done: false },
@@ -57,7 +57,7 @@ describe('C16: how the list shows that a command was applied', () => {
     expect(traceOf(list, over[change.type]!, 'c.1')).toMatchObject({ ok: true })
   })
 
-  test('a number that was given up needs no second thought', () => {
+  test("a skip command's result is always skipped", () => {
     expect(traceOf(listOf(MILK), { type: 'skip' }, 'b.1')).toEqual({ ok: false, reason: 'skipped' })
   })
 })

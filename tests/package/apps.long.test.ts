@@ -1,4 +1,4 @@
-/** An app that has only the packed file: its own server keeps the room, and its pages are made with React, with Svelte and with neither. */
+/** An app built only from the packed tarball: its own server stores the room, and its pages use React, Svelte and plain JavaScript. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -11,7 +11,7 @@ import { launchChromium } from '../support/browser.ts'
 import { Packed } from './packed.ts'
 
 const FILES = {
-  // Both the server and the pages have it.
+  // The room's definition, shared by the server and the pages.
   'seats.js': `
     export const seats = {
       start: { seats: {} },
@@ -114,13 +114,13 @@ function exampleIn(page: string): string {
   return /```js\n(.*?)```/s.exec(readFileSync(join(packed.installed, page), 'utf8'))![1]!
 }
 
-/** Starts the app's server. Returns the link of its room, and what ends it. */
+/** Starts the app's server. Returns its room's link and a function that stops it. */
 async function serve(port = 0): Promise<{ readonly link: string; end(this: void): Promise<void> }> {
   const server = spawn(process.execPath, ['server.js', String(port)], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] })
   onTestFinished(() => void server.kill('SIGKILL'))
-  const [said] = (await once(server.stdout, 'data')) as [Buffer]
+  const [output] = (await once(server.stdout, 'data')) as [Buffer]
   return {
-    link: said.toString().trim(),
+    link: output.toString().trim(),
     async end() {
       const ended = once(server, 'exit')
       server.kill('SIGTERM')
@@ -129,14 +129,14 @@ async function serve(port = 0): Promise<{ readonly link: string; end(this: void)
   }
 }
 
-/** Opens the page as somebody else. */
+/** Opens the page in a new browser context, so as a new user. */
 async function open(file: string, link: string): Promise<Page> {
   const page = await (await (await browser).newContext()).newPage()
   await page.goto(link.replace('/#', `/${file}.html#`))
   return page
 }
 
-test('people who use each of them, and the server, are in one room, which outlives them all', async () => {
+test("React, Svelte and plain pages share one room with the app's server, and the room survives a restart of all of them", async () => {
   const { link, end } = await serve()
   const pages = await Promise.all(['react', 'svelte', 'plain'].map((file) => open(file, link)))
   for (const [k, page] of pages.entries()) await page.getByRole('button', { name: `${k + 1} free` }).click()
@@ -149,12 +149,12 @@ test('people who use each of them, and the server, are in one room, which outliv
   await again.end()
 })
 
-test('the counter of docs/embedding.md runs in a page, too', async () => {
+test('the counter example of docs/embedding.md runs in a browser', async () => {
   const { link, end } = await serve()
   const page = await (await browser).newPage()
-  const said: string[] = []
-  page.on('console', (message) => said.push(message.text()))
+  const output: string[] = []
+  page.on('console', (message) => output.push(message.text()))
   await page.goto(link.replace(/#.*/, 'counter.html'))
-  await expect.poll(() => said).toEqual(['ben adds 5: 5', 'cleo reads 5', 'without the leader, 2 more: 7'])
+  await expect.poll(() => output).toEqual(['ben adds 5: 5', 'cleo reads 5', 'without the leader, 2 more: 7'])
   await end()
 })

@@ -13,15 +13,15 @@ const { folder, installed, modules } = packed
 beforeAll(() => packed.install('@types/node'), 300_000)
 afterAll(() => packed.remove())
 
-test('publint and attw find nothing wrong with it', async () => {
+test('publint and attw report no problems in the packed package', async () => {
   expect((await publint({ pkgDir: installed, strict: true })).messages).toEqual([])
   const found = await checkPackage(createPackageFromTarballData(readFileSync(packed.file)))
-  // As with its profile `esm-only`: the package is for `import`, and for versions of TypeScript that know `exports`.
+  // Like attw's `esm-only` profile: the package supports only `import`, and TypeScript versions that know `exports`.
   const isForOthers = (one: object): boolean => 'resolutionKind' in one && /^node(?:10|16-cjs)$/.test(String(one.resolutionKind))
   expect('problems' in found && found.problems.filter((one) => !isForOthers(one))).toEqual([])
 })
 
-test('the example of docs/embedding.md prints what the page says', async () => {
+test('the example in docs/embedding.md prints the documented output', async () => {
   const page = readFileSync(join(installed, 'docs/embedding.md'), 'utf8')
   const [, example] = /```js\n(.*?)```/s.exec(page)!
   const [, output] = /It prints:\n\n```\n(.*?)```/s.exec(page)!
@@ -30,7 +30,7 @@ test('the example of docs/embedding.md prints what the page says', async () => {
   expect(stdout).toBe(output)
 })
 
-test('its types are found, and a mistake is told', async () => {
+test('TypeScript resolves the types of host, raft and replica, and rejects a wrong call', async () => {
   const lines = [
     "import { createNode, type Machine } from 'flotilla/host'",
     "import { founding, SETTINGS, start, step } from 'flotilla/raft'",
@@ -46,7 +46,7 @@ test('its types are found, and a mistake is told', async () => {
   expect(stdout.match(/^\S+: error/gm)).toEqual(['typed.mts(6,14): error', 'typed.mts(6,41): error'])
 })
 
-test('the types of a room follow from its options, and five mistakes are told', async () => {
+test("TypeScript infers a room's types from its options, and rejects five wrong uses", async () => {
   const lines = [
     "import { openRoom } from 'flotilla'",
     "import { attachSignaling } from 'flotilla/server'",
@@ -86,7 +86,7 @@ test('the types of a room follow from its options, and five mistakes are told', 
   expect(stdout.match(/^\S+: error/gm)).toEqual([26, 27, 28, 29, 30].map((line) => expect.stringContaining(`room.mts(${line},`)))
 })
 
-test('npx flotilla answers, --help and --version too', async () => {
+test('the flotilla command prints its version through npx, and its help', async () => {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
   const npx = await run('npx', ['--offline', 'flotilla', '--version'], { cwd: folder, shell })
   expect(npx.stdout).toBe(`${version}\n`)
@@ -107,7 +107,7 @@ async function takeSeat(address: string): Promise<void> {
   }
 }
 
-test('flotilla serves the built page and the examples at once, and writes nothing', async () => {
+test('the flotilla command serves the built page and the examples without writing any file', async () => {
   const home = join(folder, 'home')
   mkdirSync(home)
   const before = readdirSync(folder, { recursive: true })
@@ -116,13 +116,13 @@ test('flotilla serves the built page and the examples at once, and writes nothin
   const ended = new Promise((resolve) => server.once('exit', resolve))
   try {
     const address = await new Promise<string>((resolve, reject) => {
-      let said = ''
+      let output = ''
       server.stdout.on('data', (chunk) => {
-        said += String(chunk)
-        const [, found] = /Flotilla is at (http:\S+)/.exec(said) ?? []
+        output += String(chunk)
+        const [, found] = /Flotilla is at (http:\S+)/.exec(output) ?? []
         if (found !== undefined) resolve(found)
       })
-      void ended.then(() => reject(new Error(`it ended: ${said}`)))
+      void ended.then(() => reject(new Error(`it ended: ${output}`)))
     })
     const page = await (await fetch(address)).text()
     const [, script] = /src="\.\/(assets\/[^"]+\.js)"/.exec(page)!

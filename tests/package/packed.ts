@@ -1,4 +1,4 @@
-/** The package from `npm pack` in an empty folder, with its declared dependencies and nothing else of this checkout. */
+/** Installs the package from `npm pack` in an empty folder, with its declared dependencies and nothing else of this checkout. */
 import { execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,7 +9,7 @@ export const ROOT = join(import.meta.dirname, '../..')
 export const run = promisify(execFile)
 export const shell = process.platform === 'win32'
 
-/** Packing compiles the library in this checkout, so one test waits for the other. */
+/** Packing builds the library in this checkout, so `flock` serializes tests that run in parallel. */
 const PACK = process.platform === 'linux' ? (['flock', 'package.json', 'npm', 'pack'] as const) : (['npm', 'pack'] as const)
 
 export class Packed {
@@ -17,7 +17,10 @@ export class Packed {
   readonly modules = join(this.folder, 'node_modules')
   readonly installed = join(this.modules, 'flotilla')
 
-  /** Installs it as npm does, but links its dependencies, and these other packages, from here instead of downloading them. */
+  /**
+   * Unpacks the tarball like npm, but symlinks its dependencies and the packages in `others` from this checkout instead of downloading
+   * them.
+   */
   async install(...others: readonly string[]): Promise<void> {
     await run(PACK[0], [...PACK.slice(1), '--pack-destination', this.folder], { cwd: ROOT, shell })
     mkdirSync(this.installed, { recursive: true })

@@ -1,4 +1,4 @@
-/** A room whose browsers lose each other, go on alone, and meet again. */
+/** A room whose two browsers are partitioned, continue in separate clusters, and reconnect. */
 import { expect, test } from 'vitest'
 import { Machine } from '../supervisor/machine.ts'
 import { Rooms } from './rooms.ts'
@@ -17,8 +17,8 @@ async function two(): Promise<{ readonly rooms: Rooms; readonly tabs: readonly [
   return { rooms, tabs }
 }
 
-/** Of two browsers, the one that leads goes on alone. The other one does if somebody says so. */
-async function part(rooms: Rooms, tabs: readonly [RoomTab, RoomTab]): Promise<{ readonly stuck: RoomTab; readonly leader: RoomTab }> {
+/** Partitions two browsers. The leader continues alone by itself, and the other one forces a new cluster. */
+async function partition(rooms: Rooms, tabs: readonly [RoomTab, RoomTab]): Promise<{ readonly stuck: RoomTab; readonly leader: RoomTab }> {
   tabs[0].host.options.transport.cut([tabs[1].host.options.tab])
   const [stuck, leader] = tabs[0].status.role === 'leader' ? [tabs[1], tabs[0]] : tabs
   await rooms.until(() => stuck.canForceNewCluster)
@@ -27,10 +27,10 @@ async function part(rooms: Rooms, tabs: readonly [RoomTab, RoomTab]): Promise<{ 
   return { stuck, leader }
 }
 
-test('O5: both sides go on: what each has agreed on is in the room once they meet, in order and once', async () => {
+test("O5: after two clusters of a room reconnect, each side's agreed commands are applied once and in order", async () => {
   const { rooms, tabs } = await two()
   await rooms.ask(tabs[0], 'say', 'hello')
-  await part(rooms, tabs)
+  await partition(rooms, tabs)
   for (const word of ['one', 'two', 'three']) {
     expect(await rooms.ask(tabs[0], 'say', `a ${word}`)).toMatchObject([0, expect.any(Number)])
     expect(await rooms.ask(tabs[1], 'say', `b ${word}`)).toMatchObject([0, expect.any(Number)])
@@ -42,9 +42,9 @@ test('O5: both sides go on: what each has agreed on is in the room once they mee
     expect(said(tabs[0]).filter((word) => word.startsWith(`${side} `))).toEqual([`${side} one`, `${side} two`, `${side} three`])
 })
 
-test('O5: commands that still wait when both meet follow those that were agreed', async () => {
+test("O5: commands that are pending when two clusters reconnect run after that side's agreed ones", async () => {
   const { rooms, tabs } = await two()
-  const { stuck, leader } = await part(rooms, tabs)
+  const { stuck, leader } = await partition(rooms, tabs)
   for (const word of ['one', 'two']) await rooms.ask(stuck, 'say', word)
   await rooms.ask(leader, 'say', 'elsewhere')
   void rooms.give(stuck, 'say', 'three')

@@ -1,4 +1,4 @@
-/** A counter in three browsers whose links are cut and whose tabs end, at random. No two people are ever given the same number. */
+/** A counter in three browsers with random partitions and closing tabs. No two callers may get the same number. */
 import { expect, test } from 'vitest'
 import { prngOf } from '../support/prng.ts'
 import { Machine } from '../supervisor/machine.ts'
@@ -10,7 +10,7 @@ interface Counter {
 }
 const RULES = { commands: { add: (state: Counter) => ++state.count } }
 
-test.each(Array.from({ length: 6 }, (_, seed) => seed))('O1: seed %i', async (seed) => {
+test.each(Array.from({ length: 6 }, (_, seed) => seed))('O1: a counter never returns a number twice under random partitions and tab closures (seed %i)', async (seed) => {
   const prng = prngOf(seed)
   const rooms = await Rooms.begin({ count: 0 }, RULES)
   const browsers = [rooms.first, new Machine(), new Machine()]

@@ -3,7 +3,7 @@ import { edit, plain, Unfit } from '../../shared/room/draft.ts'
 
 const BOARD = plain({ seats: { 1: 'ada' }, rows: [{ free: [1, 2] }, { free: [3] }], title: 'Hall' }, 'start')
 
-test('O6: a change leaves the old state as it is, and what did not change stays the same object', () => {
+test('O6: edit leaves the old state unchanged and shares its unchanged parts', () => {
   const { state, answer } = edit(BOARD, (draft) => {
     draft.rows[1]!.free.push(4)
     return draft.rows.length
@@ -15,9 +15,9 @@ test('O6: a change leaves the old state as it is, and what did not change stays 
   expect(answer).toBe(2)
 })
 
-test('looking, and changing back, give the same state', () => {
-  const looked = edit(BOARD, (draft) => JSON.stringify(draft))
-  expect(looked.state).toBe(BOARD)
+test('edit returns the same state object if the draft is only read, or changed and changed back', () => {
+  const unchanged = edit(BOARD, (draft) => JSON.stringify(draft))
+  expect(unchanged.state).toBe(BOARD)
   const changed = edit(BOARD, (draft) => {
     draft.title = 'Yard'
     draft.rows.push(draft.rows.shift()!)
@@ -27,7 +27,7 @@ test('looking, and changing back, give the same state', () => {
   expect(changed.state).toBe(BOARD)
 })
 
-test('parts may move, be copied and be returned', () => {
+test('parts of a draft can be moved, copied and returned as the answer', () => {
   const { state, answer } = edit(BOARD, (draft) => {
     const [first] = draft.rows.splice(0, 1)
     draft.rows.push({ ...first!, free: [...first!.free, 9] })
@@ -38,7 +38,7 @@ test('parts may move, be copied and be returned', () => {
   expect(Object.isFrozen((answer as { all: unknown }).all)).toBe(true)
 })
 
-test('O2: what throws changes nothing', () => {
+test('O2: a change that throws leaves the state unchanged', () => {
   const change = (): unknown =>
     edit(BOARD, (draft) => {
       draft.title = 'half'
@@ -54,26 +54,26 @@ test.each([
   ['a function', { draw: () => {} }, 'state.x.draw is a function'],
   ['a date', [new Date(0)], 'state.x.0 is a Date'],
   ['a map', new Map(), 'state.x is a Map'],
-  ['what is no number', { n: 0 / 0 }, 'state.x.n is NaN'],
-  ['a big number', 1n, 'state.x is a bigint'],
+  ['NaN', { n: 0 / 0 }, 'state.x.n is NaN'],
+  ['a bigint', 1n, 'state.x is a bigint'],
   ['a hole in an array', Array.from({ length: 2 }), 'state.x.0 is undefined'],
   ['half a character', '\ud83d', 'state.x has half a character'],
   ['half a character in a key', { '\ud83d': 1 }, 'state.x has half a character'],
-  ['a key that objects do not have', JSON.parse('{"__proto__": 1}'), 'state.x has a key __proto__'],
-  ['a value within itself', loop, 'state.x.self contains itself'],
-])('%s is refused, and the message says where it is and what fits', (_, value, said) => {
+  ['a __proto__ key', JSON.parse('{"__proto__": 1}'), 'state.x has a key __proto__'],
+  ['a circular value', loop, 'state.x.self contains itself'],
+])('edit rejects %s with a message that names its path and the allowed types', (_, value, message) => {
   const change = (): unknown => edit<{ x: unknown }>({ x: null }, (draft) => void (draft.x = value))
   expect(change).toThrow(Unfit)
-  expect(change).toThrow(`${said}. Use null, booleans, finite numbers, texts, arrays and plain objects.`)
+  expect(change).toThrow(`${message}. Use null, booleans, finite numbers, texts, arrays and plain objects.`)
 })
 
-test('a key without a value is left out, and there is one zero', () => {
+test('plain drops undefined properties and turns -0 into 0', () => {
   const state = plain({ gone: undefined, zero: -0 }, 'start')
   expect(Object.keys(state)).toEqual(['zero'])
   expect(Object.is(state.zero, 0)).toBe(true)
 })
 
-test('O2: a command that waits, and one that never ends, are told so', () => {
+test('O2: edit throws for an async change and for an endless loop', () => {
   expect(() => edit({ n: 0 }, async (draft) => void draft.n++)).toThrow('returns its answer at once')
   const change = (): unknown =>
     edit({ n: 0 }, (draft) => {

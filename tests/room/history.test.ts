@@ -39,7 +39,7 @@ function callOf(session: string, seq: number, argument: unknown, name = 'say'): 
 
 const filler = (session: string, seq: number): NumberedCall => callOf(session, seq, null, '')
 
-/** What a member has that got this state as a snapshot, without the log. `history` replaces the one in the snapshot. */
+/** The copy of a member that got this state as a snapshot, without the log. `history` replaces the one in the snapshot. */
 function stateOnly(room: RoomReplica, replaced?: { readonly history: unknown }): Copy<RoomReplica> {
   const read = unpackState(room.snapshot()!)
   const bytes = packState({ ...Object(read.ok && read.value), ...replaced })
@@ -48,13 +48,13 @@ function stateOnly(room: RoomReplica, replaced?: { readonly history: unknown }):
   return { log: { snapshot: { bytes }, entries: [] }, replica }
 }
 
-test('O7: a snapshot alone gives the missing commands, in their order and with their callers', () => {
+test('O7: missingCommands finds the commands, in order and with their callers, from a snapshot alone', () => {
   const calls = [callOf('ann', 1, 'one'), callOf('ben', 1, { deep: [2] }), callOf('ann', 2, 'three')]
   expect(missingCommands(stateOnly(roomAfter(...calls)), roomAfter(calls[0]!))).toEqual(calls.slice(1))
 })
 
 test.each([undefined, 7, [[], [[0, 1, new Uint8Array(1)]]], [[null], [null]]])(
-  'O7: a snapshot whose history is %j gives the same state and the same hash',
+  'O7: a snapshot with the missing or invalid history %j restores the same state and hash',
   (history) => {
     const room = roomAfter(callOf('ann', 1, 'one'))
     const { replica } = stateOnly(room, { history })
@@ -81,13 +81,13 @@ test('O7: large commands shorten the history, and the log supplies the earlier o
   expect(missing.map(({ seq }) => seq)).toEqual(calls.map(({ seq }) => seq))
 })
 
-test('O5: a command that was refused for its size is not run elsewhere without its argument', () => {
+test('O5: a command that was refused for its size is not rerun in another cluster without its argument', () => {
   const [refused, other] = [roomAfter(callOf('ann', 1, 'x'.repeat(10_000))), roomAfter()]
   run(other, missingCommands(stateOnly(refused), other))
   expect(other.agreed).toEqual({ said: [] })
 })
 
-test('O8: a command whose number was filled is run once, however many members have it', () => {
+test('O8: a command whose sequence number was taken by a filler runs once, even if it is submitted twice', () => {
   const complete = stateOnly(roomAfter(callOf('ann', 1, 'one'), callOf('ann', 2, 'two')))
   const room = roomAfter(filler('ann', 1), callOf('ann', 2, 'two'))
   const missing = missingCommands(complete, room)
@@ -96,7 +96,7 @@ test('O8: a command whose number was filled is run once, however many members ha
   expect(missingCommands(complete, room)).toEqual([])
 })
 
-test('O8: a command that ran after its number was filled counts as the original in a third cluster', () => {
+test('O8: a command retried after a filler counts as the original in a third cluster', () => {
   const calls = [callOf('ann', 1, 'one'), callOf('ann', 2, 'two')]
   const room = roomAfter(filler('ann', 1), calls[1]!)
   run(room, missingCommands(stateOnly(roomAfter(...calls)), room))

@@ -27,7 +27,7 @@ const APP = {
   },
 }
 
-test('a server keeps the room, bots take part, and one of them gets each seat', async () => {
+test('a server with a folder and two bots each win a seat at most once, and the state survives reopening', async () => {
   const { link } = await page
   const server = await openRoom({ ...APP, link, folder: join(folder, 'kept') })
   expect(server.link).toMatch(/seats\.html#[\w-]{22}$/)
@@ -36,7 +36,7 @@ test('a server keeps the room, bots take part, and one of them gets each seat', 
     const answers = await Promise.all([server, ...bots].map((room) => room.do.take(seat)))
     expect(answers.filter((answer) => 'yours' in answer)).toHaveLength(1)
   }
-  // The server shows nothing, so it is nobody.
+  // The server has no presence, so it is not listed in `people`.
   const seen = [
     ['Ada', true],
     ['Ben', false],
@@ -51,7 +51,7 @@ test('a server keeps the room, bots take part, and one of them gets each seat', 
   await again.leave()
 })
 
-test('of two servers with folders, one may leave, and the other goes on', async () => {
+test('a server with a folder keeps agreeing on commands after the only other one leaves', async () => {
   const { link } = await page
   const first = await openRoom({ ...APP, link, folder: join(folder, 'first') })
   const second = await openRoom({ ...APP, link: first.link, folder: join(folder, 'second') })
@@ -61,7 +61,7 @@ test('of two servers with folders, one may leave, and the other goes on', async 
   await second.leave()
 })
 
-test('without a folder, a room begins in memory', async () => {
+test('openRoom without a folder creates an in-memory room that a guest can join', async () => {
   const { link } = await page
   const room = await openRoom({ ...APP, link })
   const guest = await openRoom({ ...APP, link: room.link })
@@ -69,7 +69,7 @@ test('without a folder, a room begins in memory', async () => {
   await Promise.all([room.leave(), guest.leave()])
 })
 
-test('what is wrong is said, with what to do', async () => {
+test('openRoom rejects a missing link, a malformed link and an unusable folder with clear messages', async () => {
   const { link } = await page
   await expect(openRoom({ ...APP })).rejects.toThrow('needs the address of a page')
   await expect(openRoom({ ...APP, link: `${link}#chapter-2` })).rejects.toThrow('is no link of a room')

@@ -9,8 +9,8 @@ const overWire = (value: unknown): unknown => {
   return read.ok ? read.value : read
 }
 
-/** What a patch makes of a state on another machine. */
-const there = (before: unknown, after: unknown): unknown => patched(before, overWire(compare(before, after)))
+/** The state that another replica gets by applying the serialized patch. */
+const patchedRemotely = (before: unknown, after: unknown): unknown => patched(before, overWire(compare(before, after)))
 
 const text = fc.string({ maxLength: 3 }).filter((one) => one !== '__proto__')
 const { tree } = fc.letrec((tie) => ({
@@ -23,13 +23,13 @@ const { tree } = fc.letrec((tie) => ({
   ),
 }))
 
-test('O1: for any two states, the patch makes one of the other, with keys in the same order on every machine', () => {
+test('O1: for any two states, the patch turns one into the other, with the same key order on every replica', () => {
   fc.assert(
     fc.property(tree, tree, (one, other) => {
       const [before, after] = [plain(one, 'one'), plain(other, 'other')]
       const here = patched(before, compare(before, after))
-      expect(there(before, after)).toEqual(after)
-      expect(pack(there(before, after))).toEqual(pack(here))
+      expect(patchedRemotely(before, after)).toEqual(after)
+      expect(pack(patchedRemotely(before, after))).toEqual(pack(here))
     }),
     { numRuns: 2_000 },
   )
@@ -49,7 +49,7 @@ const STATE = plain(
 )
 const patchOf = (change: (draft: typeof STATE) => void): unknown => compare(STATE, edit(STATE, change).state)
 
-test('a patch says little', () => {
+test('compare produces small patches for assignments, splices and queue shifts', () => {
   expect(patchOf((draft) => void (draft.seats[1] = 'ben'))).toEqual([[['seats', '1'], 'ben']])
   expect(patchOf((draft) => void (draft.board[1]![0] = 'x'))).toEqual([[['board', 1, 0], 'x']])
   expect(patchOf((draft) => void draft.queue.splice(2, 1))).toEqual([[['queue'], 2, 1, []]])
@@ -70,15 +70,15 @@ test('a patch says little', () => {
   expect(patchOf(() => {})).toEqual([])
 })
 
-test('O6: what did not change stays the same object', () => {
-  const after = there(STATE, edit(STATE, (draft) => void (draft.board[1]![0] = 'x')).state) as typeof STATE
+test('O6: patched preserves the identity of unchanged parts', () => {
+  const after = patchedRemotely(STATE, edit(STATE, (draft) => void (draft.board[1]![0] = 'x')).state) as typeof STATE
   expect(after.board[0]).toBe(STATE.board[0])
   expect(after.queue).toBe(STATE.queue)
   expect(Object.isFrozen(after.board[1])).toBe(true)
 })
 
-test('O2: a patch of somebody else’s making never throws, and changes nothing where it does not fit', () => {
-  const misfits = [
+test('O2: patched never throws for an invalid patch, and skips changes that do not fit', () => {
+  const invalidPatches = [
     [[['queue', 99], 'x']],
     [[['queue', 'length'], 0]],
     [[['queue'], 9, 9, ['x']]],
@@ -90,7 +90,7 @@ test('O2: a patch of somebody else’s making never throws, and changes nothing 
     [7, null, [], [[]], [[], 1, 2, 3, 4]],
     'nonsense',
   ]
-  for (const patch of misfits) expect(patched(STATE, patch), JSON.stringify(patch)).toEqual(STATE)
+  for (const patch of invalidPatches) expect(patched(STATE, patch), JSON.stringify(patch)).toEqual(STATE)
   expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false)
   fc.assert(
     fc.property(tree, tree, (state, patch) => void patched(plain(state, 'state'), patch)),

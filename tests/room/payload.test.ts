@@ -7,19 +7,19 @@ const GIVEN: RoomCall = { name: 'take', argument: 12, by: 'ada', version: 1 }
 const COMPLETED: Completed = { ...GIVEN, patch: [[[0, 'seats', '12'], 'ada']], answer: [0, { yours: 12 }] }
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 
-test('W2: the bytes of a command, given and completed', () => {
+test('W2: submitted and completed room commands encode to fixed bytes', () => {
   expect(hex(packGiven(GIVEN))).toBe('9501a474616b650ca361646101')
   expect(hex(packCompleted(COMPLETED))).toBe('9701a474616b650ca36164610191929300a57365617473a23132a3616461920081a5796f7572730c')
 })
 
-test('both read back, and a completed one also as it was given', () => {
+test('room commands round-trip, and a completed one also decodes as the submitted one', () => {
   expect(readGiven(packGiven(GIVEN))).toEqual(GIVEN)
   expect(readCompleted(packCompleted(COMPLETED))).toEqual(COMPLETED)
   expect(readGiven(packCompleted(COMPLETED))).toEqual(GIVEN)
   expect(readCompleted(packGiven(GIVEN))).toBeNull()
 })
 
-test('W1: anything else is none', () => {
+test('W1: malformed room commands decode to null', () => {
   const given = [1, 'take', 12, 'ada', 1]
   const wrong = [[], [2, ...given.slice(1)], [1, 7, 12, 'ada', 1], [1, 'take', 12, null, 1], [1, 'take', 12, 'ada', 0.5], 'take', null]
   for (const one of wrong) expect(readGiven(pack(one)), JSON.stringify(one)).toBeNull()

@@ -17,8 +17,8 @@ async function forceNewCluster(rooms: Rooms, tab: RoomTab): Promise<void> {
 }
 
 /**
- * Ben is cut off from everybody and forces a cluster with a low id. Ann agrees on `words` with two others, loses them for good, and
- * forces a cluster with a high id. So her side switches to Ben's when they meet.
+ * Ben is isolated and forces a cluster with a low id. Ann agrees on `words` with two others, loses them for good, and forces a cluster with
+ * a high id. So her side switches to Ben's when they reconnect.
  */
 async function bothForced(words: readonly string[], padding = ''): Promise<{ rooms: Rooms; ann: RoomTab; ben: RoomTab }> {
   const rooms = await Rooms.begin({ said: [] }, RULES)
@@ -37,34 +37,34 @@ async function bothForced(words: readonly string[], padding = ''): Promise<{ roo
   return { rooms, ann, ben }
 }
 
-async function meet(rooms: Rooms, tab: RoomTab, ben: RoomTab): Promise<void> {
+async function reconnect(rooms: Rooms, tab: RoomTab, ben: RoomTab): Promise<void> {
   ben.host.options.transport.heal()
   await rooms.until(() => tab.host.cluster === ben.host.cluster && tab.areCopiesIn && said(ben).length === said(tab).length)
 }
 
-test('O5: a command from before a forced new cluster is run again when that cluster meets another, also after a reload', async () => {
+test('O5: a command from before a forced new cluster is rerun when that cluster merges into another, even after a reload', async () => {
   const { rooms, ann, ben } = await bothForced(['before'])
   await rooms.ask(ann, 'say', { word: 'after' })
   ann.leave()
-  await meet(rooms, await rooms.tab(rooms.first, 'ann2'), ben)
+  await reconnect(rooms, await rooms.tab(rooms.first, 'ann2'), ben)
   expect(said(ben)).toEqual(['before', 'after'])
 })
 
-test('O7: the founder of a cluster runs more commands again than its snapshot has space for', async () => {
+test("O7: the tab that forced a cluster reruns more commands than fit into its snapshot's history", async () => {
   const words = Array.from({ length: 80 }, (_, k) => `word ${k}`)
   const { rooms, ann, ben } = await bothForced(words, 'x'.repeat(15_000))
-  await meet(rooms, ann, ben)
+  await reconnect(rooms, ann, ben)
   expect(said(ben)).toEqual(words)
 })
 
 test.each([
   ['a browser', false],
   ['a guest', true],
-])('O7: %s that got only a snapshot runs its commands again after their author has gone', async (_, isGuest) => {
+])('O7: %s that got only a snapshot reruns its commands after their author has left', async (_, isGuest) => {
   const { rooms, ann, ben } = await bothForced(['one', 'two'])
   const eve = await rooms.tab(new Machine(), 'eve', { isGuest })
   await rooms.until(() => eve.replica.lastApplied > 0)
   ann.leave()
-  await meet(rooms, eve, ben)
+  await reconnect(rooms, eve, ben)
   expect(said(ben)).toEqual(['one', 'two'])
 })

@@ -1,6 +1,6 @@
 /**
- * A room that 17beb1e stored: 40 commands, a snapshot without a history, and the last 21 commands in the log. The file has the machine's
- * id, the node's record in the registry, and the records of its journal as base64.
+ * A room stored by build 17beb1e: 40 commands, a snapshot without a history, and the last 21 commands in the log. The fixture file has the
+ * machine's id, the node's registry record, and its journal records as base64.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -37,13 +37,13 @@ async function openReleased(): Promise<{ readonly rooms: Rooms; readonly browser
   return { rooms, browser, tab }
 }
 
-test('a room that 17beb1e stored opens whole and takes further commands', async () => {
+test('a room stored by build 17beb1e opens with its full state and accepts new commands', async () => {
   const { rooms, tab } = await openReleased()
   await rooms.ask(tab, 'say', { word: 'new' })
   expect(tab.replica.agreed).toEqual({ said: [...WORDS, 'new'] })
 })
 
-test('O7: the commands in the log of a room that 17beb1e stored survive a forced new cluster', async () => {
+test('O7: the logged commands of a room stored by build 17beb1e survive a forced new cluster', async () => {
   const { rooms, browser, tab } = await openReleased()
   const empty = (): RoomReplica => new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
   const cluster = await foundNext({ ...browser.options('founder'), randomId: () => 'founder' }, empty, tab.host, 1)

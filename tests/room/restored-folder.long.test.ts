@@ -24,22 +24,22 @@ const APP = {
 const openApp = (link: string, folder: string) => openRoom({ ...APP, link, folder })
 type SeatRoom = Awaited<ReturnType<typeof openApp>>
 
-/** A page with the room, in a browser that stores it. */
+/** Opens the room as a page would, in a simulated browser with storage. */
 async function openPage(browser: NodeBrowser, link: string): Promise<SeatRoom> {
   const ports = browser.ports()
   const [server = '', secret = ''] = link.split('#')
-  const reaching = { clock: ports.clock, introduceBy: introducedAt(server, ports.clock), isInServer: false }
+  const meshOptions = { clock: ports.clock, introduceBy: introducedAt(server, ports.clock), isInServer: false }
   const page = { ports, newTab, watch: () => () => {}, build: 'test', device: 'phone', isSeen: () => true } as const
   const open: RoomPlace['open'] = async (about, begin) => {
-    const opened = await openLink({ ...about, ...page, connect: (tab, keys) => meshInNode(tab, keys, reaching) }, (given) => begin(given))
+    const opened = await openLink({ ...about, ...page, connect: (tab, keys) => meshInNode(tab, keys, meshOptions) }, (given) => begin(given))
     return { ...opened, leave: async () => opened.leave() }
   }
   const room = await openRoomIn({ ports, notes: new Map(), server, secret, linkTo: () => link, open }, APP as unknown as SomeOptions)
   return room as unknown as SeatRoom
 }
 
-function until(room: SeatRoom, isSo: (room: SeatRoom) => boolean): Promise<void> {
-  return new Promise((resolve) => room.subscribe((now) => isSo(now) && resolve()))
+function until(room: SeatRoom, condition: (room: SeatRoom) => boolean): Promise<void> {
+  return new Promise((resolve) => room.subscribe((now) => condition(now) && resolve()))
 }
 
 /** The backup has seat 1. Ann's page has taken seat 2 since, and the app is still running. */
@@ -58,7 +58,7 @@ async function withBackup({ onTestFinished }: TestContext) {
   await first.do.take(['1', 'Host'])
   await first.leave()
   cpSync(folder, backup, { recursive: true })
-  // Tabs recognise a restored folder by its number of starts.
+  // Start once more, because peers detect a restored folder by its lower start count.
   await (await openApp(link, folder)).leave()
   const browser = new NodeBrowser(signaling.port)
   const [app, ann] = [await openApp(link, folder), await openPage(browser, link)]
@@ -84,7 +84,7 @@ describe.concurrent("an app's folder", { timeout: 60_000 }, () => {
     for (const { state } of rooms) context.expect(state.seats).toEqual({ 1: 'Host', 2: 'Ann', 3: 'Ben' })
   })
 
-  test('O9: an app whose folder is restored while a tab stays open rejoins by itself, and its commands are answered', async (context) => {
+  test('O9: an app whose folder is restored while a tab stays open rejoins by itself, and its commands resolve', async (context) => {
     const { ann, restart, leaveLater } = await withBackup(context)
     leaveLater(ann)
     const app = await restart('restored')

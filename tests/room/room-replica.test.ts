@@ -1,4 +1,4 @@
-/** The leader runs each command once, and all others take over what it changed. In memory, with real nodes. */
+/** The leader runs each command once, and all others apply its patch. Real nodes on an in-memory network. */
 import { expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import { Machine } from '../supervisor/machine.ts'
@@ -38,7 +38,7 @@ async function three(): Promise<{ readonly rooms: Rooms; readonly tabs: RoomTab[
   return { rooms, tabs }
 }
 
-test('O1: all have the same state, with random numbers in it, and the caller gets the answer', async () => {
+test('O1: all replicas have the same state even if a command uses Math.random, and the caller gets the result', async () => {
   const { rooms, tabs } = await three()
   expect(await rooms.ask(tabs[1]!, 'add')).toEqual([0, 1])
   expect(await rooms.ask(tabs[2]!, 'roll')).toEqual([0])
@@ -50,7 +50,7 @@ test('O1: all have the same state, with random numbers in it, and the caller get
   for (const other of others) expect(other).toEqual(first)
 })
 
-test('O1: no number is given twice, whoever leads and however it ends', async () => {
+test('O1: a counter never returns a number twice while leaders leave', async () => {
   const { rooms, tabs } = await three()
   const answers: unknown[] = []
   for (let round = 0; round < 12; round++) {
@@ -71,7 +71,7 @@ test('O1: no number is given twice, whoever leads and however it ends', async ()
   expect(counts[0]).toBeGreaterThanOrEqual(Math.max(...(answers as number[])))
 })
 
-test('O3: the time of a room never goes back, though the clock of the next leader is behind', async () => {
+test("O3: a room's time never decreases, even if the next leader's clock is behind", async () => {
   const rooms = await Rooms.begin(START, RULES)
   const ahead = await rooms.tab(rooms.first, 'ahead', { skew: 60_000 })
   const [, first] = await rooms.ask(ahead, 'look')
@@ -84,7 +84,7 @@ test('O3: the time of a room never goes back, though the clock of the next leade
   expect((third as number) - (second as number)).toBeGreaterThanOrEqual(1_000)
 })
 
-test('commands that wait are in the state that is expected, unless somebody else comes first', async () => {
+test("the optimistic state includes pending commands, and converges after another member's command comes first", async () => {
   const { rooms, tabs } = await three()
   const [alone, ...others] = tabs.toSorted((a, b) => Number(leads(a)) - Number(leads(b)))
   alone!.host.options.transport.cut(others.map(({ host }) => host.options.tab))
@@ -97,7 +97,7 @@ test('commands that wait are in the state that is expected, unless somebody else
   expect([(alone!.replica.agreed as Counter).count, expected()]).toEqual([3, 3])
 })
 
-test('O2: a command that changes too much at once is refused, and says how much there is room for', async () => {
+test('O2: a command whose patch exceeds the entry size is refused with a message that states the limit', async () => {
   const rooms = await Rooms.begin(START, RULES)
   const tab = await rooms.tab(rooms.first, 'ada')
   const [isRefused, why] = await rooms.ask(tab, 'grow', 5_000)
@@ -105,7 +105,7 @@ test('O2: a command that changes too much at once is refused, and says how much 
   expect(await rooms.ask(tab, 'add')).toEqual([0, 1])
 })
 
-test('O4: a tab with a newer version leads, brings the state into its shape, and older ones are asked to reload', async () => {
+test('O4: a tab with a newer version becomes leader and upgrades the state, and older tabs stop', async () => {
   const upgrade = (state: Counter, from: number): void => void (state.prng = [from])
   const rooms = await Rooms.begin(START, { ...RULES, upgrade })
   const old = await rooms.tab(rooms.first, 'old')

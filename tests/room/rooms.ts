@@ -1,4 +1,4 @@
-/** Rooms in memory: browsers, the tabs in them, and the same app in each. */
+/** An in-memory test environment for rooms: browsers and their tabs, all running the same app. */
 import { expect } from 'vitest'
 import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
 import { beginWith, storeFounder } from '../../shared/supervisor/create-node.ts'
@@ -29,8 +29,8 @@ export class Rooms {
     const machine = new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
     machine.begin(plain(start, 'start'), 0)
     const options = { ...rooms.first.options('founding'), room: ROOM }
-    const founded = await storeFounder(options, { cluster: '0'.repeat(32) }, (minting) => beginWith(options.disk, minting, machine))
-    expect(founded?.ok).toBe(true)
+    const created = await storeFounder(options, { cluster: '0'.repeat(32) }, (identity) => beginWith(options.disk, identity, machine))
+    expect(created?.ok).toBe(true)
     return rooms
   }
 
@@ -38,7 +38,7 @@ export class Rooms {
     return { ...this.#rules, version, wall: () => this.first.clock.wall() + skew }
   }
 
-  /** `skew`: by how much the clock of this tab's computer is ahead. `isGuest`: it has no storage. */
+  /** Opens a tab. `skew` is how many ms its wall clock is ahead. A guest has no storage. */
   async tab(browser: Machine, name: string, { version = 1, skew = 0, isGuest = false } = {}): Promise<RoomTab> {
     const { clock, net } = this.first
     const replication = replicationOf(version, REPLICA)
@@ -53,9 +53,9 @@ export class Rooms {
     return this.first.clock.pass(ms)
   }
 
-  async until(isSo: () => boolean): Promise<void> {
-    for (let looks = 0; looks < 2_000 && !isSo(); looks++) await this.pass(50)
-    expect(isSo()).toBe(true)
+  async until(condition: () => boolean): Promise<void> {
+    for (let polls = 0; polls < 2_000 && !condition(); polls++) await this.pass(50)
+    expect(condition()).toBe(true)
   }
 
   give(tab: RoomTab, name: string, argument: unknown = null, version = 1): Promise<RoomAnswer> {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { NewsOfOthers } from '../../client/state/activity-feed.ts'
 
-test('what others did is told by the words of the command if the shown copy lacks the item, or not at all', () => {
-  const news = new NewsOfOthers()
+test("the activity feed uses the command's text if the item is unknown, and omits an entry without any text", () => {
+  const feed = new NewsOfOthers()
   const about = { by: null, item: 't0_ben.1', text: null }
-  news.add({ type: 'add', after: null, text: 'Tea' }, about)
-  news.add({ type: 'check', id: 't0_ben.1', done: true }, about)
-  news.add({ type: 'check', id: 't0_ben.1', done: true }, { ...about, text: 'Tea' })
-  news.add({ type: 'rename', name: 'Picnic' }, { ...about, item: null })
-  expect(news.all.map(({ did, what }) => `${did} ${what}`)).toEqual(['added Tea', 'finished Tea', 'renamed Picnic'])
+  feed.add({ type: 'add', after: null, text: 'Tea' }, about)
+  feed.add({ type: 'check', id: 't0_ben.1', done: true }, about)
+  feed.add({ type: 'check', id: 't0_ben.1', done: true }, { ...about, text: 'Tea' })
+  feed.add({ type: 'rename', name: 'Picnic' }, { ...about, item: null })
+  expect(feed.all.map(({ did, what }) => `${did} ${what}`)).toEqual(['added Tea', 'finished Tea', 'renamed Picnic'])
 })

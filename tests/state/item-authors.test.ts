@@ -5,7 +5,7 @@ import { whoDidWhat } from '../../client/state/item-history.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 
-test('the list tells who made and who deleted its items, and deleted ones come back to their places', async () => {
+test('attribution lists who changed an item and which items are deleted, and a restored item returns to its place', async () => {
   const machine = await Machine.withList()
   const client = await ListClient.open(machine.options('t1'), () => {})
   await machine.clock.pass(3_000)
@@ -32,10 +32,10 @@ test('the list tells who made and who deleted its items, and deleted ones come b
 
   expect(who.did(tent!.id)).toEqual([])
   people.meet([{ ...(await machine.registry.person()), name: 'Ana' }])
-  const told = () => who.did(tent!.id).map(({ by, did }) => `${by.name} ${did}`)
-  expect(told()).toEqual(['Ana added'])
+  const contributions = () => who.did(tent!.id).map(({ by, did }) => `${by.name} ${did}`)
+  expect(contributions()).toEqual(['Ana added'])
   edits.do({ type: 'edit', id: tent!.id, revision: 1, was: 'Tent', text: 'Big tent' }, 'edit')
   edits.do({ type: 'check', id: tent!.id, done: true }, 'check')
   await machine.clock.pass(1_000)
-  expect(told()).toEqual(['Ana added', 'Ana edited', 'Ana finished'])
+  expect(contributions()).toEqual(['Ana added', 'Ana edited', 'Ana finished'])
 })

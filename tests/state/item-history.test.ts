@@ -9,8 +9,8 @@ import { List } from '../../shared/list/list.ts'
 const MINUTE_MS = 60_000
 const MILK = 'ada.1'
 
-/** A list whose sessions are named after their people. Chi is unknown. */
-class Kitchen {
+/** A list whose sessions are named after their users. Chi's person is unknown. */
+class HistoryFixture {
   readonly list = new List()
   level = PAST_LEVEL
   #now = 100
@@ -34,7 +34,7 @@ class Kitchen {
     return historyOf(this.list.order.find(MILK)!, this.list.past!, personOf)
   }
 
-  /** `ben edited 105: oat milk` */
+  /** The history as lines such as `ben edited 105: oat milk`. */
   get told(): readonly string[] {
     return this.history.deeds.map(({ by, did, at, text }) => {
       const time = at === null ? '' : ` ${at / MINUTE_MS}`
@@ -45,40 +45,40 @@ class Kitchen {
 
 const add = { type: 'add', after: null, text: 'milk' } as const
 
-test('a history has who wrote each text, the newest first', () => {
-  const kitchen = new Kitchen().do('ada', add).edit('ben', 'oat milk').do('chi', { type: 'check', id: MILK, done: true }).edit('ada', 'soy')
-  expect(kitchen.told).toEqual(['ada edited 120: soy', 'somebody finished 115', 'ben edited 110: oat milk', 'ada added 105: milk'])
-  expect(kitchen.history.isWhole).toBe(true)
+test("an item's history lists each text with its author, newest first", () => {
+  const fixture = new HistoryFixture().do('ada', add).edit('ben', 'oat milk').do('chi', { type: 'check', id: MILK, done: true }).edit('ada', 'soy')
+  expect(fixture.told).toEqual(['ada edited 120: soy', 'somebody finished 115', 'ben edited 110: oat milk', 'ada added 105: milk'])
+  expect(fixture.history.isWhole).toBe(true)
 })
 
-test('a history tells what is known from before level 4, without times, and that there was more', () => {
-  const kitchen = new Kitchen()
-  kitchen.level = PAST_LEVEL - 1
-  kitchen.do('ada', add).edit('ben', 'oat milk').do('ben', { type: 'check', id: MILK, done: true })
-  expect(kitchen.told).toEqual(['ben finished', 'ben edited: oat milk', 'ada added'])
-  kitchen.level = PAST_LEVEL
-  kitchen.edit('ada', 'soy')
-  expect(kitchen.told).toEqual(['ada edited 105: soy', 'ben finished', 'somebody earlier: oat milk', 'ada added'])
-  expect(kitchen.history.isWhole).toBe(false)
+test("an item's history shows changes from below level 4 without times, and is marked incomplete", () => {
+  const fixture = new HistoryFixture()
+  fixture.level = PAST_LEVEL - 1
+  fixture.do('ada', add).edit('ben', 'oat milk').do('ben', { type: 'check', id: MILK, done: true })
+  expect(fixture.told).toEqual(['ben finished', 'ben edited: oat milk', 'ada added'])
+  fixture.level = PAST_LEVEL
+  fixture.edit('ada', 'soy')
+  expect(fixture.told).toEqual(['ada edited 105: soy', 'ben finished', 'somebody earlier: oat milk', 'ada added'])
+  expect(fixture.history.isWhole).toBe(false)
 })
 
-test('what was done by a clock that is ahead was done now', () => {
-  const kitchen = new Kitchen().do('ada', add)
+test('a history timestamp in the future is capped at the current time', () => {
+  const fixture = new HistoryFixture().do('ada', add)
   const before = Date.now()
-  kitchen.list.apply(PAST_LEVEL, { type: 'check', id: MILK, done: true, at: Number.MAX_SAFE_INTEGER }, { id: 'ben.9' })
-  const at = kitchen.history.deeds[0]!.at!
+  fixture.list.apply(PAST_LEVEL, { type: 'check', id: MILK, done: true, at: Number.MAX_SAFE_INTEGER }, { id: 'ben.9' })
+  const at = fixture.history.deeds[0]!.at!
   expect(before <= at && at <= Date.now()).toBe(true)
 })
 
-test('an earlier text comes back with one step, also to a deleted item', () => {
-  const kitchen = new Kitchen().do('ada', add).edit('ben', 'oat milk')
+test('an earlier text can be restored, also to a deleted item', () => {
+  const fixture = new HistoryFixture().do('ada', add).edit('ben', 'oat milk')
   const use = (text: string) => {
-    for (const command of bringingBack(kitchen.list.order.find(MILK)!, text)) kitchen.do('chi', command)
+    for (const command of bringingBack(fixture.list.order.find(MILK)!, text)) fixture.do('chi', command)
   }
   use('milk')
-  expect(kitchen.list.view().items.map(({ text }) => text)).toEqual(['milk'])
-  kitchen.do('ada', { type: 'delete', id: MILK })
-  expect(deletedAt(kitchen.list.past, MILK)).toBe(120 * MINUTE_MS)
+  expect(fixture.list.view().items.map(({ text }) => text)).toEqual(['milk'])
+  fixture.do('ada', { type: 'delete', id: MILK })
+  expect(deletedAt(fixture.list.past, MILK)).toBe(120 * MINUTE_MS)
   use('oat milk')
-  expect(kitchen.list.view().items.map(({ text }) => text)).toEqual(['oat milk'])
+  expect(fixture.list.view().items.map(({ text }) => text)).toEqual(['oat milk'])
 })

@@ -1,4 +1,4 @@
-/** What a tab without a copy shows while nobody answers. */
+/** The join stage of a tab without a copy while no peer answers. */
 import { expect, test } from 'vitest'
 import { JoinProgress } from '../../client/state/join-progress.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
@@ -13,7 +13,7 @@ test.each([
   ['up', 'apart', true, 'networks'],
   ['up', 'impossible', false, 'browser'],
   ['down', 'linked', false, 'server'],
-] as const)('the server %s, links %s, an older tab met %s: it waits because of %s', async (signaling, reach, hasMetOlder, why) => {
+] as const)('with signaling %s, reach %s and hasMetOlder %s, a tab without a copy waits for the reason %s', async (signaling, reach, hasMetOlder, why) => {
   const options = new Machine().options('t1')
   const listen = options.transport.listen.bind(options.transport)
   options.transport.listen = (listener) => {
@@ -21,22 +21,22 @@ test.each([
     listener.signaling(signaling)
   }
   const client = await ListClient.open(options, () => {})
-  const arrival = new JoinProgress({ client, reach: () => reach, hasMetOlder: () => hasMetOlder }, 0)
-  expect(arrival.look(1_000).at).toBe(reach === 'apart' || reach === 'impossible' ? 'waiting' : 'looking')
-  expect(arrival.look(5_000).at).toBe(signaling === 'up' ? 'waiting' : 'looking')
-  expect(arrival.look(8_000)).toEqual({ at: 'waiting', why })
+  const progress = new JoinProgress({ client, reach: () => reach, hasMetOlder: () => hasMetOlder }, 0)
+  expect(progress.look(1_000).at).toBe(reach === 'apart' || reach === 'impossible' ? 'waiting' : 'looking')
+  expect(progress.look(5_000).at).toBe(signaling === 'up' ? 'waiting' : 'looking')
+  expect(progress.look(8_000)).toEqual({ at: 'waiting', why })
   client.leave()
 })
 
-test('while a link to somebody in the room is being made, nobody is said to be away, however long it takes', async () => {
+test('a joining tab stays in the looking stage for as long as a peer link is being set up', async () => {
   const client = await ListClient.open(new Machine().options('t1'), () => {})
-  const arrival = new JoinProgress({ client, reach: () => 'trying', hasMetOlder: () => false }, 0)
-  expect(arrival.look(60_000)).toEqual({ at: 'looking' })
+  const progress = new JoinProgress({ client, reach: () => 'trying', hasMetOlder: () => false }, 0)
+  expect(progress.look(60_000)).toEqual({ at: 'looking' })
   client.leave()
 })
 
 test.each([300, 5_000])(
-  'a tab that takes over from one that closed %i ms later has the list and the waiting edit, without a leader',
+  'without a leader, a tab gets the list and the pending edit of a sibling tab that closes %i ms after it opened',
   async (later) => {
     const fixture = await Scene.open(5)
     const laptop = await fixture.tab(fixture.laptop, 'a')
@@ -47,11 +47,11 @@ test.each([300, 5_000])(
     void first.submit(packCommand(add('tea')))
     await fixture.pass(5_000)
     const second = await fixture.tab(fixture.phone, 'c')
-    const arrival = new JoinProgress({ client: second, reach: () => 'linked', hasMetOlder: () => false }, fixture.laptop.clock.now())
+    const progress = new JoinProgress({ client: second, reach: () => 'linked', hasMetOlder: () => false }, fixture.laptop.clock.now())
     await fixture.pass(later)
     const node = first.host.main!.id
     first.leave()
-    await fixture.until(() => arrival.look(fixture.laptop.clock.now()).at === 'here')
+    await fixture.until(() => progress.look(fixture.laptop.clock.now()).at === 'here')
     await fixture.until(() => second.proposals.count === 1 && second.status.hosted.includes(node))
     expect(texts(second)).toEqual(['milk'])
   },

@@ -1,7 +1,6 @@
 /**
- * If somebody replaced a person's words without having seen them, the person still has them: after reloads, and in all tabs of the
- * browser, until
- * they decide.
+ * A text that another user overwrote without having seen it stays available to its author, across reloads and in all tabs of the browser,
+ * until they pick a version.
  */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { ReplacedWords } from '../../client/state/overwritten-text.ts'
@@ -23,7 +22,7 @@ class Log {
   readonly #entries: Entry[] = [{ index: 1, term: 1, time: 0, body: { type: 'level', level: UNION_LEVEL } }]
   readonly #seqs = new Map<string, number>()
 
-  /** The first command makes the item with revision 1. */
+  /** Starts with a command that adds the item, at revision 1. */
   constructor(...steps: readonly (readonly [string, Command])[]) {
     this.add([ana, { type: 'add', text: 'Tent', after: null }], ...steps)
   }
@@ -38,7 +37,7 @@ class Log {
     }
   }
 
-  /** A page of this person that opens when the log is complete. */
+  /** The overwritten texts of a page of this person that opens and replays the whole log. */
   openedBy(person: string): ReplacedWords {
     const words = new ReplacedWords('room', person, () => false)
     const replica = new ListReplica({ ...REPLICA, levels: { min: 1, max: UNION_LEVEL } }, (applied) => words.heard(applied))
@@ -50,16 +49,16 @@ class Log {
 const offered = (words: ReplacedWords) => [...words.all.values()].map(({ text, session }) => [text, session])
 
 beforeEach(() => {
-  const kept = new Map<string, string>()
+  const storage = new Map<string, string>()
   vi.stubGlobal('localStorage', {
-    getItem: (key: string) => kept.get(key) ?? null,
-    setItem: (key: string, value: string) => void kept.set(key, value),
+    getItem: (key: string) => storage.get(key) ?? null,
+    setItem: (key: string, value: string) => void storage.set(key, value),
   })
 })
 afterEach(() => vi.unstubAllGlobals())
 
-describe('words that are replaced', () => {
-  test('unseen, are offered to their writer, and to nobody else', () => {
+describe('overwritten texts', () => {
+  test('a text that was overwritten unseen is offered only to its author', () => {
     const log = new Log([ana, edit(1, 'Tent for six')], [chi, edit(1, 'Big tent')])
     expect(offered(log.openedBy(ANA))).toEqual([['Tent for six', chi]])
     vi.unstubAllGlobals()
@@ -68,7 +67,7 @@ describe('words that are replaced', () => {
 
   test.each<readonly [string, readonly (readonly [string, Command])[]]>([
     [
-      'seen',
+      'by a user who had seen it',
       [
         [ana, edit(1, 'Tent for six')],
         [chi, edit(2, 'Big tent')],
@@ -82,27 +81,27 @@ describe('words that are replaced', () => {
       ],
     ],
     [
-      'by the same words',
+      'with the same text',
       [
         [ana, edit(1, 'Tent for six')],
         [chi, edit(1, 'Tent for six')],
       ],
     ],
     [
-      'and then written by their writer again',
+      'and its author has edited the item since',
       [
         [ana, edit(1, 'Tent for six')],
         [chi, edit(1, 'Big tent')],
         [ana, edit(3, 'Both')],
       ],
     ],
-  ])('%s, are offered to nobody', (_, steps) => {
+  ])('a text is not offered if it was overwritten %s', (_, steps) => {
     expect(offered(new Log(...steps).openedBy(ANA))).toEqual([])
   })
 
   test.each([
-    ['of two people are offered to both', 'Low tent for four', 'Hut', [['Low tent for six', chi]]],
-    ['are not offered to somebody whose words are still there', 'Green Tent for four', 'Tent for five', []],
+    ['a text with words of two users is offered to both when it is overwritten', 'Low tent for four', 'Hut', [['Low tent for six', chi]]],
+    ['an overwritten text is not offered to a user whose words survived', 'Green Tent for four', 'Tent for five', []],
   ])('%s', (_, theirs, last, toBen) => {
     const merged = (text: string): Command => ({ type: 'edit', id: TENT, revision: 2, was: 'Tent for four', text })
     const log = new Log([ana, edit(1, 'Tent for four')], [ana, merged('Tent for six')], [ben, merged(theirs)], [chi, merged(last)])
@@ -111,12 +110,12 @@ describe('words that are replaced', () => {
     expect(offered(log.openedBy(BEN))).toEqual(toBen)
   })
 
-  test('a third time, by others, are still those that their writer lost', () => {
+  test("the author's overwritten text is still offered after further edits by another user", () => {
     const log = new Log([ana, edit(1, 'Tent for six')], [chi, edit(1, 'Big tent')], [chi, edit(3, 'No tent')])
     expect(offered(log.openedBy(ANA))).toEqual([['Tent for six', chi]])
   })
 
-  test('are kept over a reload, and once it is decided a log that is told again brings none back', () => {
+  test('an overwritten text survives a reload, and replaying the log does not bring back a dropped one', () => {
     const log = new Log([ana, edit(1, 'Tent for six')], [chi, edit(1, 'Big tent')])
     log.openedBy(ANA)
     expect(offered(new ReplacedWords('room', ANA, () => false))).toEqual([['Tent for six', chi]])
@@ -128,7 +127,7 @@ describe('words that are replaced', () => {
     expect(offered(log.openedBy(ANA))).toEqual([['Mine', chi]])
   })
 
-  test('are read as a released page stored them', () => {
+  test('overwritten texts are read and written in the format of released builds', () => {
     const words = [{ item: TENT, text: 'Tent for six', session: chi }]
     localStorage.setItem('flotilla:replaced:room', JSON.stringify({ index: 3, words, logs: 1 }))
     const read = new ReplacedWords('room', ANA, () => false)
@@ -137,7 +136,7 @@ describe('words that are replaced', () => {
     expect(JSON.parse(localStorage.getItem('flotilla:replaced:room')!)).toEqual({ index: 2, words, logs: 2 })
   })
 
-  test('are bounded, and damaged storage is none', () => {
+  test('at most 50 overwritten texts are stored, and damaged entries are ignored', () => {
     localStorage.setItem('flotilla:replaced:room', '{"index":1,"words":[null,{"item":3}]}')
     const log = new Log()
     for (let k = 1; k <= 60; k++) {

@@ -5,18 +5,18 @@ import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
-test('G7: a tab that moves is not told again of a device that came back before, but of what it brings itself', async () => {
+test('G7: a tab that switches clusters reports its own union, but not earlier unions in the log that it replays', async () => {
   const fixture = await Scene.open()
-  const told: string[] = []
+  const reported: string[] = []
   const open = (machine: Machine, tab: string): Promise<ListClient> =>
-    fixture.tab(machine, tab, () => {}, { united: ({ changes }) => void told.push(`${tab}: ${changes.length}`) })
+    fixture.tab(machine, tab, () => {}, { united: ({ changes }) => void reported.push(`${tab}: ${changes.length}`) })
   const laptop = await open(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))
   const [phone, tablet] = [await open(fixture.phone, 'b'), await open(new Machine(), 'c')]
   const all = [laptop, phone, tablet]
   const areTogether = (items: number): boolean =>
     all.every((list) => !list.isMoving && list.status.voters.length === 3 && texts(list).length === items)
-  const goesOnAndComesBack = async (list: ListClient, tab: string, ...items: readonly string[]): Promise<void> => {
+  const forkAndRejoin = async (list: ListClient, tab: string, ...items: readonly string[]): Promise<void> => {
     const net = fixture.laptop.net.get(tab)!
     net.cut(['a', 'b', 'c'].filter((other) => other !== tab))
     await fixture.until(() => list.canForceNewCluster)
@@ -24,12 +24,12 @@ test('G7: a tab that moves is not told again of a device that came back before, 
     for (const text of items) await fixture.give(list, add(text))
     net.heal()
     await fixture.until(() => areTogether(texts(list).length))
-    // Until its new node votes.
+    // Wait until the tab's new node is a voter.
     await fixture.pass(20_000)
   }
   await fixture.until(() => areTogether(1))
-  await goesOnAndComesBack(phone, 'b', 'salt')
-  expect(told.splice(0).toSorted()).toEqual(['a: 1', 'b: 1', 'c: 1'])
-  await goesOnAndComesBack(tablet, 'c', 'tea', 'rice')
-  expect(told.toSorted()).toEqual(['a: 2', 'b: 2', 'c: 2'])
+  await forkAndRejoin(phone, 'b', 'salt')
+  expect(reported.splice(0).toSorted()).toEqual(['a: 1', 'b: 1', 'c: 1'])
+  await forkAndRejoin(tablet, 'c', 'tea', 'rice')
+  expect(reported.toSorted()).toEqual(['a: 2', 'b: 2', 'c: 2'])
 })

@@ -1,4 +1,4 @@
-/** When the page offers by itself to go on without a device that is gone. */
+/** When the page shows a notice that offers to force a new cluster. */
 import { expect, test } from 'vitest'
 import type { Edits } from '../../client/state/edits.ts'
 import { GoingOnState } from '../../client/state/recovery.ts'
@@ -7,7 +7,7 @@ import { Scene } from '../supervisor/fixture.ts'
 
 const DAY = 24 * 60 * 60 * 1_000
 
-test('G2: the question can be asked at once; the notice offers it after a day, and at once in a tab without a copy', async () => {
+test('G2: the offer to force a new cluster exists at once, and is due after a day, or at once in a tab without a copy', async () => {
   const fixture = await Scene.open(10)
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))

@@ -1,4 +1,4 @@
-/** Text that was refused is stored until its writer has decided. */
+/** Refused text is stored until its author resubmits or dismisses it. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { Refusals } from '../../client/state/refused-edits.ts'
@@ -6,7 +6,7 @@ import { forgetKey } from '../../client/storage/web-storage.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 
-/** As in a browser, the keys of the object are those of its values. */
+/** A fake localStorage. As in a browser, its own keys are the stored keys. */
 let stored: Record<string, string>
 beforeEach(() => {
   stored = Object.create({
@@ -26,7 +26,7 @@ async function pages() {
   return { open, shown: (edits: Edits) => edits.refused.map(({ item }) => item.text.slice(0, 5)) }
 }
 
-test('it is there after a reload, and gone from every tab once it is decided', async () => {
+test('refused text survives a reload, is shared by all tabs, and disappears from all of them when dismissed', async () => {
   const { open, shown } = await pages()
   const first = open()
   first.add(null, [{ text: LONG[0]!, done: false }])
@@ -42,7 +42,7 @@ test('it is there after a reload, and gone from every tab once it is decided', a
   expect(shown(open())).toEqual([])
 })
 
-test('damaged storage counts as empty, and forbidden storage keeps it as long as the page', async () => {
+test('damaged localStorage counts as no refused texts, and without localStorage they last as long as the page', async () => {
   const { open, shown } = await pages()
   for (const damaged of ['{', '{}', '[1, ["a", null], ["b", { "item": {} }]]']) {
     stored['flotilla:refused:room'] = damaged
@@ -54,7 +54,7 @@ test('damaged storage counts as empty, and forbidden storage keeps it as long as
   expect(shown(edits)).toEqual(['Tent '])
 })
 
-test('what a released page stored is read, and written in its format', async () => {
+test('refused texts are read and written in the format of released builds', async () => {
   const item = { id: 'ana.1', text: 'Tent', revision: 0, done: false, standing: { is: 'refused', why: 'deleted', by: null } }
   const released = JSON.stringify([['ana.1', { item, after: null }]])
   stored['flotilla:refused:room'] = released

@@ -1,4 +1,4 @@
-/** The moments at which a page draws. */
+/** RenderScheduler on a simulated clock. */
 import { describe, expect, test } from 'vitest'
 import { RenderScheduler } from '../../client/state/render-scheduler.ts'
 import type { Frames } from '../../client/state/render-scheduler.ts'
@@ -6,10 +6,10 @@ import { MemoryClock } from '../support/memory-clock.ts'
 
 const FRAME = 16
 
-/** A drawing takes `cost` ms of the simulated time. */
-function played({ cost = 0, isHidden = false } = {}) {
+/** A scheduler whose renders each take `cost` ms of simulated time. */
+function setUp({ cost = 0, isHidden = false } = {}) {
   const clock = new MemoryClock()
-  const drawn: number[] = []
+  const renders: number[] = []
   const state = { isElecting: false, tabs: 3 }
   let spent = 0
   const now = (): number => clock.now() + spent
@@ -19,98 +19,98 @@ function played({ cost = 0, isHidden = false } = {}) {
     later: (delay, run) => clock.wake(clock.now() + delay, run),
     atNextFrame: (run) => void clock.wake(isHidden ? clock.now() : (Math.floor(clock.now() / FRAME) + 1) * FRAME, run),
   }
-  const pacer = new RenderScheduler(
+  const scheduler = new RenderScheduler(
     frames,
     () => {
-      drawn.push(now())
+      renders.push(now())
       spent += cost
     },
     () => state,
   )
-  /** Something changes every millisecond. */
-  const pour = async (ms: number): Promise<void> => {
+  /** Requests a render every millisecond for `ms`. */
+  const changeContinuously = async (ms: number): Promise<void> => {
     for (let k = 0; k < ms; k++) {
-      pacer.drawSoon()
+      scheduler.drawSoon()
       await clock.pass(1)
-      await clock.pass(0) // Tasks that a drawing left behind run first.
+      await clock.pass(0) // Run the timers that a render has just scheduled.
     }
   }
-  return { clock, now, pacer, drawn, state, pour }
+  return { clock, now, pacer: scheduler, drawn: renders, state, pour: changeContinuously }
 }
 
-describe('a page draws', () => {
-  test('once an animation frame, however often something changes', async () => {
-    const { drawn, pour } = played()
-    await pour(10 * FRAME)
-    expect(drawn).toEqual(Array.from({ length: drawn.length }, (_, k) => (k + 1) * FRAME))
-    expect(drawn.length).toBe(10)
+describe('RenderScheduler', () => {
+  test('renders once per animation frame under continuous changes', async () => {
+    const { drawn: renders, pour: changeContinuously } = setUp()
+    await changeContinuously(10 * FRAME)
+    expect(renders).toEqual(Array.from({ length: renders.length }, (_, k) => (k + 1) * FRAME))
+    expect(renders.length).toBe(10)
   })
 
-  test('a tenth of the time at most while changes pour in', async () => {
-    const { drawn, now, pour } = played({ cost: 10 })
-    await pour(2_000)
-    expect(drawn.length * 10).toBeLessThanOrEqual(now() / 10 + 10)
-    expect(drawn.length).toBeGreaterThan(10)
+  test('spends at most a tenth of the time rendering under continuous changes', async () => {
+    const { drawn: renders, now, pour: changeContinuously } = setUp({ cost: 10 })
+    await changeContinuously(2_000)
+    expect(renders.length * 10).toBeLessThanOrEqual(now() / 10 + 10)
+    expect(renders.length).toBeGreaterThan(10)
   })
 
-  test('no later than a quarter of a second and a frame after one that took long', async () => {
-    const { drawn, pour } = played({ cost: 100 })
-    await pour(2_000)
-    for (const [k, at] of drawn.slice(1).entries()) expect(at - (drawn[k]! + 100)).toBeLessThanOrEqual(250 + 2 * FRAME)
+  test('pauses for at most 250 ms plus frame alignment after a slow render', async () => {
+    const { drawn: renders, pour: changeContinuously } = setUp({ cost: 100 })
+    await changeContinuously(2_000)
+    for (const [k, at] of renders.slice(1).entries()) expect(at - (renders[k]! + 100)).toBeLessThanOrEqual(250 + 2 * FRAME)
   })
 
-  test('a tenth of the time among forty tabs, also if a drawing takes long', async () => {
-    const { drawn, state, pour } = played({ cost: 100 })
+  test('pauses for longer than 250 ms after a slow render in a list with forty tabs', async () => {
+    const { drawn: renders, state, pour: changeContinuously } = setUp({ cost: 100 })
     state.tabs = 40
-    await pour(2_000)
-    expect(drawn).toHaveLength(3)
+    await changeContinuously(2_000)
+    expect(renders).toHaveLength(3)
   })
 
   test.each([
-    ['that is new', (pacer: RenderScheduler) => (pacer.hurry(), pacer.drawSoon())],
-    ['after something that waits', (pacer: RenderScheduler) => (pacer.drawSoon(), pacer.hurry())],
-  ])('one’s own change is drawn at the next frame, whatever rest is left: %s', async (_, action) => {
-    const { clock, now, pacer, drawn } = played({ cost: 20 })
-    pacer.drawSoon()
+    ['if no render was requested yet', (scheduler: RenderScheduler) => (scheduler.hurry(), scheduler.drawSoon())],
+    ['if a render is already waiting', (scheduler: RenderScheduler) => (scheduler.drawSoon(), scheduler.hurry())],
+  ])("renders the user's own change in the next frame despite a pause, %s", async (_, action) => {
+    const { clock, now, pacer: scheduler, drawn: renders } = setUp({ cost: 20 })
+    scheduler.drawSoon()
     await clock.pass(FRAME)
     await clock.pass(5)
-    expect(drawn.length).toBe(1)
+    expect(renders.length).toBe(1)
     const before = now()
-    action(pacer)
+    action(scheduler)
     await clock.pass(2 * FRAME)
-    expect(drawn[1]! - before).toBeLessThanOrEqual(FRAME)
+    expect(renders[1]! - before).toBeLessThanOrEqual(FRAME)
   })
 
-  test('after the vote that others may wait for, but an election that goes on holds nothing up', async () => {
-    const { clock, drawn, state, pour } = played()
+  test('delays rendering during a short election, but not for a long one', async () => {
+    const { clock, drawn: renders, state, pour: changeContinuously } = setUp()
     state.isElecting = true
-    await pour(100)
-    expect(drawn).toEqual([])
+    await changeContinuously(100)
+    expect(renders).toEqual([])
     state.isElecting = false
-    await pour(2 * FRAME)
-    expect(drawn.length).toBeGreaterThan(0)
-    drawn.length = 0
+    await changeContinuously(2 * FRAME)
+    expect(renders.length).toBeGreaterThan(0)
+    renders.length = 0
     state.isElecting = true
     const before = clock.now()
-    await pour(1_000)
-    expect(drawn[0]! - before).toBeLessThan(250)
-    expect(drawn.length).toBeGreaterThan(40)
+    await changeContinuously(1_000)
+    expect(renders[0]! - before).toBeLessThan(250)
+    expect(renders.length).toBeGreaterThan(40)
   })
 
-  test('also while there is no leader', async () => {
-    const { clock, pacer, drawn, state } = played()
+  test("renders the user's own change in the next frame even during an election", async () => {
+    const { clock, pacer: scheduler, drawn: renders, state } = setUp()
     state.isElecting = true
-    pacer.drawSoon()
+    scheduler.drawSoon()
     await clock.pass(1)
-    pacer.hurry()
+    scheduler.hurry()
     await clock.pass(FRAME)
-    expect(drawn.length).toBe(1)
+    expect(renders.length).toBe(1)
   })
 
-  test('four times a second where nobody sees it', async () => {
-    const { drawn, pour } = played({ isHidden: true })
-    await pour(1_000)
-    expect(drawn.length).toBeGreaterThanOrEqual(3)
-    expect(drawn.length).toBeLessThanOrEqual(4)
+  test('renders at most four times a second in a hidden page', async () => {
+    const { drawn: renders, pour: changeContinuously } = setUp({ isHidden: true })
+    await changeContinuously(1_000)
+    expect(renders.length).toBeGreaterThanOrEqual(3)
+    expect(renders.length).toBeLessThanOrEqual(4)
   })
 })

@@ -6,7 +6,7 @@ import { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Scene } from '../supervisor/fixture.ts'
 
-/** `level`: the highest one that the laptop's build knows. A text that begins with ✓ is done. */
+/** `level` is the highest level that the laptop's build supports. A text that begins with ✓ is a done item. */
 async function open(level: number, ...texts: readonly string[]) {
   const fixture = await Scene.open(5)
   const replication = { ...REPLICA, eagerLevel: level, levels: { min: 1, max: level } }
@@ -49,7 +49,7 @@ async function open(level: number, ...texts: readonly string[]) {
     saw: (text: string) => saw(away!, text),
     rewrite: (was: string, text: string) => home.do({ type: 'edit', id: item(home, was).id, ...saw(home, was), text }, 'edit'),
     tick: (text: string, done: boolean) => home.do({ type: 'check', id: item(home, text).id, done }, 'check'),
-    /** The same, but the phone forces a new cluster, and the two are reconciled. Returns the conflicts of both, too. */
+    /** Like `apart`, but the phone forces a new cluster and the two are reconciled. Also returns the conflicts of both. */
     reconciled: async (act: () => void) => {
       link.cut(['a'])
       await fixture.until(() => laptop.status.voters.length === 1 && phone.canForceNewCluster)
@@ -82,7 +82,7 @@ describe.each([
   ['C30: checked by the state machine', CONDITION_LEVEL],
   ['C31: checked by the sender beside an older build', CONDITION_LEVEL - 1],
 ])('%s', (_, level) => {
-  test('Delete done spares items that were unticked or rewritten, names them in one toast, and can be undone', async () => {
+  test('a stale Delete done spares items that were unticked or rewritten, names them in one toast, and can be undone', async () => {
     const { away, apart, settle, tick, rewrite } = await open(level, '✓Milk', '✓Eggs', '✓Coffee', 'Tea')
     const agreed = await apart(() => {
       tick('Milk', false)
@@ -99,7 +99,7 @@ describe.each([
     expect(away().toasts).toMatchObject([{ is: 'undone' }])
   })
 
-  test('a delete that was agreed in another cluster is a conflict if the item was unticked here', async () => {
+  test('a delete agreed in another cluster becomes a conflict if the item was unticked in this one', async () => {
     const { away, reconciled, id, tick } = await open(level, '✓Milk', '✓Coffee')
     const milk = id('Milk')
     const { agreed, conflicts } = await reconciled(() => {
@@ -119,7 +119,7 @@ describe.each([
     expect(agreed).toBe('Milk')
   })
 
-  test('a delete applies after the pending edit and tick of its own user', async () => {
+  test("a conditional delete succeeds after the same user's pending edit and tick of the item", async () => {
     const { away, apart, id, saw } = await open(level, 'Milk', 'Tea')
     const agreed = await apart(() => {
       away().do({ type: 'check', id: id('Milk'), done: true }, 'check')
@@ -129,7 +129,7 @@ describe.each([
     expect(agreed).toBe('Tea')
   })
 
-  test('Untick all spares an item that was ticked anew, and does not mention one that is unticked already', async () => {
+  test('a stale Untick all spares an item that was ticked again, and its toast omits one that is already unticked', async () => {
     const { away, apart, tick } = await open(level, '✓Milk', '✓Eggs', '✓Coffee')
     const agreed = await apart(() => {
       tick('Milk', false)
@@ -141,7 +141,7 @@ describe.each([
     expect(away().toasts).toMatchObject(leftAlone('Milk'))
   })
 
-  test('deleting one item spares it if it was rewritten, but not if it was only ticked', async () => {
+  test('a stale delete spares an item that was rewritten, but not one that was only ticked', async () => {
     const { away, apart, id, tick, rewrite } = await open(level, 'Milk', 'Eggs')
     const agreed = await apart(() => {
       rewrite('Milk', 'Oat milk')
@@ -168,7 +168,7 @@ describe.each([
 
   const PARTS = ['Milk', 'and bread'].map((text) => ({ text, done: false }))
 
-  test('a split does not overwrite words that were added to its second half', async () => {
+  test("a stale split does not overwrite another user's change to the second half of the line", async () => {
     const { away, apart, id, saw, rewrite } = await open(level, 'Milk and bread')
     const agreed = await apart(() => {
       rewrite('Milk and bread', 'Milk and rye loaf')

@@ -1,4 +1,4 @@
-/** What a tab tells the page about its state. */
+/** The notices about storage, cloned profiles and names. */
 import { expect, test, vi } from 'vitest'
 import { noticesOf, setTold, type NoticeScene } from '../../client/state/notices.ts'
 import type { Person, Tab } from '../../client/view.ts'
@@ -7,7 +7,7 @@ import type { ShownNotice } from '../../client/ui/list/notices.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 
-const sceneOf = (client: ListClient): NoticeScene => ({
+const inputOf = (client: ListClient): NoticeScene => ({
   client,
   status: client.status,
   fleet: { tabs: [], inTouch: 1, leader: null, sending: 0, mood: 'alone' },
@@ -25,9 +25,9 @@ const sceneOf = (client: ListClient): NoticeScene => ({
   dismissed: new Set(),
 })
 
-test('storage that the browser took away is told, as long as it is away', async () => {
+test('shows the no-storage notice, not the stopped notice, while the storage connection is lost', async () => {
   const client = await ListClient.open((await Machine.withList()).options('t1'), () => {})
-  const fixture = sceneOf(client)
+  const fixture = inputOf(client)
   const kinds = () => noticesOf(fixture).map(({ is }) => is)
   expect(kinds()).not.toContain('no-storage')
   Object.defineProperty(client, 'lack', { value: 'lost' })
@@ -36,22 +36,22 @@ test('storage that the browser took away is told, as long as it is away', async 
   client.leave()
 })
 
-test('K3: a page that stopped because its profile was copied asks for a reload, which mends it', async () => {
+test('K3: a page that stopped because its profile was cloned offers a reload, which repairs it', async () => {
   const machine = await Machine.withList(5)
   const client = await ListClient.open(machine.options('t1'), () => {})
   machine.net.refuse('t2', 't1', 'copied')
   await machine.clock.pass(100)
-  const [stopped] = noticesOf(sceneOf(client))
+  const [stopped] = noticesOf(inputOf(client))
   expect(stopped).toEqual({ is: 'stopped', lend: false, mends: true })
   expect(lookOf(stopped as ShownNotice).acts).toEqual(['save', 'reload'])
 })
 
-test('whoever began a list is asked for a name once somebody else comes, not before', async () => {
-  const told = new Set<string>()
-  vi.stubGlobal('localStorage', { getItem: (key: string) => (told.has(key) ? 'yes' : null), setItem: (key: string) => told.add(key) })
+test("a list's creator is asked for a name only once another person connects", async () => {
+  const dismissed = new Set<string>()
+  vi.stubGlobal('localStorage', { getItem: (key: string) => (dismissed.has(key) ? 'yes' : null), setItem: (key: string) => dismissed.add(key) })
   const client = await ListClient.open((await Machine.withList(5)).options('t1'), () => {})
   const [slate, ben] = ['slate', 'ben'].map((name) => ({ id: name, name, flag: { hue: 'slate', pattern: 'bars' } }) as const)
-  const fixture = sceneOf(client)
+  const fixture = inputOf(client)
   const asked = (others: readonly Person[], unnamed: Person | null = slate!, device: Tab['device'] = 'phone') => {
     const tabs = others.map((person) => ({ person, mine: person === slate, device, reach: 'up' }) as Tab)
     return noticesOf({ ...fixture, unnamed, fleet: { ...fixture.fleet, tabs } }).filter(({ is }) => is === 'opened')
@@ -66,13 +66,13 @@ test('whoever began a list is asked for a name once somebody else comes, not bef
   vi.unstubAllGlobals()
 })
 
-test('only a browser to which the list is new is welcomed, not a second tab', async () => {
+test('a second tab of the same browser gets the twin notice instead of the request for a name', async () => {
   vi.stubGlobal('localStorage', { getItem: () => null })
   const machine = await Machine.withList(5)
   const tabs = [await ListClient.open(machine.options('t1'), () => {}), await ListClient.open(machine.options('t2'), () => {})]
   const unnamed = { id: 'rose', name: 'Rose', flag: { hue: 'rose', pattern: 'bars' } } as const
   const welcomes = () =>
-    tabs.map((client) => noticesOf({ ...sceneOf(client), unnamed }).flatMap(({ is }) => (is === 'opened' || is === 'twin' ? [is] : [])))
+    tabs.map((client) => noticesOf({ ...inputOf(client), unnamed }).flatMap(({ is }) => (is === 'opened' || is === 'twin' ? [is] : [])))
   expect(welcomes()).toEqual([[], ['opened']])
   await machine.clock.pass(2_000)
   expect(welcomes()).toEqual([['twin'], ['twin']])

@@ -1,4 +1,4 @@
-/** The tabs of one person are told apart in the same way in every tab, and keep what tells them apart. */
+/** The badges of one person's tabs are the same in every tab, and stable over time. */
 import { expect, test } from 'vitest'
 import { fleetOf } from '../../client/state/cluster-view.ts'
 import { People } from '../../client/state/people.ts'
@@ -7,12 +7,12 @@ import type { Configuration, Entry } from '../../shared/raft/types.ts'
 
 const HOUR = 3_600_000
 
-/** A node is named by a letter for its person and machine, and by a second one. */
+/** A node id has two letters, of which the first is its person and machine. */
 const memberOf = (node: string) => ({ node, machine: node[0]!, levels: { min: 1, max: 1 }, votes: true })
 const personOf = (node: string) => ({ id: node[0]!, name: node[0]! })
 const configurationOf = (nodes: string): Configuration => ({ voters: nodes.split(' ').map(memberOf), learners: [] })
 
-/** One entry for each change of the members. A number is the log time from there on. */
+/** A log with one entry per configuration. A number sets the log time of the following entries. */
 function logOf(...changes: readonly (string | number)[]): Log {
   const entries: Entry[] = []
   let time = 0
@@ -23,7 +23,7 @@ function logOf(...changes: readonly (string | number)[]): Log {
   return Log.of(entries)
 }
 
-/** The page of one node. It is given its log and whom it has met, and tells the boats of itself and of those. */
+/** The page of one node, as a function from its log and connected peers to the badges of all these tabs. */
 function pageOf(id: string) {
   const people = new People()
   return (log: Log, met: string, more: object = {}) => {
@@ -47,20 +47,20 @@ function pageOf(id: string) {
   }
 }
 
-test('each has a number in the order of joining and a colour of its own; a single one has the colour of the flag', () => {
+test("a person's tabs get distinct colours and numbers in joining order, and an only tab gets the flag's colour", () => {
   const { numbers, hues } = pageOf('bz')(logOf('az', 'az bz', 'az bz ay', 'az bz ay ax'), 'ax ay az')
   expect(numbers).toEqual({ bz: null, az: 1, ay: 2, ax: 3 })
   expect([hues[0], new Set(hues.slice(1)).size]).toEqual(['of the flag', 3])
 })
 
-test('a tab that meets the others one by one counts those that it has not met yet', () => {
+test('tab numbers count members that are in the log but not connected yet', () => {
   const [page, log] = [pageOf('ad'), logOf('aa', 'aa ab', 'aa ab ac', 'aa ab ac ad')]
   expect(page(Log.empty, 'ac').numbers).toHaveProperty('ad')
   expect(page(log, 'ac').numbers).toEqual({ ac: 3, ad: 4 })
   expect(page(log, 'ac aa ab').numbers).toEqual({ aa: 1, ab: 2, ac: 3, ad: 4 })
 })
 
-test('numbers stay when a tab is closed or the votes change, and a newcomer sees the same ones', () => {
+test('tab numbers stay the same when a tab closes or voters change, and a new tab computes the same ones', () => {
   const first = pageOf('aa')
   const changes = ['aa', 'aa ab', 'aa ab ac', 'ac aa', 2 * HOUR, 'ac aa ad']
   expect(first(logOf(...changes.slice(0, 3)), 'ab ac').numbers).toEqual({ aa: 1, ab: 2, ac: 3 })
@@ -68,19 +68,19 @@ test('numbers stay when a tab is closed or the votes change, and a newcomer sees
   expect(pageOf('ad')(logOf(...changes), 'ac aa').numbers).toEqual({ aa: 1, ac: 3, ad: 4 })
 })
 
-test('a browser that has had one tab for an hour counts from 1 again', () => {
+test('tab numbers restart at 1 after a browser has had only one tab for an hour', () => {
   const numbersAt = (time: number) => pageOf('ac')(logOf('aa', 'aa ab', 'ab', time, 'ab ac'), 'ab').numbers
   expect(numbersAt(HOUR - 1)).toEqual({ ab: 2, ac: 3 })
   expect(numbersAt(HOUR)).toEqual({ ab: 1, ac: 2 })
 })
 
-test('a tab that is not admitted yet comes last, and an admission that is not committed does not count', () => {
+test('a tab that is not yet admitted is numbered last, and uncommitted admissions are ignored', () => {
   const page = pageOf('aa')
   expect(page(logOf('ac', 'ac ab', 'ac ab ax'), 'ab ac', { commitIndex: 2 }).numbers).toEqual({ ac: 1, ab: 2, aa: 3 })
   expect(page(logOf('ac', 'ac ab', 'ac ab aa'), 'ab ac').numbers).toEqual({ ac: 1, ab: 2, aa: 3 })
 })
 
-test('a log that begins with a snapshot counts from the members in it', () => {
+test("tab numbers start from the snapshot's members if the log is compacted", () => {
   const snapshot = { configuration: { index: 7, configuration: configurationOf('ac ab aa') } }
   expect(pageOf('aa')(Log.after({ index: 9, term: 1, time: 0 }), 'ab', { snapshot }).numbers).toEqual({ ab: 2, aa: 3 })
 })

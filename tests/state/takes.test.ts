@@ -1,4 +1,4 @@
-/** What the page tells about takes: who has an item, who was first, and that it is free again. */
+/** How the page shows takes: the holder, a lost race, and an item that is free again. */
 import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { Takes } from '../../client/state/takes.ts'
@@ -9,7 +9,7 @@ import { Machine } from '../supervisor/machine.ts'
 
 const BEN = { id: 'ben', name: 'Ben', flag: { hue: 'plum', pattern: 'disc' } } as const
 
-/** This user's page. Whatever it does not submit itself comes from Ben. */
+/** A page whose takes count as Ben's until `isMine` is called. */
 async function fixture() {
   const machine = await Machine.withList()
   const applied: AppliedCommand[] = []
@@ -39,7 +39,7 @@ async function fixture() {
   return { machine, client, edits, takes: shown, item, holder, applied, isMine: () => ownTakes.add(client.proposals.session) }
 }
 
-test('somebody was first: their name is told until the user has seen it', async () => {
+test('after a lost race for an item, the holder is marked wasFirst until the user acknowledges it', async () => {
   const { machine, client, edits, takes, item, holder } = await fixture()
   void client.submit(packCommand({ type: 'take', id: item, taken: true, from: null }))
   takes.action({ do: 'take', id: item, from: null })
@@ -53,7 +53,7 @@ test('somebody was first: their name is told until the user has seen it', async 
   expect(holder()).toBe(holder())
 })
 
-test('whoever came second is told when the item is given back, and nobody else is', async () => {
+test('a toast reports a give-back only to a user who lost the race for that item', async () => {
   const { machine, client, edits, takes, item, holder, applied } = await fixture()
   for (const isWanted of [false, true]) {
     void client.submit(packCommand({ type: 'take', id: item, taken: true, from: null }))
@@ -66,7 +66,7 @@ test('whoever came second is told when the item is given back, and nobody else i
   }
 })
 
-test('an own take is no news, unless it took long, and another tab of the user was not somebody else', async () => {
+test("a prompt take shows no toast, and losing to one's own take does not count as a lost race", async () => {
   const { machine, edits, takes, item, holder, isMine } = await fixture()
   isMine()
   takes.action({ do: 'take', id: item, from: null })
@@ -75,7 +75,7 @@ test('an own take is no news, unless it took long, and another tab of the user w
   expect([holder()!.me, holder()!.wasFirst, edits.toasts]).toEqual([true, false, []])
 })
 
-test('whoever waited for more than two seconds is told that they have the item', async () => {
+test('a toast confirms a take that needed two seconds to be agreed', async () => {
   const { machine, client, edits, takes, item, isMine } = await fixture()
   isMine()
   const given = client.proposals.nextSeq

@@ -1,4 +1,4 @@
-/** One toast at a time, for as long as it is true. */
+/** The page shows one toast at a time, and removes it when it is no longer true. */
 import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
@@ -20,7 +20,7 @@ async function open(...texts: readonly string[]) {
   return { machine, client, edits, shown, idOf }
 }
 
-test('a newer one takes the place of an older one for good', async () => {
+test('a new toast replaces the previous one, which does not return after a dismissal', async () => {
   const { edits, shown, idOf } = await open('Milk', 'Bread')
   edits.delete(idOf('Milk'))
   edits.delete(idOf('Bread'))
@@ -31,7 +31,7 @@ test('a newer one takes the place of an older one for good', async () => {
   expect(shown()).toEqual([])
 })
 
-test('it goes when what it says is no longer true', async () => {
+test('a deleted or nothing-to-undo toast disappears when it is no longer true', async () => {
   const { machine, client, edits, shown, idOf } = await open('Milk')
   const id = idOf('Milk')
   edits.delete(id)
@@ -48,7 +48,7 @@ test('it goes when what it says is no longer true', async () => {
   expect(shown()).toEqual([])
 })
 
-test('all done items are unticked or deleted in one step, which is taken back in one', async () => {
+test('Delete done and Untick all are one undo step each', async () => {
   const { edits, shown } = await open('Milk', 'Bread', 'Eggs', 'Rice')
   const items = () => edits.look().overlay.items.map(({ text, done }) => (done ? `✓${text}` : text))
   for (const { id, text } of edits.look().overlay.items) if (text !== 'Eggs') edits.do({ type: 'check', id, done: true }, 'check')

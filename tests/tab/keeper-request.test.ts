@@ -1,4 +1,4 @@
-/** What the page says about the copy on the server. */
+/** The keeper's status on the page, and the Keep and Stop buttons. */
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { OnServer } from '../../client/tab/keeper-request.ts'
 import type { KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
@@ -20,11 +20,11 @@ function pageWith(keepStatus: KeepStatus) {
     })
   const requests = { keep: request(true), stop: request(false), isRecovering: false }
   const copy = new OnServer({ server, client: { status }, requests, changed() {} })
-  const shown = (...tabs: Parameters<OnServer['look']>[0]) => copy.look(tabs, true)?.is
+  const shown = (...tabs: Parameters<OnServer['update']>[0]) => copy.look(tabs, true)?.is
   return { server, status, requests, copy, shown }
 }
 
-test('K10: whoever asks while nobody has the list sees that the server will keep it, and can take that back', async () => {
+test('K10: in a tab without the list, Keep and Stop switch the status at once, and refusals are shown as problems', async () => {
   const { server, copy } = pageWith({ keeps: false })
   expect(copy.look([], false)).toEqual({ is: 'off', problem: null })
   await copy.ask(true)
@@ -38,7 +38,7 @@ test('K10: whoever asks while nobody has the list sees that the server will keep
   expect(copy.look([], false)).toEqual({ is: 'off', problem: 'notDeleted' })
 })
 
-test('K10: whoever has the list sees that the server gets it, until the server could go on alone', async () => {
+test('K10: after Keep, the status is coming until the keeper leads and could commit alone', async () => {
   const { copy, shown } = pageWith({ keeps: false })
   await copy.ask(true)
   const leader = { ...phone, role: 'leader', voter: true }
@@ -49,7 +49,7 @@ test('K10: whoever has the list sees that the server gets it, until the server c
   expect(shown(phone, keeper)).toBe('on')
 })
 
-test('K12: the page says that the server lacks a list that waits for a keeper, and Keep gives that keeper up', async () => {
+test('K12: the status is lost if the list waits for a keeper that the server no longer has, and Keep gives that keeper up', async () => {
   const { status, requests, copy, shown } = pageWith({ keeps: false })
   status.majority = false
   expect(shown(phone, { ...missing, device: 'phone' })).toBe('off')
@@ -58,14 +58,14 @@ test('K12: the page says that the server lacks a list that waits for a keeper, a
   expect(requests.keep).toHaveBeenCalledWith([missing.id])
 })
 
-test('K10: the page tells a keeper without a majority and a keeper that is away from one that is getting the list', () => {
+test('K10: the status is stuck for a connected keeper without a majority, and away for a disconnected one', () => {
   const { status, shown } = pageWith({ keeps: true, decidedAt: 1 })
   status.majority = false
   expect(shown(phone, { ...keeper, role: 'follower', voter: false }, missing)).toBe('stuck')
   expect(shown(phone, missing)).toBe('away')
 })
 
-test('K12: Stop gives up the nodes of connected and missing keepers, and the page shows the hand-over', async () => {
+test('K12: Stop gives up the nodes of connected and missing keepers, and the status is going during the hand-over', async () => {
   const { requests, copy, shown } = pageWith({ keeps: true, decidedAt: 1 })
   shown(phone, keeper, missing)
   await copy.ask(false)
@@ -79,7 +79,7 @@ test('K10: a keeper on another computer is not shown as this server', () => {
   expect(pageWith({}).shown(phone, remote)).toBeUndefined()
 })
 
-test('K10: a page on plain http offers no Stop, which would send the link in the clear', () => {
+test('K10: a page on plain http offers no Stop, which would send the secret unencrypted', () => {
   vi.stubGlobal('isSecureContext', false)
   expect(pageWith({ keeps: true }).copy.look([phone, keeper], true)).toEqual({ is: 'on', problem: null, isReadOnly: true })
 })

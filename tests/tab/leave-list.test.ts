@@ -1,4 +1,4 @@
-/** When the others can go on without a browser that deletes the list. */
+/** When a browser that deletes a list may leave its cluster. */
 import { expect, test } from 'vitest'
 import type { Status } from '../../shared/host/status.ts'
 import { canSpare, leaveList } from '../../client/tab/leave-list.ts'
@@ -17,17 +17,17 @@ const STATUS = {
   pending: 0,
 }
 test.each([
-  ['another voter is in touch and has everything', {}, true],
-  ['it lacks something', { lastIndex: 10 }, false],
-  ['it is out of touch', { peers: [] }, false],
-  ['nobody else votes yet', { voters: ['a'] }, false],
-  ['nobody leads', { leader: null }, false],
-  ['an own edit is not agreed yet', { pending: 1 }, false],
-  ['of the others only one of two is in touch', { voters: ['a', 'b', 'c'] }, false],
-  ['somebody else leads: what the others have is for that one to know', { leader: 'b', members: [{ ...other, progress: null }] }, true],
-])('K7: %s', (_, differs, expected) => expect(canSpare({ ...STATUS, ...differs } as unknown as Status)).toBe(expected))
+  ['is true if the other voter is connected and up to date', {}, true],
+  ['is false if the other voter is behind', { lastIndex: 10 }, false],
+  ['is false if the other voter is disconnected', { peers: [] }, false],
+  ['is false if there is no other voter', { voters: ['a'] }, false],
+  ['is false without a leader', { leader: null }, false],
+  ['is false while an edit is pending', { pending: 1 }, false],
+  ['is false if only one of two other voters is connected', { voters: ['a', 'b', 'c'] }, false],
+  ['is true on a follower, which does not know progress', { leader: 'b', members: [{ ...other, progress: null }] }, true],
+])('K7: canSpare %s', (_, differs, expected) => expect(canSpare({ ...STATUS, ...differs } as unknown as Status)).toBe(expected))
 
-test('K7, G7: a browser that went on by itself deletes the list only after the others have everything that was agreed there', async () => {
+test("K7, G7: a browser that forced its own cluster leaves the list only after that cluster's changes are merged", async () => {
   const fixture = await Scene.open(30)
   const { laptop, phone } = await fixture.twoVoters()
   fixture.laptop.net.get('a')!.cut(['b', 'c'])

@@ -21,16 +21,16 @@ const hello = (...nodes: readonly NodeId[]): Uint8Array =>
 
 const [ours] = new Scene('n1').host.hosted as readonly [RaftNode]
 
-test('a tab of an older build is answered only where it hosts a member of the list', () => {
+test('a tab of an older build is admitted only if it hosts a member of the list', () => {
   expect(isOlderMember(ours, hello('n9', 'n2'))).toBe(true)
   expect(isOlderMember(ours, hello('n9'))).toBe(false)
   expect(isOlderMember(ours, hello())).toBe(false)
   expect(isOlderMember(ours, new Uint8Array([1, 2, 3]))).toBe(false)
 })
 
-test('a tab without a log answers none', () => expect(isOlderMember(null, hello('n2'))).toBe(false))
+test('a tab without a log admits no tab of an older build', () => expect(isOlderMember(null, hello('n2'))).toBe(false))
 
-test('nor is it answered where the log knows that the member is of a build that proves itself', () => {
+test("an unproven tab is not admitted if the log says that its member's build can prove the secret", () => {
   const { voters, learners } = configurationOf(ours)
   const renewed = voters.map((member) => (member.node === 'n2' ? { ...member, levels: { min: 1, max: 3 } } : member))
   const configuration = { voters: renewed, learners }

@@ -10,7 +10,7 @@ const FREE: TabFaults = { cut: [], paused: false, slow: 0, lose: 0 }
 const MESSAGE = Uint8Array.of(0, 1, 2)
 const WATCH = encodeWatch({ cluster: CLUSTER, looking: 1 })
 
-class HeldBack {
+class FaultyTab {
   readonly clock = new MemoryClock()
   readonly sent: string[] = []
   readonly heard: string[] = []
@@ -48,8 +48,8 @@ class HeldBack {
   }
 }
 
-test('a cut loses what goes to the other side and comes from there, but for the frames of the lab', () => {
-  const tab = new HeldBack()
+test('a cut drops frames to and from the listed tabs, except those of the cluster panel', () => {
+  const tab = new FaultyTab()
   tab.is({ cut: ['far'] })
   expect(tab.faults.heldBy).toEqual({ tab: 'lab', name: 'Ana' })
   for (const other of ['near', 'far']) {
@@ -62,8 +62,8 @@ test('a cut loses what goes to the other side and comes from there, but for the 
   expect(tab.heard).toEqual(['near 0', 'near 4', 'far 4'])
 })
 
-test('a paused tab does nothing and hears nothing, and afterwards all of it in its order', async () => {
-  const tab = new HeldBack()
+test('a paused tab defers timers and incoming frames, and runs them in order when it resumes', async () => {
+  const tab = new FaultyTab()
   tab.faults.clock.wake(10, () => void tab.heard.push('a timer'))
   const cancel = tab.faults.clock.wake(10, () => void tab.heard.push('a timer that was cancelled'))
   tab.is({ paused: true })
@@ -77,8 +77,8 @@ test('a paused tab does nothing and hears nothing, and afterwards all of it in i
   expect(tab.faults.heldBy).toBeNull()
 })
 
-test('a slow tab is heard later, and one that loses everything never', async () => {
-  const tab = new HeldBack()
+test('a slow fault delays outgoing frames, and a loss of 100 percent drops them', async () => {
+  const tab = new FaultyTab()
   tab.is({ slow: 100 })
   tab.sends('b', MESSAGE)
   await tab.clock.pass(99)
@@ -91,9 +91,9 @@ test('a slow tab is heard later, and one that loses everything never', async () 
   expect(tab.sent).toEqual(['b 0'])
 })
 
-test('faults last as long as they are said, and end with the lab', async () => {
-  const tab = new HeldBack()
-  for (let said = 0; said < 5; said++) {
+test('faults last while the panel repeats them, and expire five seconds after it stops', async () => {
+  const tab = new FaultyTab()
+  for (let repeat = 0; repeat < 5; repeat++) {
     tab.is({ paused: true })
     await tab.clock.pass(2_000)
   }
@@ -102,8 +102,8 @@ test('faults last as long as they are said, and end with the lab', async () => {
   expect(tab.faults.heldBy).toBeNull()
 })
 
-test('a lab is told that somebody has ended what it does to a tab, as often as it tries again', async () => {
-  const [lab, tab] = [new HeldBack(), new HeldBack()]
+test("the panel is notified when a tab's user ends its faults, and again on each repeat", async () => {
+  const [lab, tab] = [new FaultyTab(), new FaultyTab()]
   const ended: string[] = []
   lab.faults.onEnded = (of) => void ended.push(of)
   tab.is({ paused: true })
@@ -112,18 +112,18 @@ test('a lab is told that somebody has ended what it does to a tab, as often as i
   expect(tab.sent).toEqual(['lab 6', 'lab 6'])
   lab.hears('tab', encodeFaults({ cluster: CLUSTER, by: '', ...FREE }))
   expect(ended).toEqual(['tab'])
-  // The panel that causes the faults may end them without this counting as an answer.
+  // A panel that clears its own faults does not trigger `onEnded`.
   lab.is({ paused: true })
   lab.is({})
   expect(ended).toEqual(['tab'])
   expect(lab.faults.heldBy).toBeNull()
 })
 
-test('a lab that ends them sends no more faults until it was silent', async () => {
-  const tab = new HeldBack()
+test('after the user ends the faults, the panel is ignored until it has been silent for five seconds', async () => {
+  const tab = new FaultyTab()
   tab.is({ paused: true })
   tab.faults.end()
-  for (let said = 0; said < 5; said++) {
+  for (let repeat = 0; repeat < 5; repeat++) {
     await tab.clock.pass(2_000)
     tab.is({ paused: true })
     expect(tab.faults.heldBy).toBeNull()
@@ -133,7 +133,7 @@ test('a lab that ends them sends no more faults until it was silent', async () =
   expect(tab.faults.heldBy).not.toBeNull()
 })
 
-test('a host alone takes faults for what it cannot read, and goes on as before', async () => {
+test('a host without fault injection counts a faults frame as unknown and keeps running', async () => {
   const fixture = new Scene('n1')
   fixture.meet('t2', CLUSTER, first('n2'))
   await fixture.pass(400)

@@ -1,4 +1,4 @@
-/** "Get a fresh copy": the stored nodes never run again, and typed text is not lost. */
+/** "Get a fresh copy": the stored nodes never run again, and pending edits are not lost. */
 import { expect, test } from 'vitest'
 import { retireStored } from '../../client/tab/reset-list.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
@@ -14,7 +14,7 @@ test('G10: a fresh copy retires the nodes that no other tab runs, and keeps thei
   const client = await ListClient.open(options, () => {})
   await options.outbox.put(ROOM, 't0_gone', 1, packCommand({ type: 'add', after: null, text: 'bread' }))
   const retiring = retireStored(options as never, { room: ROOM, client, leave: () => client.leave() } as never)
-  // What is stored is read first, and then a lock is waited for.
+  // Let the registry read finish before advancing the clock through the lock timeout.
   await new Promise((resolve) => setImmediate(resolve))
   await machine.clock.pass(5_000)
   await retiring
@@ -26,7 +26,7 @@ test('G10: a fresh copy retires the nodes that no other tab runs, and keeps thei
   expect(['founder', 'second']).not.toContain(next.host.main!.id)
 })
 
-test('a copy from another cluster of the list stays: it may have edits that the list never saw', async () => {
+test('a fresh copy does not retire nodes of another cluster, which may have unmerged edits', async () => {
   const machine = await Machine.withList()
   const before = { node: 'before', room: ROOM, lastTerm: 1, lastIndex: 9, incarnation: 1, retired: false, cluster: 'f'.repeat(32) }
   const options = machine.options('t1')
