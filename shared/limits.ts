@@ -1,4 +1,4 @@
-/** The version of this build. Other tabs are told it, so that people can compare. No decision depends on it. */
+/** The version of this build. It is sent to other tabs only so that users can compare versions; no logic depends on it. */
 export const BUILD = '0.1.0'
 
 /** Every limit and default in one table. Sizes in bytes, times in milliseconds, text in UTF-16 units. */
@@ -6,7 +6,7 @@ export const LIMITS = {
   itemText: 2_000,
   items: 5_000,
   tombstones: 1_000,
-  /** How many deeds a list remembers besides edits, and how much text that was replaced. */
+  /** How many history events other than edits a list retains, and how much replaced text. */
   pastDeeds: 2_000,
   pastText: 64 * 1024,
   /** How many open conflicts a list records, and how much text they may have. It also remembers this many closed ones. */
@@ -19,20 +19,20 @@ export const LIMITS = {
   frameBytes: 16 * 1024,
   farewellBytes: 1024,
   helloBytes: 8 * 1024,
-  /** With more buffered bytes than this, a link takes no more bulk data. */
+  /** Above this many buffered bytes, a peer link accepts no more bulk data. */
   bufferedBytes: 1024 * 1024,
   signalBytes: 16 * 1024,
   signalsPerSecond: 20,
   roomTabs: 64,
-  /** In a room with more other tabs than this, two tabs without a vote have no link of their own. */
+  /** In a room with more other tabs than this, non-voting tabs do not connect to each other directly. */
   linkedTabs: 8,
   rooms: 10_000,
   proposalsInFlight: 1_000,
   appendBytes: 256 * 1024,
   appendsInFlight: 16,
-  /** The least size of the window of bytes under way to a member: as much as one entry may have. */
+  /** The minimum flow-control window per member, equal to the maximum size of an entry. */
   windowMin: 16 * 1024,
-  /** The part of a snapshot in one message. */
+  /** The size of one snapshot chunk. */
   chunkBytes: 256 * 1024,
   snapshotBytes: 64 * 1024 * 1024,
   /** A snapshot is taken after this many bytes of log, or as many as the last snapshot had if that is more. */
@@ -41,18 +41,18 @@ export const LIMITS = {
   logTail: 1_000,
   votersMax: 5,
   membersMax: 64,
-  /** How many people of a list are remembered by name. */
+  /** How many user names a list retains. */
   peopleKnown: 64,
-  /** After every so many entries, a checksum of the state is compared. */
+  /** State checksums are compared once per this many entries. */
   checksumEvery: 1_000,
   journalRecordsBeforeRewrite: 1_000,
-  /** How deep arrays and objects may be nested in the state of a room. A snapshot of it is nested deeper, and has 16 levels. */
+  /** Maximum nesting of arrays and objects in a room's state. A snapshot wraps the state in more layers and is limited to 16. */
   roomDepth: 10,
   /** How many entries that a snapshot covers stay in the log of a room. */
   roomTail: 10_000,
-  /** How often one command may look at the state of a room. This takes less time than an election. */
+  /** How many accesses to a room's state one command may make. That many take less time than an election. */
   roomLooks: 1_000_000,
-  /** What a person shows others in a room, as JSON. It is a part of HELLO. */
+  /** The size of a user's presence data in a room, as JSON. It is sent in HELLO. */
   roomShows: 1_024,
   /** The length of a saved recording, in UTF-16 units. */
   recordingText: 64 * 1024 * 1024,
@@ -67,29 +67,29 @@ export const TIMES = {
   linkLost: 1_000,
   resend: 2_000,
   /**
-   * How long after a commit its index is stored alone, and the shortest time between two such writes. An edit that follows at once would
-   * have to wait for the write, and its own save has the index, too.
+   * The delay before a new commit index is persisted on its own, and the minimum interval between such writes. An edit right after the
+   * commit would have to wait for that write, and the edit's own save includes the index anyway.
    */
   commitHint: 50,
   commitHintPause: 1_000,
-  /** The pause before a failed save is tried again. */
+  /** The delay before a failed save is retried. */
   storeAgain: 1_000,
 } as const
 
 export const PROTOCOL = { min: 3, max: 8 } as const
-/** From this level on, two clusters of one list can be united. */
+/** From this level on, two clusters of one list can be merged. */
 export const UNION_LEVEL = 3
-/** From this level on, people can take an item for themselves. */
+/** From this level on, users can claim an item (a take). */
 export const TAKE_LEVEL = 4
-/** From this level on, a list remembers what happened to its items, and commands say when they were given. */
+/** From this level on, a list records the history of its items, and commands carry the time at which they were issued. */
 export const PAST_LEVEL = 4
 /** From this level on, the state machine checks the conditions of commands. Below it, their sender does. */
 export const CONDITION_LEVEL = 5
 /** From this level on, a list records the conflicts between its clusters. */
 export const CONFLICT_LEVEL = 5
 /**
- * Level 2 added the expiry of sessions. Level 3 added unions, the command ids of undos, which unions need, and edits that are merged.
- * Level 4 added takes and the past. Level 5 added recorded conflicts and commands with conditions.
+ * Level 2 added session expiry. Level 3 added unions, command ids on undos (which unions need), and merged edits. Level 4 added takes and
+ * history. Level 5 added recorded conflicts and conditional commands.
  */
 export const LEVELS = { min: 1, max: 5 } as const
 /** A list rises above this level only when it has a conflict to record, so that older builds can still join most lists (C32). */

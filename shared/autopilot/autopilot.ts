@@ -1,4 +1,4 @@
-/** Decides who should vote: one node on each machine, up to five. If there is only one machine, one in each tab. Others are learners. */
+/** Decides which members vote: one node per machine, up to five, or one per tab if there is only one machine. The rest are learners. */
 import type { RaftNode } from '../raft/node.ts'
 import { isMember, isVoter, majorityOf, membersOf, without } from '../raft/quorum.ts'
 import type { Configuration, MachineId, Member, Millis, NodeId } from '../raft/types.ts'
@@ -21,42 +21,43 @@ import type { Advice, ClusterNow, Surroundings, TabSeen } from './member-health.
 
 const BUSY_ROUND_TRIP: Millis = 500
 
-/** What a leader should do next about its members, in the order of A11; null if nothing. A leader that cannot store goes first (A15). */
-export function autopilot(node: RaftNode, around: Surroundings): Advice | null {
-  const scene = sceneOf(node, around)
-  if (scene === null) return null
-  const aside = stepAside(scene)
-  if (aside !== null) return aside
-  const seats = (): Advice | null =>
-    isKeeper(scene, node.id) ? seatPairs(scene) : (releaseLeaving(scene) ?? promote(scene) ?? demote(scene))
-  return removeLeaver(scene) ?? removeSilent(scene) ?? shedSurplus(scene) ?? renew(scene) ?? seats() ?? admit(scene)
+/** The leader's next membership action, in the priority order of A11, or null. Demoting a leader whose storage fails comes first (A15). */
+export function autopilot(node: RaftNode, context: Surroundings): Advice | null {
+  const cluster = sceneOf(node, context)
+  if (cluster === null) return null
+  const demotion = demoteLeader(cluster)
+  if (demotion !== null) return demotion
+  const assignVotes = (): Advice | null =>
+    isKeeper(cluster, node.id) ? seatPairs(cluster) : (demoteLeaving(cluster) ?? promote(cluster) ?? demote(cluster))
+  return removeLeaver(cluster) ?? removeSilent(cluster) ?? removeExtraNodes(cluster) ?? updateLevels(cluster) ?? assignVotes() ?? admit(cluster)
 }
 
 /**
- * The voter to which the leader should hand over. In a late tab: the nearest suitable one whose tab is not late. Otherwise: one on the
- * device in use, or a keeper (A17).
+ * Picks a leadership transfer. If the leader's timers run late, the target is the nearest eligible voter whose timers do not. Otherwise it
+ * is a keeper or a voter on the device in use (A17).
  */
-export function handOver(node: RaftNode, around: Surroundings): Advice | null {
-  const scene = sceneOf(node, around)
-  const isLate = (member: NodeId): boolean => around.tabs.find(({ hosted }) => hosted.includes(member))?.late ?? true
-  if (scene === null || scene.isHeldUp) return null
-  const { inForce, progress } = scene
+export function handOver(node: RaftNode, context: Surroundings): Advice | null {
+  const cluster = sceneOf(node, context)
+  const isLate = (member: NodeId): boolean => context.tabs.find(({ hosted }) => hosted.includes(member))?.late ?? true
+  if (cluster === null || cluster.isHeldUp) return null
+  const { inForce, progress } = cluster
   const couldLead = ({ node: voter, levels }: Member): boolean =>
-    !isLate(voter) && isLive(scene, voter) && (progress.get(voter)?.matchIndex ?? 0) >= node.commitIndex && levels.max >= scene.level
+    !isLate(voter) && isLive(cluster, voter) && (progress.get(voter)?.matchIndex ?? 0) >= node.commitIndex && levels.max >= cluster.level
   const [nearest] = inForce.voters
     .filter(
       (voter) =>
-        couldLead(voter) && (isLate(node.id) || (!isKeeper(scene, node.id) && (isReadyKeeper(scene, voter) || isInHand(scene, voter)))),
+        couldLead(voter) && (isLate(node.id) || (!isKeeper(cluster, node.id) && (isReadyKeeper(cluster, voter) || isOnDeviceInUse(cluster, voter)))),
     )
-    .map(({ node: to }) => ({ to, distance: isKeeper(scene, to) ? 0 : (progress.get(to)?.measured?.roundTrip ?? Infinity) }))
+    .map(({ node: to }) => ({ to, distance: isKeeper(cluster, to) ? 0 : (progress.get(to)?.measured?.roundTrip ?? Infinity) }))
     .toSorted((a, b) => a.distance - b.distance)
   return nearest === undefined ? null : { type: 'transfer', to: nearest.to }
 }
 
 /**
- * True if this machine should lead because somebody is using it (L13): of two machines, the leader's goes on alone if the other is lost.
+ * True if the member's machine should lead because the user is working on it (L13). With two machines, only the leader's can continue alone
+ * when the other is lost.
  */
-function isInHand({ inForce, tabs, node, editedBy }: ClusterNow, { machine }: Member): boolean {
+function isOnDeviceInUse({ inForce, tabs, node, editedBy }: ClusterNow, { machine }: Member): boolean {
   const own = inForce.voters.find((voter) => voter.node === node.id)?.machine
   if (machine === own || new Set(inForce.voters.map((voter) => voter.machine)).size !== 2) return false
   const isSeen = (one: MachineId | undefined): boolean => tabs.some(({ main, seen }) => main.machine === one && seen === true)
@@ -65,182 +66,184 @@ function isInHand({ inForce, tabs, node, editedBy }: ClusterNow, { machine }: Me
 }
 
 /**
- * A leader that cannot store becomes a learner. Otherwise nothing could be agreed where its vote is needed for a majority. The same is done
- * for a keeper that is the only other voter: after a transfer it would still need this vote once, and the page may be closing.
+ * Demotes a leader whose storage fails, since nothing could commit while a majority needs its vote. Also demotes a leader whose only other
+ * voter is a keeper: after a plain transfer the keeper would still need this vote once, and the page may be closing.
  */
-function stepAside(scene: ClusterNow): Advice | null {
-  const { inForce, node } = scene
+function demoteLeader(cluster: ClusterNow): Advice | null {
+  const { inForce, node } = cluster
   const own = inForce.voters.find((voter) => voter.node === node.id)
   const isBesideKeeper =
-    inForce.voters.length === 2 && !isKeeper(scene, node.id) && inForce.voters.some((voter) => isReadyKeeper(scene, voter))
-  if ((scene.cannotStore !== true && !isBesideKeeper) || scene.isHeldUp || own === undefined || inForce.voters.length === 1) return null
+    inForce.voters.length === 2 && !isKeeper(cluster, node.id) && inForce.voters.some((voter) => isReadyKeeper(cluster, voter))
+  if ((cluster.cannotStore !== true && !isBesideKeeper) || cluster.isHeldUp || own === undefined || inForce.voters.length === 1) return null
   const next = { voters: inForce.voters.filter((voter) => voter !== own), learners: [...inForce.learners, own] }
-  return changeTo(scene, next, node.id, -Infinity)
+  return changeTo(cluster, next, node.id, -Infinity)
 }
 
-/** True if this voter is a keeper that has everything committed. */
-function isReadyKeeper(scene: ClusterNow, { node: voter }: Member): boolean {
-  return isKeeper(scene, voter) && isLive(scene, voter) && (scene.progress.get(voter)?.matchIndex ?? 0) >= scene.node.commitIndex
+/** True if the voter is a live keeper that holds every committed entry. */
+function isReadyKeeper(cluster: ClusterNow, { node: voter }: Member): boolean {
+  return isKeeper(cluster, voter) && isLive(cluster, voter) && (cluster.progress.get(voter)?.matchIndex ?? 0) >= cluster.node.commitIndex
 }
 
-/** A keeper that is about to leave becomes a learner (A18). A leader does so last, when only voters that stay are left. */
-function releaseLeaving(scene: ClusterNow): Advice | null {
-  const { inForce, node } = scene
-  const leaving = inForce.voters.filter((voter) => isLeaving(scene, voter.node))
-  const voter = leaving.find((one) => one.node !== node.id) ?? (scene.isHeldUp ? undefined : leaving[0])
+/** Demotes a keeper that is about to leave (A18). The leader demotes itself last, after all other leaving voters. */
+function demoteLeaving(cluster: ClusterNow): Advice | null {
+  const { inForce, node } = cluster
+  const leaving = inForce.voters.filter((voter) => isLeaving(cluster, voter.node))
+  const voter = leaving.find((one) => one.node !== node.id) ?? (cluster.isHeldUp ? undefined : leaving[0])
   if (voter === undefined || inForce.voters.length === 1) return null
   const next = { voters: inForce.voters.filter((other) => other !== voter), learners: [...inForce.learners, voter] }
-  return changeTo(scene, next, voter.node, tabOf(scene, voter.node)?.saidAt ?? -Infinity)
+  return changeTo(cluster, next, voter.node, tabOf(cluster, voter.node)?.saidAt ?? -Infinity)
 }
 
-function removeLeaver(scene: ClusterNow): Advice | null {
-  const { inForce, farewells, now } = scene
+function removeLeaver(cluster: ClusterNow): Advice | null {
+  const { inForce, farewells, now } = cluster
   for (const { node: member } of membersOf(inForce)) {
-    const heardAt = farewells.get(member)
-    if (heardAt === undefined || !hasLeft(scene, member)) continue
-    const living = inForce.voters.filter((voter) => isLive(scene, voter.node)).length
-    const mayLoseNone = isVoter(inForce, member) && living - 1 < majorityOf(inForce.voters.length)
-    if (!mayLoseNone && now - heardAt < AUTOPILOT.reload) continue
+    const farewellAt = farewells.get(member)
+    if (farewellAt === undefined || !hasLeft(cluster, member)) continue
+    const liveVoters = inForce.voters.filter((voter) => isLive(cluster, voter.node)).length
+    const hasNoSpareVoter = isVoter(inForce, member) && liveVoters - 1 < majorityOf(inForce.voters.length)
+    if (!hasNoSpareVoter && now - farewellAt < AUTOPILOT.reload) continue
     const { voters, learners } = without(inForce, member)
-    // Each change is stored by everybody, so all learners that are gone for good go with it.
-    const next = { voters, learners: learners.filter((learner) => !isGoneForGood(scene, learner)) }
-    const change = changeTo(scene, next, member, heardAt)
+    // Every member persists each configuration change, so remove all departed learners in the same one.
+    const next = { voters, learners: learners.filter((learner) => !hasLeftPermanently(cluster, learner)) }
+    const change = changeTo(cluster, next, member, farewellAt)
     if (change !== null) return change
   }
   return null
 }
 
-/** It said farewell, and its tab is not just being reloaded. */
-function isGoneForGood(scene: ClusterNow, { node: member }: Member): boolean {
-  return hasLeft(scene, member) && scene.now - scene.farewells.get(member)! >= AUTOPILOT.reload
+/** True if the member sent a farewell long enough ago to rule out a page reload. */
+function hasLeftPermanently(cluster: ClusterNow, { node: member }: Member): boolean {
+  return hasLeft(cluster, member) && cluster.now - cluster.farewells.get(member)! >= AUTOPILOT.reload
 }
 
-function removeSilent(scene: ClusterNow): Advice | null {
-  const { inForce, now } = scene
-  // With an even number of voters, one fewer tolerates as many losses, so a silent one is removed early. With an odd number a replacement
-  // is added first. If A10 forbids that, because the silent voter counts for it, the silent one goes first.
+function removeSilent(cluster: ClusterNow): Advice | null {
+  const { inForce, now } = cluster
+  // With an even number of voters, removing one tolerates as many failures, so a silent voter is removed early. With an odd number, a
+  // replacement is promoted first, unless A10 forbids the promotion because its quorum would need the silent voter.
   const isEven = inForce.voters.length % 2 === 0
-  const onlyWeighs = isEven || (inForce.learners.some((learner) => isStandBy(scene, learner)) && promote(scene) === null)
+  const removeEarly = isEven || (inForce.learners.some((learner) => isPromotable(cluster, learner)) && promote(cluster) === null)
   for (const { node: member } of membersOf(inForce)) {
-    const silence = now - lastHeard(scene, member)
-    const patience = !isVoter(inForce, member) ? AUTOPILOT.silentLearner : onlyWeighs ? AUTOPILOT.silent : AUTOPILOT.silentAlone
-    if (silence < patience) continue
-    const change = changeTo(scene, without(inForce, member), member, lastHeard(scene, member) + patience)
+    const silence = now - lastHeard(cluster, member)
+    const timeout = !isVoter(inForce, member) ? AUTOPILOT.silentLearner : removeEarly ? AUTOPILOT.silent : AUTOPILOT.silentAlone
+    if (silence < timeout) continue
+    const change = changeTo(cluster, without(inForce, member), member, lastHeard(cluster, member) + timeout)
     if (change !== null) return change
   }
   return null
 }
 
-/** A tab keeps one voter: its main node if that votes, otherwise the first. A leader hands over before it is removed. */
-function shedSurplus(scene: ClusterNow): Advice | null {
-  const { inForce, node } = scene
-  for (const { main, hosted, since } of scene.tabs) {
+/**
+ * Removes a tab's extra nodes, leaving it one voter: its main node if that votes, otherwise its first voter. A leader transfers leadership
+ * before it is removed.
+ */
+function removeExtraNodes(cluster: ClusterNow): Advice | null {
+  const { inForce, node } = cluster
+  for (const { main, hosted, since } of cluster.tabs) {
     const voting = hosted.filter((id) => isVoter(inForce, id))
     const keep = voting.includes(main.node) ? main.node : voting[0]
     for (const id of hosted) {
       if (id === keep || id === main.node || !isMember(inForce, id)) continue
-      if (id === node.id) return keep === undefined || scene.isHeldUp ? null : { type: 'transfer', to: keep }
-      const change = changeTo(scene, without(inForce, id), id, since)
+      if (id === node.id) return keep === undefined || cluster.isHeldUp ? null : { type: 'transfer', to: keep }
+      const change = changeTo(cluster, without(inForce, id), id, since)
       if (change !== null) return change
     }
   }
   return null
 }
 
-/** A reloaded tab may have another build. Its new levels are noted in the log, so that every leader knows them. */
-function renew(scene: ClusterNow): Advice | null {
-  const { inForce } = scene
+/** Records a member's new levels in the configuration after its tab reloaded with another build, so that future leaders know them. */
+function updateLevels(cluster: ClusterNow): Advice | null {
+  const { inForce } = cluster
   for (const member of membersOf(inForce)) {
-    // The link of a reloaded tab's old page may stay up for a while.
-    const [tab] = scene.tabs.filter(({ hosted }) => hosted.includes(member.node)).toSorted((a, b) => b.since - a.since)
+    // Use the newest tab: after a reload, the old page's peer link may stay up for a while.
+    const [tab] = cluster.tabs.filter(({ hosted }) => hosted.includes(member.node)).toSorted((a, b) => b.since - a.since)
     if (tab === undefined) continue
     const { levels } = tab.main
     if (member.levels.min === levels.min && member.levels.max === levels.max) continue
     const renewed = (members: readonly Member[]): readonly Member[] => members.map((one) => (one === member ? { ...one, levels } : one))
-    const change = changeTo(scene, { voters: renewed(inForce.voters), learners: renewed(inForce.learners) }, member.node, tab.since)
+    const change = changeTo(cluster, { voters: renewed(inForce.voters), learners: renewed(inForce.learners) }, member.node, tab.since)
     if (change !== null) return change
   }
   return null
 }
 
-function promote(scene: ClusterNow): Advice | null {
-  const { inForce, progress } = scene
-  const mayGo = (voter: Member): boolean => isSilent(scene, voter) || isSecond(scene, voter)
-  // A keeper that votes soon leads, and then takes the votes of others.
-  const seats = scene.votersMax + (inForce.voters.some(mayGo) || inForce.learners.some((learner) => isKeeper(scene, learner.node)) ? 1 : 0)
-  if (inForce.voters.length >= seats) return null
-  for (const learner of inForce.learners.toSorted((a, b) => priorityOf(scene, b) - priorityOf(scene, a))) {
-    if (!isStandBy(scene, learner) || isTooFar(scene, learner)) continue
+function promote(cluster: ClusterNow): Advice | null {
+  const { inForce, progress } = cluster
+  const mayGo = (voter: Member): boolean => isSilent(cluster, voter) || isSecondOnMachine(cluster, voter)
+  // Allow one extra voter if another is about to go, or for a keeper, which will soon lead and demote others.
+  const voterSlots = cluster.votersMax + (inForce.voters.some(mayGo) || inForce.learners.some((learner) => isKeeper(cluster, learner.node)) ? 1 : 0)
+  if (inForce.voters.length >= voterSlots) return null
+  for (const learner of inForce.learners.toSorted((a, b) => priorityOf(cluster, b) - priorityOf(cluster, a))) {
+    if (!isPromotable(cluster, learner) || isTooSlow(cluster, learner)) continue
     const next = { voters: [...inForce.voters, learner], learners: inForce.learners.filter((other) => other !== learner) }
-    const change = changeTo(scene, next, learner.node, Math.max(progress.get(learner.node)!.since + AUTOPILOT.up, leavesSince(scene)))
+    const change = changeTo(cluster, next, learner.node, Math.max(progress.get(learner.node)!.since + AUTOPILOT.up, leavingSince(cluster)))
     if (change !== null) return change
   }
   return null
 }
 
-/** Keepers vote first. The successor of a keeper that leaves is the only voter at first, so it should be a tab in use. */
-function priorityOf(scene: ClusterNow, { node: learner }: Member): number {
-  if (isKeeper(scene, learner)) return 3
-  const tab = isLeaving(scene, scene.node.id) ? tabOf(scene, learner) : undefined
+/** Promotion priority, keepers first. A leaving keeper's successor starts as the only voter, so it should be a tab in use. */
+function priorityOf(cluster: ClusterNow, { node: learner }: Member): number {
+  if (isKeeper(cluster, learner)) return 3
+  const tab = isLeaving(cluster, cluster.node.id) ? tabOf(cluster, learner) : undefined
   return Number(tab?.seen === true) + Number(tab?.isUsed === true)
 }
 
 /**
- * Since when the leader's own tab has been hidden, or about to end. -Infinity if it is not. Whoever gets a vote because of that must have
- * answered since. Of a tab that closes at the same moment, the last answer may be a second old, and a leader that is started again would
- * need its vote.
+ * When the leader's own tab became hidden or began to close, or -Infinity. A learner promoted for that reason must have replied since then:
+ * a tab that closes at the same moment may have replied only a second ago, and the restarted leader would need its vote.
  */
-function leavesSince({ tabs: [own] }: ClusterNow): Millis {
+function leavingSince({ tabs: [own] }: ClusterNow): Millis {
   return own?.seen === false ? (own.saidAt ?? -Infinity) : -Infinity
 }
 
 /**
- * The nodes of one machine fail together, so they should have one vote. With more than one machine, a machine's second voter becomes a
- * learner, a silent one first.
+ * Demotes a machine's second voter, silent ones first, if there are several machines. Nodes on one machine fail together, so they should
+ * share one vote.
  */
-function demote(scene: ClusterNow): Advice | null {
-  const { inForce } = scene
-  // Only after another machine has a voter.
+function demote(cluster: ClusterNow): Advice | null {
+  const { inForce } = cluster
+  // Wait until a second machine has a voter.
   if (new Set(inForce.voters.map(({ machine }) => machine)).size < 2) return null
-  const seconds = inForce.voters.filter((voter) => isSecond(scene, voter)).toReversed()
-  for (const voter of seconds.toSorted((a, b) => Number(isLive(scene, a.node)) - Number(isLive(scene, b.node)))) {
+  const extraVoters = inForce.voters.filter((voter) => isSecondOnMachine(cluster, voter)).toReversed()
+  for (const voter of extraVoters.toSorted((a, b) => Number(isLive(cluster, a.node)) - Number(isLive(cluster, b.node)))) {
     const next = { voters: inForce.voters.filter((other) => other !== voter), learners: [...inForce.learners, voter] }
-    const change = changeTo(scene, next, voter.node, -Infinity)
+    const change = changeTo(cluster, next, voter.node, -Infinity)
     if (change !== null) return change
   }
   return null
 }
 
-/** True if its machine has another voter although there are several machines. Never true for the leader. */
-function isSecond(scene: ClusterNow, { node: member, machine }: Member): boolean {
-  if (!scene.isShared || member === scene.node.id) return false
-  return scene.inForce.voters.some((other) => other.machine === machine && other.node !== member && !isSilent(scene, other))
+/** True if there are several machines and the member's machine has another voter that is not silent. Never true for the leader. */
+function isSecondOnMachine(cluster: ClusterNow, { node: member, machine }: Member): boolean {
+  if (!cluster.isShared || member === cluster.node.id) return false
+  return cluster.inForce.voters.some((other) => other.machine === machine && other.node !== member && !isSilent(cluster, other))
 }
 
-function isStandBy(scene: ClusterNow, learner: Member): boolean {
-  return couldVote(scene, learner) && !isSecond(scene, learner)
+function isPromotable(cluster: ClusterNow, learner: Member): boolean {
+  return couldVote(cluster, learner) && !isSecondOnMachine(cluster, learner)
 }
 
 /**
- * True if every election would have to wait for this learner (E21). With fewer than three voters it is needed all the same, unless many
- * tabs are just coming and keep it busy.
+ * True if the learner's round trip would slow down every election (E21). With fewer than three voters a slow learner is accepted anyway,
+ * unless a large number of joining tabs is keeping it busy.
  */
-function isTooFar({ inForce, node, progress }: ClusterNow, learner: Member): boolean {
+function isTooSlow({ inForce, node, progress }: ClusterNow, learner: Member): boolean {
   const most = inForce.voters.length > 2 ? node.settings.electionMin : progress.size >= LIMITS.linkedTabs ? BUSY_ROUND_TRIP : Infinity
   return (progress.get(learner.node)?.measured?.roundTrip ?? 0) > most
 }
 
-/** All who may join do so together, because every member stores each change. */
-function admit(scene: ClusterNow): Advice | null {
-  const { inForce, tabs, membersMax } = scene
+/** Adds all eligible tabs as learners in one change, because every member persists each change. */
+function admit(cluster: ClusterNow): Advice | null {
+  const { inForce, tabs, membersMax } = cluster
   const joined = (some: readonly TabSeen[]): Configuration => ({
     ...inForce,
     learners: [...inForce.learners, ...some.map(({ main }) => main)],
   })
-  const coming = new Map(tabs.filter(({ main }) => !isMember(inForce, main.node)).map((tab) => [tab.main.node, tab]))
-  const ready = [...coming.values()]
-    .filter((tab) => changeTo(scene, joined([tab]), tab.main.node, tab.since) !== null)
+  const joining = new Map(tabs.filter(({ main }) => !isMember(inForce, main.node)).map((tab) => [tab.main.node, tab]))
+  const ready = [...joining.values()]
+    .filter((tab) => changeTo(cluster, joined([tab]), tab.main.node, tab.since) !== null)
     .slice(0, membersMax - membersOf(inForce).length)
   const [first] = ready
-  return first === undefined ? null : changeTo(scene, joined(ready), first.main.node, first.since)
+  return first === undefined ? null : changeTo(cluster, joined(ready), first.main.node, first.since)
 }

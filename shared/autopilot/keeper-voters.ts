@@ -1,67 +1,67 @@
 /**
- * Who votes beside a keeper that leads (A17). As one voter of three, it could agree on nothing once two phones have fallen asleep. So other
- * machines vote only in pairs, and only while somebody uses them. Beside one phone the keeper votes alone. Beside two in use there are
- * three voters, and the phones go on if the keeper fails.
+ * Chooses the voters while a keeper leads (A17). With three fixed voters, the keeper could commit nothing once two phones went to sleep. So
+ * other machines vote only in pairs, and only while in use. With one phone, the keeper is the only voter. With two phones in use there are
+ * three voters, and the phones keep a majority if the keeper fails.
  */
 import type { Member, Millis } from '../raft/types.ts'
 import { changeTo, couldVote, isKeeper, isLive, lastHeard, missedSince, tabOf } from './member-health.ts'
 import type { Advice, ClusterNow } from './member-health.ts'
 
-/** Gives votes to a pair, or takes one from whoever is without a partner. Each change moves one voter (M3). */
-export function seatPairs(scene: ClusterNow): Advice | null {
-  const { inForce, node } = scene
+/** Promotes learners in pairs, or demotes a voter that has no partner. Each change moves one voter (M3). */
+export function seatPairs(cluster: ClusterNow): Advice | null {
+  const { inForce, node } = cluster
   const others = inForce.voters.filter((voter) => voter.node !== node.id)
-  const staying = others.filter((voter) => mayStay(scene, voter))
-  const coming = onePerMachine(inForce.learners.filter((learner) => mayCome(scene, learner))).filter(
+  const staying = others.filter((voter) => isEligibleVoter(cluster, voter))
+  const candidates = onePerMachine(inForce.learners.filter((learner) => isEligibleLearner(cluster, learner))).filter(
     ({ machine }) => !others.some((voter) => voter.machine === machine),
   )
-  const most = Math.min(staying.length + coming.length, scene.votersMax - 1)
+  const most = Math.min(staying.length + candidates.length, cluster.votersMax - 1)
   const wanted = most - (most % 2)
-  const [next] = coming
+  const [next] = candidates
   if (staying.length < others.length || others.length > wanted) {
-    // Whoever stays is needed until the others have lost their votes.
+    // Demote ineligible voters first: the eligible ones are needed to commit those changes.
     const leaving = staying.length < others.length ? others.filter((voter) => !staying.includes(voter)) : others
     return firstOf(leaving, (voter) => {
       const next = { voters: inForce.voters.filter((one) => one !== voter), learners: [...inForce.learners, voter] }
-      return changeTo(scene, next, voter.node, staying.includes(voter) ? -Infinity : reasonFor(scene, voter))
+      return changeTo(cluster, next, voter.node, staying.includes(voter) ? -Infinity : demotionReasonAt(cluster, voter))
     })
   }
   if (next === undefined || others.length >= wanted) return null
   const learners = inForce.learners.filter((learner) => learner !== next)
-  return changeTo(scene, { voters: [...inForce.voters, next], learners }, next.node, -Infinity)
+  return changeTo(cluster, { voters: [...inForce.voters, next], learners }, next.node, -Infinity)
 }
 
-/** Whoever votes keeps the vote until the list comes to rest, so that a pause in one tab changes nothing. */
-function mayStay(scene: ClusterNow, voter: Member): boolean {
-  const isListUsed = scene.tabs.some(({ isUsed }) => isUsed === true)
-  const tab = tabOf(scene, voter.node)
-  return (isKeeper(scene, voter.node) || (tab?.seen === true && isListUsed)) && isLive(scene, voter.node)
+/** A visible, live voter keeps its vote while any tab is in use, so that a pause in one tab causes no membership change. */
+function isEligibleVoter(cluster: ClusterNow, voter: Member): boolean {
+  const isListUsed = cluster.tabs.some(({ isUsed }) => isUsed === true)
+  const tab = tabOf(cluster, voter.node)
+  return (isKeeper(cluster, voter.node) || (tab?.seen === true && isListUsed)) && isLive(cluster, voter.node)
 }
 
 /**
- * When it became known that this voter loses its vote. Whoever stays must have answered after that: the partner may have vanished at the
- * same moment, and then this one is needed.
+ * When the reason to demote this voter became known. The remaining voters must have replied after that time: the partner may have vanished
+ * at the same moment, in which case this voter is still needed.
  */
-function reasonFor(scene: ClusterNow, { node }: Member): Millis {
-  if (!isLive(scene, node)) return missedSince(scene, node)
-  const tab = tabOf(scene, node)
-  // Of a lost link it is not known when it was lost, but its last answer came before.
-  return tab === undefined ? lastHeard(scene, node) : (tab.saidAt ?? -Infinity)
+function demotionReasonAt(cluster: ClusterNow, { node }: Member): Millis {
+  if (!isLive(cluster, node)) return missedSince(cluster, node)
+  const tab = tabOf(cluster, node)
+  // The time at which a peer link was lost is unknown, so use the last reply, which preceded it.
+  return tab === undefined ? lastHeard(cluster, node) : (tab.saidAt ?? -Infinity)
 }
 
-/** Other keepers count as used. */
-function mayCome(scene: ClusterNow, learner: Member): boolean {
-  const tab = tabOf(scene, learner.node)
-  return (isKeeper(scene, learner.node) || (tab?.seen === true && tab.isUsed === true)) && couldVote(scene, learner)
+/** True if the learner could vote and is either a keeper or a visible tab in use. */
+function isEligibleLearner(cluster: ClusterNow, learner: Member): boolean {
+  const tab = tabOf(cluster, learner.node)
+  return (isKeeper(cluster, learner.node) || (tab?.seen === true && tab.isUsed === true)) && couldVote(cluster, learner)
 }
 
 function onePerMachine(members: readonly Member[]): readonly Member[] {
   return members.filter(({ machine }, place) => members.findIndex((other) => other.machine === machine) === place)
 }
 
-function firstOf<T, R>(all: readonly T[], look: (one: T) => R | null): R | null {
+function firstOf<T, R>(all: readonly T[], select: (one: T) => R | null): R | null {
   for (const one of all) {
-    const found = look(one)
+    const found = select(one)
     if (found !== null) return found
   }
   return null

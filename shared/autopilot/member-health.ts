@@ -1,4 +1,4 @@
-/** What a leader knows of its members, and which changes among them could be committed. */
+/** The leader's view of its members' health, and the check that a membership change could be committed. */
 import { isInEveryMajority } from '../raft/membership.ts'
 import { configurationIndex, configurationOf, isChangeInFlight } from '../raft/node.ts'
 import type { Progress, RaftNode } from '../raft/node.ts'
@@ -10,19 +10,19 @@ export interface TabSeen {
   /** The tab's main node. Only this one asks to become a member. */
   readonly main: Member
   readonly hosted: readonly NodeId[]
-  /** Since when it has been hosting the same nodes. */
+  /** Since when the tab has hosted this set of nodes. */
   readonly since: Millis
-  /** When it last said something of itself. */
+  /** When the tab last reported its own state. */
   readonly saidAt?: Millis
   /** The tab reports that its timers are late. */
   readonly late: boolean
-  /** The tab is visible to somebody. Undefined if its build does not say. */
+  /** The tab is visible. Undefined if its build does not report visibility. */
   readonly seen?: boolean | undefined
-  /** Somebody used the tab within the last seconds. */
+  /** The user interacted with the tab in the last few seconds. */
   readonly isUsed?: boolean
-  /** It is a keeper that goes on. Before it stops, it says that it is not seen. */
+  /** The tab is a keeper that is staying. Before it stops, a keeper reports itself as not visible. */
   readonly isKeeper?: boolean
-  /** It is the keeper of a list, and about to leave (A18). */
+  /** The tab is a list's keeper that is about to leave (A18). */
   readonly isLeaving?: boolean
 }
 
@@ -30,7 +30,7 @@ export interface Surroundings {
   readonly now: Millis
   /** This tab, and every tab with a link that is up. */
   readonly tabs: readonly TabSeen[]
-  /** Nodes that said farewell, and when. */
+  /** The nodes that sent a farewell, and when it arrived. */
   readonly farewells: ReadonlyMap<NodeId, Millis>
   readonly votersMax: number
   readonly membersMax: number
@@ -38,7 +38,7 @@ export interface Surroundings {
   readonly level: number
   /** The node whose client sent the last command. Null or undefined if there was none. */
   readonly editedBy?: NodeId | null
-  /** The leader cannot store anything, for lack of room or of a database. */
+  /** The leader cannot persist anything: it is out of quota or has no database. */
   readonly cannotStore?: boolean
 }
 
@@ -52,9 +52,9 @@ export const AUTOPILOT = {
   up: 1_000,
   /** A node that said farewell may only be reloading, so it is removed after this time. */
   reload: 5_000,
-  /** After this silence a voter is replaced, or removed if that helps. */
+  /** After this much silence a voter is replaced, or removed if that improves availability. */
   silent: 10_000,
-  /** After this silence a voter is removed even if nobody can replace it. */
+  /** After this much silence a voter is removed even without a replacement. */
   silentAlone: 300_000,
   silentLearner: 60_000,
 } as const
@@ -64,51 +64,51 @@ export interface ClusterNow extends Surroundings {
   readonly progress: ReadonlyMap<NodeId, Progress>
   readonly asksSince: Millis
   readonly inForce: Configuration
-  /** A change is in flight that may never be committed unless a voter is removed. Nothing else can be done before that. */
+  /** An uncommitted configuration change may never commit unless a voter is removed. No other action is allowed until then. */
   readonly isHeldUp: boolean
   /** Voters and possible voters are on more than one machine. */
   readonly isShared: boolean
 }
 
-/** Null if this node does not lead or may not change anything now. */
-export function sceneOf(node: RaftNode, around: Surroundings): ClusterNow | null {
+/** Gathers the inputs of the autopilot's decisions. Null if this node is not the leader or may not change the configuration now. */
+export function sceneOf(node: RaftNode, context: Surroundings): ClusterNow | null {
   const { role } = node
   const isHeldUp = isChangeInFlight(node)
   if (role.name !== 'leader' || role.transfer !== null || (isHeldUp && !isInEveryMajority(node))) return null
   if (node.log.termAt(node.commitIndex) !== node.currentTerm) return null
   const { progress, asksSince } = role
   const inForce = configurationOf(node)
-  const scene = { ...around, node, progress, asksSince, inForce, isHeldUp, isShared: false }
-  const ready = inForce.learners.filter((learner) => couldVote(scene, learner))
-  return { ...scene, isShared: new Set([...inForce.voters, ...ready].map(({ machine }) => machine)).size > 1 }
+  const cluster = { ...context, node, progress, asksSince, inForce, isHeldUp, isShared: false }
+  const ready = inForce.learners.filter((learner) => couldVote(cluster, learner))
+  return { ...cluster, isShared: new Set([...inForce.voters, ...ready].map(({ machine }) => machine)).size > 1 }
 }
 
 /**
- * True if it could vote: a new enough build, everything committed stored within the last second, up for a second, and no other voter in
- * its tab.
+ * True if the learner could be promoted: its build is recent enough, it holds every committed entry, it replied within the last second, it
+ * has been up for a second, and its tab has no other voter.
  */
-export function couldVote(scene: ClusterNow, learner: Member): boolean {
-  const { inForce, node, progress, now, tabs } = scene
-  const known = progress.get(learner.node)
+export function couldVote(cluster: ClusterNow, learner: Member): boolean {
+  const { inForce, node, progress, now, tabs } = cluster
+  const peer = progress.get(learner.node)
   const tab = tabs.find(({ main }) => main.node === learner.node)
   const isAlone = tab !== undefined && !tab.hosted.some((id) => isVoter(inForce, id))
   if (tab?.isLeaving === true) return false
-  const isProven = known !== undefined && known.matchIndex >= node.commitIndex && isLive(scene, learner.node)
+  const isCaughtUp = peer !== undefined && peer.matchIndex >= node.commitIndex && isLive(cluster, learner.node)
   // A node that cannot apply the current level must not become leader.
-  const isFit = learner.levels.max >= scene.level
-  return learner.votes && isFit && isAlone && isProven && now - known.since >= AUTOPILOT.up
+  const supportsLevel = learner.levels.max >= cluster.level
+  return learner.votes && supportsLevel && isAlone && isCaughtUp && now - peer.since >= AUTOPILOT.up
 }
 
 /**
- * Returns the change if it could be committed (A10): a majority of the new voters, not counting the node in question, answered a message
- * sent after the reason was known. An added node counts itself if the majority stays the same size, or if it is the second voter.
+ * Returns the change if it could be committed (A10): a majority of the new voters, excluding the node `about`, replied to a message sent
+ * after `reasonKnownAt`. An added node does count if the majority size is unchanged or if it is the second voter.
  */
-export function changeTo(scene: ClusterNow, next: Configuration, about: NodeId, reasonKnownAt: Millis): Advice | null {
-  const { inForce, node } = scene
-  if (scene.isHeldUp && next.voters.length >= inForce.voters.length) return null
+export function changeTo(cluster: ClusterNow, next: Configuration, about: NodeId, reasonKnownAt: Millis): Advice | null {
+  const { inForce, node } = cluster
+  if (cluster.isHeldUp && next.voters.length >= inForce.voters.length) return null
   const hasAnswered = (voter: NodeId): boolean => {
-    const known = scene.progress.get(voter)
-    return known !== undefined && known.ackedSentAt > Math.max(reasonKnownAt, freshFrom(scene, known)) && !hasLeft(scene, voter)
+    const peer = cluster.progress.get(voter)
+    return peer !== undefined && peer.ackedSentAt > Math.max(reasonKnownAt, freshFrom(cluster, peer)) && !hasLeft(cluster, voter)
   }
   const [before, needed] = [majorityOf(inForce.voters.length), majorityOf(next.voters.length)]
   const countsAbout = needed === before || next.voters.length === 2
@@ -117,38 +117,41 @@ export function changeTo(scene: ClusterNow, next: Configuration, about: NodeId, 
   return { type: 'change', at: configurationIndex(node), configuration: next }
 }
 
-export function isSilent(scene: ClusterNow, { node: member }: Member): boolean {
-  return scene.now - lastHeard(scene, member) >= AUTOPILOT.silent
+export function isSilent(cluster: ClusterNow, { node: member }: Member): boolean {
+  return cluster.now - lastHeard(cluster, member) >= AUTOPILOT.silent
 }
 
-/** When a member was last heard. Members that were not asked yet do not count as silent, and neither does the leader itself. */
+/**
+ * The start of a member's silence. Time before the leader began contacting the member does not count, and the leader itself is never
+ * silent.
+ */
 export function lastHeard({ progress, now, asksSince }: ClusterNow, member: NodeId): Millis {
-  const known = progress.get(member)
-  return known === undefined ? now : Math.max(known.ackedSentAt, known.since, asksSince)
+  const peer = progress.get(member)
+  return peer === undefined ? now : Math.max(peer.ackedSentAt, peer.since, asksSince)
 }
 
-export function isLive(scene: ClusterNow, member: NodeId): boolean {
-  if (member === scene.node.id) return true
-  const known = scene.progress.get(member)
-  return known !== undefined && known.ackedSentAt > freshFrom(scene, known) && !hasLeft(scene, member)
+export function isLive(cluster: ClusterNow, member: NodeId): boolean {
+  if (member === cluster.node.id) return true
+  const peer = cluster.progress.get(member)
+  return peer !== undefined && peer.ackedSentAt > freshFrom(cluster, peer) && !hasLeft(cluster, member)
 }
 
-/** Older answers do not show that a member is still there. */
-const freshFrom = (scene: ClusterNow, known: Progress): Millis => scene.now - freshFor(scene, known)
+/** Replies to messages sent before this time do not prove that the member is alive. */
+const freshFrom = (cluster: ClusterNow, peer: Progress): Millis => cluster.now - freshFor(cluster, peer)
 
 /** On a slow network an answer may take longer than a second. */
-const freshFor = ({ node }: ClusterNow, known: Progress): Millis => Math.max(AUTOPILOT.fresh, silentAfter(node, known))
+const freshFor = ({ node }: ClusterNow, peer: Progress): Millis => Math.max(AUTOPILOT.fresh, silentAfter(node, peer))
 
-/** When it became known that a member does not answer. -Infinity if it does. */
-export function missedSince(scene: ClusterNow, member: NodeId): Millis {
-  const known = scene.progress.get(member)
-  return known === undefined || isLive(scene, member) ? -Infinity : known.ackedSentAt + freshFor(scene, known)
+/** When the member stopped counting as live, or -Infinity if it still is. */
+export function missedSince(cluster: ClusterNow, member: NodeId): Millis {
+  const peer = cluster.progress.get(member)
+  return peer === undefined || isLive(cluster, member) ? -Infinity : peer.ackedSentAt + freshFor(cluster, peer)
 }
 
-/** It said farewell and has not answered any later message. */
+/** True if the member sent a farewell and has not replied to any later message. */
 export function hasLeft({ farewells, progress, node }: ClusterNow, member: NodeId): boolean {
-  const heardAt = farewells.get(member)
-  return heardAt !== undefined && member !== node.id && (progress.get(member)?.ackedSentAt ?? -Infinity) <= heardAt
+  const farewellAt = farewells.get(member)
+  return farewellAt !== undefined && member !== node.id && (progress.get(member)?.ackedSentAt ?? -Infinity) <= farewellAt
 }
 
 /** The tab that hosts a node. */
@@ -156,10 +159,10 @@ export function tabOf({ tabs }: ClusterNow, member: NodeId): TabSeen | undefined
   return tabs.find(({ hosted }) => hosted.includes(member))
 }
 
-export function isLeaving(scene: ClusterNow, member: NodeId): boolean {
-  return tabOf(scene, member)?.isLeaving === true
+export function isLeaving(cluster: ClusterNow, member: NodeId): boolean {
+  return tabOf(cluster, member)?.isLeaving === true
 }
 
-export function isKeeper(scene: ClusterNow, member: NodeId): boolean {
-  return tabOf(scene, member)?.isKeeper === true
+export function isKeeper(cluster: ClusterNow, member: NodeId): boolean {
+  return tabOf(cluster, member)?.isKeeper === true
 }

@@ -1,11 +1,11 @@
 /**
- * How long to wait on a slow network. The leader measures round trips and losses by the answers to its heartbeats. From them it computes
- * the pace: the least election timeout that suits its slowest voter. It tells everybody, and all election times are scaled by it. Safety
- * does not depend on it. (RFC 6298 for the measures; Dynatune, arXiv 2507.15154, for the idea.)
+ * Adaptive election timeout. The leader measures round-trip time and loss from heartbeat replies, and derives the `pace`: the minimum
+ * election timeout that suits its slowest voter. It sends the pace to all members, which scale their election timers by it. Safety does not
+ * depend on it. (Estimators from RFC 6298; idea from Dynatune, arXiv 2507.15154.)
  *
- * Example, with timeouts from 150 to 300 ms and a heartbeat every 50 ms. The slowest voter answers in 100 ms, varying by 25:
+ * Example, with timeouts of 150 to 300 ms and a 50 ms heartbeat. The slowest voter replies in 100 ms, varying by 25:
  *   the pace is 100 + 4 x 25 = 200 ms, so timeouts are drawn from 200 to 400 ms.
- * If it also loses one heartbeat in five, five in a row are lost less than once in a thousand times, but four are not:
+ * If it also loses one heartbeat in five, it takes five in a row for the chance of losing all to fall below 0.1%:
  *   the pace is 5 x 50 = 250 ms, so timeouts are drawn from 250 to 500 ms.
  */
 import type { Hearing } from './flow-control.ts'
@@ -16,54 +16,54 @@ import { nextRoundAt } from './reads.ts'
 import type { Leader, Turn } from './step-context.ts'
 import type { Millis, Timing } from './types.ts'
 
-/** If a wake comes later than this, this node itself was stalled, and answers may be waiting in its inbox. */
+/** A timer that fires later than this means that this node itself was stalled, and replies may be waiting in its inbox. */
 export const LATE_MS = 50
-/** The pace never gets slower than this, so no election timeout exceeds twice this time. */
+/** Upper bound of the adaptive minimum election timeout. No election timeout exceeds twice this value. */
 export const PACE_MAX: Millis = 2_000
 /** The accepted probability that all heartbeats within one election timeout are lost. */
-const RARELY = 0.001
+const ALL_LOST_PROBABILITY = 0.001
 /** The weight of the newest heartbeat in the measured loss rate. */
 const LOSS_WEIGHT = 1 / 32
-/** With each heartbeat the pace goes back by this part of the difference. It widens at once. */
+/** Each heartbeat lowers the adaptive timeout by this fraction of its excess. Increases apply immediately. */
 const NARROWING = 1 / 16
-/** More heartbeats than can be under way to a member at the slowest pace. */
+/** How many heartbeat send times are retained: more than can be in flight to a member at `PACE_MAX`. */
 const BEATS_MAX = 100
-/** A longer gap between heartbeats means that the page was suspended. At the slowest pace they are 600 ms apart. */
+/** A longer gap between heartbeats means that the page was suspended. At `PACE_MAX` they are 600 ms apart. */
 const GAP_MS: Millis = 2_500
-/** From this many other members on, the pace is at least a heartbeat interval for each of them. */
+/** With at least this many other members, the minimum election timeout is at least one heartbeat interval per member. */
 const MANY_MEMBERS = 8
-/** Without pre-vote, this many campaigns may end before the first answer arrives. */
+/** Without pre-vote, this many elections may time out before the first vote reply arrives. */
 const CAMPAIGNS_MAX = 20
 
-/** When a node wants to be woken at the latest. */
+/** The node's next timer deadline. */
 export function wakeAt({ role }: RaftNode): Millis {
   if (role.name !== 'leader') return role.deadline
   return Math.min(role.heartbeatDue, role.transfer?.until ?? Infinity, nextRoundAt(role.reads))
 }
 
-/** A leader steps down after this long without answers of a majority. It is never less than the longest election timeout. */
+/** A leader steps down after this long without replies from a majority. Never less than the longest election timeout. */
 export function checkQuorumTime(node: RaftNode): Millis {
   return Math.max(node.settings.checkQuorum, patient(node, node.settings.electionMax))
 }
 
 /**
- * A member that has not answered for this long counts as silent. The time grows with the member's own round trip, which may be longer
- * than any voter's.
+ * A member that has not replied for this long counts as silent. The limit grows with the member's own round trip, which may be longer than
+ * any voter's.
  */
 export function silentAfter({ settings, pace, rests }: RaftNode, { measured, pace: told }: Progress): Millis {
-  const own = measured === null ? 0 : needs(settings, measured)
-  const ordinary = paced({ settings, pace: Math.max(pace, told, within(settings, own)) }, settings.electionMax)
+  const own = measured === null ? 0 : requiredTimeout(settings, measured)
+  const ordinary = paced({ settings, pace: Math.max(pace, told, clampPace(settings, own)) }, settings.electionMax)
   return rests ? ordinary + 2 * REST_HEARTBEAT : ordinary
 }
 
-/** Whether a leader's member said something lately. */
+/** True if the leader had contact with the member within its silence limit. */
 export function isHeard(node: RaftNode, role: Leader, known: Progress, now: Millis): boolean {
   return now - thereUntil(role, known) < silentAfter(node, known)
 }
 
-/** A follower uses the pace that its leader sends, and rests if its leader says so. */
+/** A follower adopts the adaptive timeout and idle flag from its leader's AppendEntries. */
 export function keepPace({ node }: Turn, { pace, rests }: Pick<AppendEntries, 'pace' | 'rests'>): void {
-  node.pace = within(node.settings, pace)
+  node.pace = clampPace(node.settings, pace)
   node.rests = rests === true
 }
 
@@ -71,28 +71,34 @@ export function noteCampaign({ node, moment }: Turn): void {
   node.campaigns = [...node.campaigns.slice(1 - CAMPAIGNS_MAX), { term: node.currentTerm, since: moment.now }]
 }
 
-/** The answer to a campaign, even to one that is over, shows how long the next one must wait for answers. */
+/**
+ * Raises the adaptive timeout to the round trip of a vote request, even one from a past election, so that the next election waits long
+ * enough.
+ */
 export function hearVoter(turn: Turn, { preVote, asked }: RequestVoteReply): void {
   const { node, moment } = turn
   const campaign = preVote ? undefined : node.campaigns.find(({ term }) => term === asked)
   if (campaign === undefined || node.role.name === 'leader' || isLate(turn)) return
-  node.pace = within(node.settings, Math.max(node.pace, moment.now - campaign.since))
+  node.pace = clampPace(node.settings, Math.max(node.pace, moment.now - campaign.since))
 }
 
-/** The quickest pace for a cluster of this size. Up to forty members, its leader sends sixty heartbeats a second in all (E31). */
+/**
+ * Lower bound of the adaptive timeout for this cluster size. Up to forty members, the leader sends sixty heartbeats per second in total
+ * (E31).
+ */
 export function leastPace(node: RaftNode): Millis {
   const others = otherMembers(node)
-  return within(node.settings, others < MANY_MEMBERS ? 0 : others * node.settings.heartbeat)
+  return clampPace(node.settings, others < MANY_MEMBERS ? 0 : others * node.settings.heartbeat)
 }
 
-/** Updates the measurement of a member's connection with its answer to a message sent at `sentAt`. */
+/** Updates a member's round-trip and loss estimates from its reply to a message sent at `sentAt`. */
 export function measure(turn: Turn, known: Progress, sentAt: Millis): Measured | null {
   const { node, moment } = turn
   const { measured } = known
-  // The answer may have waited in this node's inbox, or an answer to a newer message was measured already.
+  // Skip the sample if the reply may have waited in this node's inbox, or if a newer message was already measured.
   if (isLate(turn) || sentAt <= known.ackedSentAt) return measured
   const took = Math.max(moment.now - sentAt, 0)
-  // At rest a radio may sleep, so a slow answer shows nothing. A quick one corrects a member that was slow only while its page loaded.
+  // While idle the radio may sleep, so slow replies are ignored. A fast one corrects a member that was slow only while its page loaded.
   if (node.rests) return measured === null || took >= measured.roundTrip ? measured : { ...measured, roundTrip: took }
   if (measured === null) return { roundTrip: took, variation: took / 2, loss: 0 }
   const { roundTrip, variation, loss } = measured
@@ -104,22 +110,22 @@ export function measure(turn: Turn, known: Progress, sentAt: Millis): Measured |
   }
 }
 
-/** The time of an answer, for the window in flow.ts. */
+/** When the current reply is being processed, for flow-control.ts. */
 export function hearing(turn: Turn): Hearing {
   return { now: turn.moment.now, isLate: isLate(turn) }
 }
 
-/** Sets the pace that the slowest answering voter needs, or this leader itself if it stalls again and again. */
+/** Adapts the election timeout to the slowest responsive voter, or to the leader's own stalls if they recur. */
 export function setPace({ node, moment }: Turn): void {
-  const needed = Math.max(...ways(node, moment.now).map((way) => needs(node.settings, way)), stallToBear(node))
+  const needed = Math.max(...voterMeasurements(node, moment.now).map((connection) => requiredTimeout(node.settings, connection)), toleratedStall(node))
   const narrower = node.pace - Math.ceil(Math.max(node.pace - needed, 0) * NARROWING)
-  node.pace = within(node.settings, Math.max(needed, narrower, leastPace(node)))
+  node.pace = clampPace(node.settings, Math.max(needed, narrower, leastPace(node)))
 }
 
-/** The time until the next heartbeat. Enough heartbeats fit into the shortest election timeout in use that they are rarely all lost. */
+/** The time until the next heartbeat. Enough heartbeats fit into the shortest election timeout in use that losing all of them is rare. */
 export function heartbeatInterval({ node, moment }: Turn, { progress }: Leader): Millis {
   const least = Math.min(node.pace, ...[...progress.values()].map(({ pace }) => pace))
-  const count = Math.max(...ways(node, moment.now).map((way) => beatsNeeded(node.settings, way)), beatsAtLeast(node.settings))
+  const count = Math.max(...voterMeasurements(node, moment.now).map((connection) => beatsNeeded(node.settings, connection)), beatsAtLeast(node.settings))
   return Math.max(node.settings.heartbeat, Math.max(least, leastPace(node)) / count)
 }
 
@@ -128,38 +134,39 @@ export function noteBeat({ beats, heartbeatDue }: Leader, now: Millis): readonly
   return [...beats.slice(1 - BEATS_MAX), { sentAt: now, stalled }]
 }
 
-/** After a long gap, such as a suspended laptop, silence is counted anew, because nobody was asked during the gap. */
+/**
+ * The time from which members' silence is counted. It resets after a long gap, such as a suspended laptop, because no heartbeats were sent
+ * during the gap.
+ */
 export function asksSince({ rests }: RaftNode, { beats, asksSince: since, rest }: Leader, now: Millis): Millis {
   const gap = GAP_MS + (rests || rest.endedAt === now ? REST_HEARTBEAT : 0)
   return now - (beats.at(-1)?.sentAt ?? now) > gap ? now : since
 }
 
 /**
- * The silence that followers must bear because this leader's processor is busy (E32): the second longest of the last stalls. One alone
- * shows nothing, and neither does a suspended page.
+ * The heartbeat gap that followers must tolerate because the leader's CPU is busy (E32): the second longest recent stall. A single stall or
+ * a suspended page is ignored.
  */
-function stallToBear({ role }: RaftNode): Millis {
+function toleratedStall({ role }: RaftNode): Millis {
   if (role.name !== 'leader') return 0
   const stalls = role.beats.flatMap(({ stalled }) => (stalled > 0 && stalled <= GAP_MS ? [stalled] : []))
   return stalls.toSorted((a, b) => b - a)[1] ?? 0
 }
 
-/** True if this turn comes later than planned, so that its inputs may have waited. */
+/** True if this step runs later than scheduled, so its inputs may have been queued. */
 function isLate({ before, moment }: Turn): boolean {
   return moment.now - wakeAt(before) > LATE_MS
 }
 
-/**
- * The number of unanswered heartbeats between two answered ones. After a silence it is 0: the member was away, which is not packet loss.
- */
+/** The number of unanswered heartbeats between two answered ones. 0 after a long silence, which is an outage and not packet loss. */
 function lostBetween(node: RaftNode, known: Progress, next: Millis): number {
   const { role } = node
   if (role.name !== 'leader' || next - known.ackedSentAt > silentAfter(node, known)) return 0
   return role.beats.filter(({ sentAt }) => sentAt > known.ackedSentAt && sentAt < next).length
 }
 
-/** The connections to the voters that answer. Silent voters do not slow the others down. */
-function ways(node: RaftNode, now: Millis): readonly Measured[] {
+/** Connection measurements of the responsive voters. Silent voters are excluded so that they do not slow down the rest. */
+function voterMeasurements(node: RaftNode, now: Millis): readonly Measured[] {
   const { role } = node
   if (role.name !== 'leader') return []
   const heardSince = now - checkQuorumTime(node)
@@ -167,19 +174,19 @@ function ways(node: RaftNode, now: Millis): readonly Measured[] {
   return known.flatMap((one) => (one === undefined || one.measured === null || thereUntil(role, one) < heardSince ? [] : [one.measured]))
 }
 
-function needs(settings: Timing, way: Measured): Millis {
-  return Math.max(way.roundTrip + 4 * way.variation, beatsNeeded(settings, way) * settings.heartbeat)
+function requiredTimeout(settings: Timing, connection: Measured): Millis {
+  return Math.max(connection.roundTrip + 4 * connection.variation, beatsNeeded(settings, connection) * settings.heartbeat)
 }
 
 function beatsNeeded(settings: Timing, { loss }: Measured): number {
-  return Math.max(Math.ceil(Math.log(RARELY) / Math.log(loss)), beatsAtLeast(settings))
+  return Math.max(Math.ceil(Math.log(ALL_LOST_PROBABILITY) / Math.log(loss)), beatsAtLeast(settings))
 }
 
 function beatsAtLeast({ electionMin, heartbeat }: Timing): number {
   return electionMin / heartbeat
 }
 
-/** Rounds up to whole milliseconds and keeps the pace between its limits. */
-function within({ electionMin }: Timing, pace: Millis): Millis {
+/** Rounds up to whole milliseconds and clamps to the range of the adaptive timeout. */
+function clampPace({ electionMin }: Timing, pace: Millis): Millis {
   return Math.max(electionMin, Math.min(Math.ceil(pace), PACE_MAX))
 }

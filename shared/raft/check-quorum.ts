@@ -1,4 +1,4 @@
-/** Check-quorum (dissertation 6.2): a leader that no majority answers steps down, so that one that can hear the others can be elected. */
+/** Check-quorum (dissertation 6.2): a leader without replies from a majority steps down, so that a better connected node can be elected. */
 import { isInEveryMajority } from './membership.ts'
 import { configurationOf } from './node.ts'
 import type { RaftNode } from './node.ts'
@@ -13,19 +13,22 @@ export function stepDownIfUnanswered(turn: Turn): void {
   const { node, moment } = turn
   const { role } = node
   if (role.name !== 'leader' || moment.now < role.deadline) return
-  // A leader that is in every majority stays: nobody else can be elected.
+  // A leader that is in every majority never steps down: no other node could be elected.
   const deadline = (isInEveryMajority(node) ? moment.now : answeredUntil(node, moment.now)) + checkQuorumTime(node)
   if (deadline > moment.now) {
     node.role = { ...role, deadline, graced: false }
   } else if (!role.graced && moment.now - role.deadline > LATE_MS) {
-    // This node slept. The answers may still be waiting in its inbox.
+    // This node was stalled, so replies may still be waiting in its inbox. Extend the deadline once.
     node.role = { ...role, deadline: moment.now + checkQuorumTime(node), graced: true }
   } else {
     becomeFollower(turn, node.currentTerm, null)
   }
 }
 
-/** The latest time T for which a majority of the voters answered something sent at T or later. Now, if they answered the last heartbeat. */
+/**
+ * The latest time T such that a majority of voters acknowledged a message sent at or after T. Returns `now` if they acknowledged the last
+ * heartbeat.
+ */
 function answeredUntil(node: RaftNode, now: Millis): Millis {
   const { role } = node
   if (role.name !== 'leader') return now

@@ -18,16 +18,16 @@ export function campaignIfDue(turn: Turn): void {
     node.role = { ...role, deadline: freshDeadline(turn), graced: true }
     return
   }
-  // Others may have something to ask the leader, too: an ordinary timeout shows whether it is there.
+  // Leave idle mode first: other members may need the leader too, and one normal timeout shows whether it is alive.
   if (node.rests) return rouse(turn)
-  if (!mayCampaign(node)) return waitOn(turn)
-  // The reason `leader-gone` passes stickiness in one campaign only; the next one says `timeout`.
+  if (!mayCampaign(node)) return forgetLeader(turn)
+  // The reason `leader-gone` bypasses leader stickiness for one election only; the next one uses `timeout`.
   const reason = role.name === 'follower' ? role.reason : 'timeout'
-  if (node.settings.preVote) askWhetherItCouldWin(turn, reason)
+  if (node.settings.preVote) startPreVote(turn, reason)
   else campaignNow(turn, reason)
 }
 
-/** Raises the term, votes for itself, and asks all others once term and vote are durable (5.2). */
+/** Increments the term, votes for this node, and requests votes once the term and vote are durable (5.2). */
 export function campaignNow(turn: Turn, reason: VoteReason): void {
   const { node } = turn
   if (!mayCampaign(node) || node.role.name === 'leader') return
@@ -39,7 +39,7 @@ export function campaignNow(turn: Turn, reason: VoteReason): void {
   for (const to of others(turn)) sendWhenDurable(turn, { ...request(turn, to, node.currentTerm), preVote: false, reason, from: node.id })
 }
 
-/** This node may not lead any more. If it leads or campaigns, it becomes a follower. */
+/** Bars this node from leading. A leader or candidate becomes a follower. */
 export function abstain(turn: Turn): void {
   const { node } = turn
   node.abstains = true
@@ -47,8 +47,8 @@ export function abstain(turn: Turn): void {
 }
 
 /**
- * The requests of a candidate leave when its own vote is durable. Its election timeout starts again then, so that a slow disk leaves it
- * time to win.
+ * Restarts a candidate's election timeout once its own vote is durable. Its requests are only sent then, so a slow disk would otherwise use
+ * up the timeout.
  */
 export function giveTimeToWin(turn: Turn): void {
   const { role, saves, currentTerm, id } = turn.node
@@ -59,7 +59,7 @@ export function giveTimeToWin(turn: Turn): void {
 /** Receiver of RequestVote (Figure 2) and of its pre-vote form. */
 export function answerVote(turn: Turn, asked: RequestVote): void {
   const { node } = turn
-  // Somebody hears no leader, which may be at rest like this node.
+  // A vote request means that the sender has no contact with a leader, which may be idle like this node.
   rouse(turn, true)
   if (isSticky(turn, asked)) {
     if (asked.preVote) reply(turn, asked, false)
@@ -68,7 +68,7 @@ export function answerVote(turn: Turn, asked: RequestVote): void {
   if (!asked.preVote && asked.term > node.currentTerm) becomeFollower(turn, asked.term, null)
   const granted = mayGrant(node, asked) && isUpToDate(asked, node)
   // Where pre-vote is on, a real request means that a majority already granted the pre-vote.
-  if (asked.preVote ? granted : node.settings.preVote) giveWay(turn, asked)
+  if (asked.preVote ? granted : node.settings.preVote) deferToCandidate(turn, asked)
   if (granted && !asked.preVote) {
     node.votedFor = asked.from
     // A node that grants its vote stops its own pre-vote and starts a new election timeout, so that the candidate has time to win.
@@ -79,10 +79,10 @@ export function answerVote(turn: Turn, asked: RequestVote): void {
 }
 
 /**
- * Puts off this node's own campaign for one heartbeat, once a timeout, because the asking node could win (E27). If both are asking at the
- * same time, the one with the longer log goes on; with equal logs, the one with the lower id. This makes split votes rarer.
+ * Delays this node's own election by one heartbeat, once per timeout, because the requester could win (E27). If both are in pre-vote, the
+ * one with the longer log continues; with equal logs, the one with the lower id. This reduces split votes.
  */
-function giveWay(turn: Turn, asked: RequestVote): void {
+function deferToCandidate(turn: Turn, asked: RequestVote): void {
   const { node, moment } = turn
   const isEven = asked.lastLogTerm === node.log.lastTerm && asked.lastLogIndex === node.log.lastIndex
   if (node.role.name === 'pre-candidate' && (!isEven || asked.from < node.id)) becomeFollower(turn, node.currentTerm, null)
@@ -91,7 +91,7 @@ function giveWay(turn: Turn, asked: RequestVote): void {
   node.role = { ...role, deadline: Math.max(role.deadline, moment.now + paced(node, node.settings.heartbeat)), graced: true }
 }
 
-/** Counts a vote. Answers of earlier rounds are ignored (E11). */
+/** Handles a vote reply. Replies from earlier rounds are ignored (E11). */
 export function countVote(turn: Turn, answer: RequestVoteReply): void {
   const { node } = turn
   hearVoter(turn, answer)
@@ -111,7 +111,7 @@ export function countVote(turn: Turn, answer: RequestVoteReply): void {
   }
 }
 
-/** True once a majority of the voters in force granted the vote. The candidate's own vote counts only when it is durable (S4). */
+/** True once a majority of the current voters granted their vote. The candidate's own vote counts only when it is durable (S4). */
 export function hasWon({ node }: Turn): boolean {
   const { role, currentTerm, id, saves } = node
   if (role.name !== 'candidate') return false
@@ -169,7 +169,7 @@ export function isUpToDate(
   return candidate.lastLogIndex >= log.lastIndex
 }
 
-function askWhetherItCouldWin(turn: Turn, reason: VoteReason): void {
+function startPreVote(turn: Turn, reason: VoteReason): void {
   const { node } = turn
   node.role = { name: 'pre-candidate', granted: new Set(), reason, deadline: freshDeadline(turn), graced: false }
   if (couldWin(node, new Set())) return campaignNow(turn, reason)
@@ -180,23 +180,24 @@ function couldWin(node: RaftNode, granted: ReadonlySet<NodeId>): boolean {
   return isQuorum(configurationOf(node), (voter) => voter === node.id || granted.has(voter))
 }
 
-/** A node that may not campaign (a learner, or a removed node) only forgets its silent leader. */
-function waitOn(turn: Turn): void {
+/** On an election timeout, a node that may not campaign (a learner or a removed node) only forgets its leader. */
+function forgetLeader(turn: Turn): void {
   becomeFollower(turn, turn.node.currentTerm, null)
   turn.node.role = { ...turn.node.role, deadline: freshDeadline(turn), graced: false }
 }
 
-/** A node that has heard its leader recently does not help to replace it, unless the leader itself is leaving (dissertation 4.2.3). */
+/** Leader stickiness: a node in recent contact with its leader refuses to vote, unless the leader is leaving (dissertation 4.2.3). */
 function isSticky({ node, moment }: Turn, asked: RequestVote): boolean {
   if (asked.term < node.currentTerm || !node.settings.preVote) return false
-  // A leader refuses pre-votes. It does not refuse a real request: a majority granted the pre-vote, so those nodes no longer hear this
-  // leader.
+  // A leader refuses pre-votes but not real requests: those mean that a majority granted the pre-vote and so has lost contact with it.
   if (node.role.name === 'leader') return asked.preVote
   if (asked.reason !== 'timeout') return false
   return node.role.name === 'follower' && moment.now - node.role.heardAt < paced(node, node.settings.electionMin)
 }
 
-/** One vote a term, first come first served. The same candidate may ask again. A pre-vote is no promise, so several nodes may get one. */
+/**
+ * One vote per term, first come first served; the same candidate may ask again. Pre-votes are not binding, so several nodes may get one.
+ */
 function mayGrant(node: RaftNode, asked: RequestVote): boolean {
   if (asked.term < node.currentTerm) return false
   if (asked.preVote && asked.term > node.currentTerm) return true

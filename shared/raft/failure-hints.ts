@@ -1,7 +1,6 @@
 /**
- * Hints from outside that nodes are gone: the lock of a tab on the same machine became free, or the signaling server lost its connection.
- * They only shorten waiting. The rules of elections still hold, so a wrong hint costs one
- * election at most (E25, E26).
+ * Failure hints: the lock of a tab on this machine was released, or the signaling server lost its connection to a tab. Hints only shorten
+ * timeouts. The election rules still apply, so a wrong hint costs at most one election (E25, E26).
  */
 import { successorWaits } from './farewell.ts'
 import { configurationOf, paced } from './node.ts'
@@ -11,24 +10,24 @@ import type { NodeId } from './types.ts'
 
 export interface Gone {
   readonly nodes: readonly NodeId[]
-  /** True if the tab that ran them is known to be closed. False if somebody only lost its connection; the node may still be leading. */
+  /** True if the nodes' tab is known to be closed. False if only a connection to it was lost, so its node may still be leading. */
   readonly isCertain: boolean
 }
 
-/** On an uncertain hint, a leader is doubted only after this many missing heartbeats. */
-const OWED = 2
+/** After an uncertain hint, a follower suspects its leader only once this many heartbeats are missing. */
+const MISSED_HEARTBEATS = 2
 
 /**
- * A follower whose leader is said to be gone campaigns soon, unless it hears the leader first. All followers get the hint at about the
- * same time, so they campaign one after the other, in the order of the configuration.
+ * A follower whose leader is reported gone starts an election soon, unless a message from the leader arrives first. All followers get the
+ * hint at about the same time, so their timeouts are staggered in configuration order.
  */
 export function hearGone(turn: Turn, { nodes, isCertain }: Gone): void {
   const { node, moment } = turn
   if (node.role.name !== 'follower' || node.role.leader === null || !nodes.includes(node.role.leader)) return
-  // A leader that rests owes nothing yet.
+  // Leave idle mode first: an idle leader has not missed any heartbeat yet.
   rouse(turn)
   const { role } = node
-  const from = isCertain ? moment.now : Math.max(moment.now, role.heardAt + OWED * paced(node, node.settings.heartbeat))
+  const from = isCertain ? moment.now : Math.max(moment.now, role.heardAt + MISSED_HEARTBEATS * paced(node, node.settings.heartbeat))
   const stay = configurationOf(node).voters.filter((voter) => !nodes.includes(voter.node))
   const place = stay.findIndex((voter) => voter.node === node.id)
   const deadline = Math.min(role.deadline, from + successorWaits(node, place))

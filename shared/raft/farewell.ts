@@ -1,4 +1,7 @@
-/** Leaving (L4 to L10). A tab that closes hands over leadership and may remove itself. To the others it then looks like a crash. */
+/**
+ * Graceful shutdown (L4 to L10). A closing tab hands over leadership and may remove its own node. After that, it is treated like a crashed
+ * node.
+ */
 import { answerAppend, matchesOf } from './replication.ts'
 import { campaignNow } from './election.ts'
 import type { AppendEntries, Farewell } from './messages.ts'
@@ -13,7 +16,7 @@ import type { Entry, Millis, Moment, NodeId } from './types.ts'
 /** Each successor campaigns this much later than the one before it, so that usually only the first has to. */
 const SUCCESSOR_STEP_MS: Millis = 50
 /** A member counts as reachable if it answered a message sent this recently. */
-const HEARD_MS = 1_000
+const REACHABLE_MS = 1_000
 
 export interface Leaver {
   readonly node: NodeId
@@ -21,9 +24,9 @@ export interface Leaver {
 }
 
 /**
- * The messages that a node sends when its tab closes: one to each member that stays, the first successor's first. Nothing of this is
- * saved, and the node must never step again in this page. `fits` tells whether a message is small enough to be delivered while the page
- * closes.
+ * Builds the messages that a node sends when its tab closes: one per remaining member, starting with the first successor. Nothing here is
+ * persisted, so the node must never step again in this page. `fits` checks that a message is small enough to be delivered during page
+ * unload.
  */
 export function farewells(node: RaftNode, leaving: readonly Leaver[], moment: Moment, fits: (farewell: Farewell) => boolean): Farewell[] {
   const isLeaving = (id: NodeId): boolean => leaving.some((leaver) => leaver.node === id)
@@ -42,8 +45,8 @@ export function farewells(node: RaftNode, leaving: readonly Leaver[], moment: Mo
 }
 
 /**
- * The leader is leaving. The follower forgets it and campaigns when its turn comes. This is only a hint: the rules of elections still
- * hold.
+ * If the farewell covers the leader, the follower forgets that leader and campaigns according to its rank among the successors. This is
+ * only a hint: the election rules still apply.
  */
 export function hearFarewell(turn: Turn, farewell: Farewell): void {
   const { node, moment } = turn
@@ -60,14 +63,14 @@ export function hearFarewell(turn: Turn, farewell: Farewell): void {
   else if (place > 0) node.role = { ...node.role, deadline: moment.now + successorWaits(node, place) }
 }
 
-/** How long the successor at this place (0 is the first) waits before it campaigns. A node without a place may not campaign anyway. */
+/** The election delay for the successor of rank `place` (0 is first). An unranked node gets 0, but may not campaign anyway. */
 export function successorWaits(node: RaftNode, place: number): Millis {
   return Math.max(place, 0) * paced(node, SUCCESSOR_STEP_MS)
 }
 
-/** Voters that stay and answered recently, the longest logs first. */
+/** The remaining voters that replied recently, longest log first. */
 function successorsOf(node: RaftNode, role: Leader, isLeaving: (id: NodeId) => boolean, { now }: Moment): NodeId[] {
-  const heardSince = now - Math.max(HEARD_MS, leastPace(node)) - (node.rests ? REST_HEARTBEAT : 0)
+  const heardSince = now - Math.max(REACHABLE_MS, leastPace(node)) - (node.rests ? REST_HEARTBEAT : 0)
   return configurationOf(node)
     .voters.map((voter) => ({ id: voter.node, known: role.progress.get(voter.node) }))
     .filter(({ id, known }) => !isLeaving(id) && known !== undefined && thereUntil(role, known) > heardSince)
@@ -75,7 +78,7 @@ function successorsOf(node: RaftNode, role: Leader, isLeaving: (id: NodeId) => b
     .map(({ id }) => id)
 }
 
-/** As many of the entries that a member has not acked as fit, in order. Null if the log no longer holds them. */
+/** An AppendEntries with as many of the member's unacknowledged entries as fit. Null if the log no longer holds them. */
 function suffixFor(node: RaftNode, to: NodeId, moment: Moment, fits: (append: AppendEntries) => boolean): AppendEntries | null {
   const known = node.role.name === 'leader' ? node.role.progress.get(to) : undefined
   if (known === undefined || known.state === 'probe') return null
@@ -107,9 +110,9 @@ function suffixFor(node: RaftNode, to: NodeId, moment: Moment, fits: (append: Ap
 }
 
 /**
- * Adds the leader's own removal to the farewells, but only where this lets the others go on (L7): every receiver gets all missing
- * entries, the leader has committed in its term, no change is in flight, and the receivers are a majority without the leader but not with
- * it. In practice that means two voters.
+ * Appends the leader's own removal to the farewells, but only if the others need it to keep a quorum (L7). It requires that every receiver
+ * gets all missing entries, the leader has committed in its term, no change is in flight, and the receivers are a majority of the new
+ * configuration but not of the old one. In practice that means two voters.
  */
 function withOwnRemoval(node: RaftNode, said: Farewell[], fits: (farewell: Farewell) => boolean): Farewell[] {
   const inForce = configurationOf(node)
@@ -129,6 +132,6 @@ function withOwnRemoval(node: RaftNode, said: Farewell[], fits: (farewell: Farew
     const longer = { ...farewell, append: { ...append, entries: [...append.entries, removal] } }
     return fits(longer) ? longer : farewell
   })
-  const hears = (id: NodeId): boolean => removing.some((farewell, i) => farewell.to === id && farewell !== said[i])
-  return isQuorum(next, hears) && !isQuorum(inForce, hears) ? removing : said
+  const getsRemoval = (id: NodeId): boolean => removing.some((farewell, i) => farewell.to === id && farewell !== said[i])
+  return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval) ? removing : said
 }

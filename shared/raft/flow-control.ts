@@ -1,12 +1,13 @@
 /**
- * How many bytes may be under way to one member. An ack frees the messages that it covers (etcd's Inflights). A window in bytes holds
- * back the rest, which gathers for the next message. The window grows while acks are prompt. It is halved when an ack takes a heartbeat
- * longer than the fastest one did, since a heartbeat would wait as long behind the entries. (Slow start as in TCP; an unused window does
- * not grow, RFC 7661; delay shows congestion, RFC 6817.) Acks include the member's save, so a slow disk narrows the window as well.
+ * Per-member flow control. A byte window limits the entries in flight, and an ack frees the messages it covers (like etcd's Inflights).
+ * Entries beyond the window are batched into the next message. The window grows while acks are prompt. It is halved when an ack takes one
+ * heartbeat interval longer than the fastest ack, since a heartbeat would be queued that long behind the entries. (Slow start as in TCP; an
+ * unused window does not grow, RFC 7661; delay signals congestion, RFC 6817.) Ack time includes the member's save, so a slow disk shrinks
+ * the window too.
  *
- * Example: the fastest ack took 10 ms, a heartbeat is due every 50 ms, the window is 64 KiB and full. An ack for 32 KiB arrives
+ * Example: the fastest ack took 10 ms, the heartbeat interval is 50 ms, and the 64 KiB window is full. An ack for 32 KiB arrives
  *   after 10 ms: no delay, so the window grows by all 32 KiB, to 96 KiB;
- *   after 35 ms: half a heartbeat late, so it grows by half of them, to 80 KiB;
+ *   after 35 ms: half a heartbeat late, so it grows by 16 KiB, to 80 KiB;
  *   after 70 ms: more than a heartbeat late, so it is halved, to 32 KiB.
  */
 import type { Index, Millis, Timing } from './types.ts'
@@ -14,19 +15,19 @@ import type { Index, Millis, Timing } from './types.ts'
 export interface FlowLimits {
   /** AppendEntries carry about this many bytes of entries at most. */
   readonly appendBytes: number
-  /** The most AppendEntries with entries that may be under way to one follower. */
+  /** The maximum number of non-empty AppendEntries in flight to one follower. */
   readonly appendsInFlight: number
-  /** The least size of the window. Its largest size is `appendBytes` x `appendsInFlight`. */
+  /** The minimum window size. The maximum is `appendBytes` x `appendsInFlight`. */
   readonly windowMin: number
-  /** The most bytes in one chunk of a snapshot. */
+  /** The maximum size of a snapshot chunk. */
   readonly chunkBytes: number
 }
 
-/** A message with entries that is not acked yet, or the one probe that is under way. */
+/** An unacknowledged message with entries, or the single probe in flight. */
 export interface Sent {
-  /** The index of its last entry; for a probe without entries, the index that it asks about. */
+  /** The index of the message's last entry; for an empty probe, the index being probed. */
   readonly last: Index
-  /** About how many bytes its entries have. */
+  /** The approximate size of the message's entries. */
   readonly bytes: number
   readonly sentAt: Millis
 }
@@ -34,23 +35,20 @@ export interface Sent {
 export interface Flow {
   /** Messages sent and not acked, oldest first. */
   readonly underWay: readonly Sent[]
-  /**
-   * How many bytes may be under way. 0 means: wait until nothing is under way, then send one entry alone and measure how long its ack
-   * takes.
-   */
+  /** How many bytes may be in flight. 0 means: drain the window, then send a single entry to measure the ack time again. */
   readonly window: number
-  /** The shortest time that an ack has taken: the way there, a save, and the way back. Infinity before the first ack. */
+  /** The shortest ack time seen: a round trip plus the follower's save. Infinity before the first ack. */
   readonly leastTook: Millis
-  /** When the window was last narrowed. Messages sent before that say nothing about the narrower window. */
+  /** When the window last shrank. Acks of messages sent earlier do not reflect the smaller window. */
   readonly narrowedAt: Millis
-  /** When one entry was last sent alone to measure the way. */
+  /** When a single entry was last sent to measure the ack time. */
   readonly measuredAt: Millis
 }
 
 /** An ack, or the answer to a chunk of a snapshot. */
 interface Arrival {
   readonly bytes: number
-  /** All bytes that were under way, including these. */
+  /** The total bytes in flight before this ack, including the acknowledged ones. */
   readonly bytesUnderWay: number
   readonly sentAt: Millis
 }
@@ -65,11 +63,12 @@ export interface Hearing {
 }
 
 /**
- * If acks stay late at the least window, the route may have changed. The way is then measured again, at most once in this many ack times.
+ * If acks stay late at the minimum window, the route may have changed. The base ack time is then measured again, at most once per this many
+ * ack times.
  */
 const MEASURE_EVERY = 30
 
-/** For a member of which nothing is known yet. */
+/** The initial flow state for a member. */
 export function newFlow({ windowMin }: FlowLimits): Flow {
   return { underWay: [], window: windowMin, leastTook: Infinity, narrowedAt: -Infinity, measuredAt: -Infinity }
 }
@@ -80,17 +79,17 @@ export function bytesUnderWay({ underWay }: Flow): number {
   return total
 }
 
-/** The size of one message: a part of the window, so that several messages are under way at a time and none delays the next for long. */
+/** The size limit of one message: a fraction of the window, so that several are in flight and none delays the next for long. */
 export function messageBytes({ window }: Flow, { appendBytes, windowMin }: FlowLimits): number {
   return Math.min(appendBytes, window, Math.max(windowMin / 2, window / 4))
 }
 
-/** The size of one chunk of a snapshot. Only one chunk is under way at a time. */
+/** The size of a snapshot chunk. Only one chunk is in flight at a time. */
 export function chunkBytes({ window }: Flow, limits: FlowLimits): number {
   return Math.min(limits.chunkBytes, window)
 }
 
-/** True if another full message does not fit the window. If nothing is under way, one message may always go, whatever its size. */
+/** True if another full message would exceed the window. With nothing in flight, one message of any size may always be sent. */
 export function isFull(flow: Flow, limits: FlowLimits): boolean {
   const { length } = flow.underWay
   return length > 0 && (length >= limits.appendsInFlight || bytesUnderWay(flow) + messageBytes(flow, limits) > flow.window)
@@ -102,17 +101,17 @@ export function sent(flow: Flow, message: Sent): Flow {
 
 /** True if the entries after `index` were sent so recently that they may still arrive. */
 export function mayStillArrive({ underWay, leastTook }: Flow, index: Index, now: Millis, { heartbeat }: FlowSettings): boolean {
-  const way = leastTook < Infinity ? leastTook : 0
+  const roundTrip = leastTook < Infinity ? leastTook : 0
   const next = underWay.find(({ last }) => last > index)
-  return next !== undefined && now - next.sentAt < way + heartbeat
+  return next !== undefined && now - next.sentAt < roundTrip + heartbeat
 }
 
-/** Forgets what is under way, because it may be lost. */
+/** Drops the record of in-flight messages, which may have been lost. */
 export function forget(flow: Flow): Flow {
   return { ...flow, underWay: [] }
 }
 
-/** The member has everything up to `matchIndex`. */
+/** Frees the in-flight messages up to `matchIndex` and adjusts the window. */
 export function acked(flow: Flow, matchIndex: Index, hearing: Hearing, settings: FlowSettings): Flow {
   const { underWay } = flow
   const newest = underWay.findLastIndex(({ last }) => last <= matchIndex)
@@ -135,7 +134,7 @@ export function arrived(flow: Flow, { bytes, bytesUnderWay, sentAt }: Arrival, {
   if (2 * bytesUnderWay < flow.window) return told
   const room = 1 - (took - told.leastTook) / heartbeat
   if (room >= 0) return { ...told, window: Math.min(flow.window + Math.floor(bytes * room), windowMax(settings)) }
-  // Halve once a round trip at most: later acks may still belong to messages sent before the window was narrowed.
+  // Halve at most once per round trip: further acks may belong to messages sent before the window shrank.
   if (!isCurrent) return told
   if (flow.window > windowMin) return { ...told, window: Math.max(Math.floor(flow.window / 2), windowMin), narrowedAt: now }
   return now - flow.measuredAt < MEASURE_EVERY * took ? told : { ...told, window: 0, narrowedAt: now, measuredAt: now }

@@ -1,4 +1,4 @@
-/** What a follower does for every request of its leader: it follows the sender, and answers unless the request is quiet. */
+/** Follower logic shared by AppendEntries and InstallSnapshot: accept the sender as leader, and reply unless the request is quiet. */
 import type { AppendEntries, AppendResult, InstallSnapshot } from './messages.ts'
 import { leaderOf } from './node.ts'
 import type { Matches, RaftNode } from './node.ts'
@@ -8,13 +8,13 @@ import type { Index } from './types.ts'
 
 type Request = AppendEntries | InstallSnapshot
 
-/** True if this node knows another leader of the same term. Then one of their devices runs a copy of a node (K3). */
+/** True if this node already knows a different leader for the request's term, which means that a node has been cloned (K3). */
 export function hasRival(node: RaftNode, { term, from }: Request): boolean {
   const leader = leaderOf(node)
   return term === node.currentTerm && leader !== null && leader !== from
 }
 
-/** Whoever sends these requests in the current term, or a later one, is its leader (5.2). */
+/** Accepts the sender of a request from the current or a later term as leader (5.2), and resets the election timeout. */
 export function hearLeader(turn: Turn, { term, from: leader }: Request, matches: Matches): void {
   const { node, moment } = turn
   becomeFollower(turn, term, leader)
@@ -22,7 +22,7 @@ export function hearLeader(turn: Turn, { term, from: leader }: Request, matches:
   node.role = { name: 'follower', leader, heardAt: moment.now, reason: 'timeout', matches, deadline, graced: false }
 }
 
-/** Tells the leader that the logs match up to `matchIndex`. The answer waits until that is durable. */
+/** Acknowledges that the logs match up to `matchIndex`. The reply is held until those entries are durable. */
 export function acknowledge(turn: Turn, asked: Request, matchIndex: Index): void {
   respond(turn, asked, { success: true, matchIndex })
 }

@@ -1,9 +1,10 @@
 /**
- * Rest: while nobody uses the list, a heartbeat every 50 ms serves nobody. The leader announces rest in its AppendEntries and then sends
- * one heartbeat in five seconds, and its followers wait as much longer for it. A node rests no more as soon as it is given anything to do
- * or is asked for a vote. A leader then sends heartbeats at once. A follower campaigns only if it hears none within an election timeout and
- * the least such timeout. A node without a leader that has asked for votes in vain rests, too: it asks again every 15 to 30 s. Safety does
- * not depend on rest. It is a field beside the pace: members need the measured pace as soon as the rest ends, and protocol 6 has both.
+ * Idle mode (`rests`), which avoids a heartbeat every 50 ms while the list is unused. The leader announces it in AppendEntries and then
+ * sends one heartbeat every five seconds; followers extend their timeouts to match. A node leaves idle mode as soon as it has work or
+ * receives a vote request. A leader then resumes heartbeats immediately, and a follower campaigns only if none arrives within an election
+ * timeout plus the minimum one. A leaderless node whose pre-vote failed also goes idle, and retries every 15 to 30 s. Safety does not
+ * depend on idle mode. It is a flag separate from `pace`, because members need the measured timeout as soon as they wake; protocol 6
+ * carries both.
  */
 import { leaderOf, mayCampaign, paced, NO_REST, REST_HEARTBEAT, type Progress, type RaftNode } from './node.ts'
 import { checkQuorumTime } from './adaptive-timeout.ts'
@@ -11,19 +12,19 @@ import { becomeFollower, freshDeadline } from './step-context.ts'
 import type { Leader, Turn } from './step-context.ts'
 import type { Millis } from './types.ts'
 
-/** A leader announces rest, unless it has something to do. */
+/** Enters idle mode. A leader does so only if it has no pending work, and announces it in an immediate heartbeat. */
 export function beginRest(turn: Turn): void {
   const { node, moment } = turn
   const { role } = node
   if (node.rests) return
-  if (role.name !== 'leader') return restAlone(turn)
+  if (role.name !== 'leader') return enterIdleWithoutLeader(turn)
   if (isBusy(node, role, moment.now)) return
   node.rests = true
   node.role = { ...role, heartbeatDue: moment.now, rest: NO_REST, deadline: moment.now + checkQuorumTime(node), graced: false }
 }
 
-/** Without a leader a node rests only after it has asked for votes. Answers that come now still count. */
-function restAlone(turn: Turn): void {
+/** A leaderless node goes idle only after it has requested pre-votes. Replies that arrive later still count. */
+function enterIdleWithoutLeader(turn: Turn): void {
   const { before, node } = turn
   const { role } = node
   const hasAsked = role.name === 'pre-candidate' || (role.name === 'follower' && !mayCampaign(node))
@@ -32,7 +33,10 @@ function restAlone(turn: Turn): void {
   node.role = { ...role, deadline: freshDeadline(turn), graced: false }
 }
 
-/** All deadlines are ordinary ones from now on. Whoever was there during the rest counts as heard just now, unless somebody misses the leader. */
+/**
+ * Leaves idle mode and restores normal deadlines. Peers that were alive while idle count as contacted just now, except for the leader if
+ * `isMissed` says that another node has lost contact with it.
+ */
 export function rouse(turn: Turn, isMissed = false): void {
   const { node, moment } = turn
   const { now } = moment
@@ -41,7 +45,7 @@ export function rouse(turn: Turn, isMissed = false): void {
   const { role } = node
   if (role.name !== 'leader' && leaderOf(node) === null) {
     becomeFollower(turn, node.currentTerm, null)
-    // As if it had asked for votes all the time, so that nobody waits longer because of the rest.
+    // Time out as if the node had been retrying all along, so that idle mode does not delay the election.
     node.role = { ...node.role, deadline: freshDeadline(turn) - paced(node, node.settings.electionMin) }
   } else if (role.name === 'follower') {
     // Radios sleep when nothing is sent, so the first heartbeat may take longer.
@@ -49,7 +53,7 @@ export function rouse(turn: Turn, isMissed = false): void {
     node.role = { ...role, heardAt: isMissed ? role.heardAt : now, deadline, graced: false }
   }
   if (role.name !== 'leader') return
-  // There may have been no time yet to answer the last heartbeat. The one before it counts, too.
+  // Members may not have had time to answer the last idle heartbeat, so the previous one counts too.
   const answered = now - REST_HEARTBEAT - paced(node, node.settings.electionMax)
   node.role = {
     ...role,
@@ -60,21 +64,24 @@ export function rouse(turn: Turn, isMissed = false): void {
   }
 }
 
-/** Whatever a leader is given to do ends the rest. */
+/** Takes the leader out of idle mode if it has pending work. */
 export function rouseIfBusy(turn: Turn): void {
   const { node, moment } = turn
   if (node.rests && node.role.name === 'leader' && isBusy(node, node.role, moment.now)) rouse(turn)
 }
 
-/** Something is uncommitted, asked for or not yet sent to a member that answers. A silent member keeps nobody awake. */
+/**
+ * True if there are uncommitted entries, a transfer, reads, a departing member, or a responsive member that is behind. A silent member does
+ * not prevent idle mode.
+ */
 function isBusy(node: RaftNode, { progress, transfer, reads }: Leader, now: Millis): boolean {
   const { lastIndex } = node.log
-  const isHeard = ({ ackedSentAt }: Progress): boolean => now - ackedSentAt < paced(node, node.settings.electionMax)
+  const repliedRecently = ({ ackedSentAt }: Progress): boolean => now - ackedSentAt < paced(node, node.settings.electionMax)
   return (
     node.commitIndex < lastIndex ||
     transfer !== null ||
     reads.round !== null ||
     reads.gathering.length > 0 ||
-    [...progress.values()].some((known) => known.departing !== null || (known.matchIndex < lastIndex && isHeard(known)))
+    [...progress.values()].some((known) => known.departing !== null || (known.matchIndex < lastIndex && repliedRecently(known)))
   )
 }

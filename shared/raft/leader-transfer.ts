@@ -6,8 +6,8 @@ import type { Turn } from './step-context.ts'
 import type { NodeId } from './types.ts'
 
 /**
- * Begins to hand over; proposals are refused meanwhile. A different target replaces the first. The same target, this node and nodes that
- * do not vote are ignored.
+ * Starts a leadership transfer, during which proposals are refused. A new target replaces the current one. The current target, this node
+ * and non-voters are ignored.
  */
 export function beginTransfer({ node, moment }: Turn, to: NodeId): void {
   const { role } = node

@@ -4,9 +4,9 @@ import type { Entry, Index, Millis, Position, Term } from './types.ts'
 
 const SEGMENT = 1_024
 
-/** The entries behind one or more views. It only grows. Appending to a view that ends before `length` copies the backing first. */
+/** Append-only entry storage shared by log views. Appending to a view that ends before `length` copies the backing first. */
 interface Backing {
-  /** The number of the first segment that is still kept. */
+  /** The number of the first segment that is still retained. */
   readonly first: number
   readonly segments: Entry[][]
   length: number
@@ -151,7 +151,7 @@ export class Log {
   }
 }
 
-/** After a snapshot the first segment may begin with empty places, so that each index keeps its place in its segment. */
+/** Appends an entry to the backing. After a snapshot the first segment may start with holes, so that each index keeps its offset. */
 function place(backing: Backing, entry: Entry): void {
   const segment = (backing.segments[Math.floor(backing.length / SEGMENT) - backing.first] ??= [])
   segment[backing.length % SEGMENT] = entry

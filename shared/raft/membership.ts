@@ -1,6 +1,5 @@
 /**
- * How the configuration changes, one server at a time (dissertation 4.1, 4.2.2, with the correction of 2015). Which change to make is
- * decided in `host/autopilot.ts`.
+ * Single-server membership changes (dissertation 4.1, 4.2.2, with the 2015 correction). `shared/autopilot` decides which change to make.
  */
 import { configurationIndex, configurationOf, isChangeInFlight } from './node.ts'
 import type { Progress, RaftNode } from './node.ts'
@@ -10,10 +9,10 @@ import { appendAsLeader, becomeFollower, setProgress } from './step-context.ts'
 import type { Leader, Turn } from './step-context.ts'
 import type { Configuration, Index, NodeId } from './types.ts'
 
-/** How long a leader keeps telling a removed node that it was removed. */
+/** How long a leader keeps replicating to a removed node, so that the node learns of its removal. */
 const DEPARTING_MS = 5_000
 
-/** Appends a configuration, which puts it in force. Does nothing if `isChangeAllowed` refuses it. */
+/** Appends a configuration, which takes effect immediately. Does nothing if `isChangeAllowed` refuses it. */
 export function changeConfiguration(turn: Turn, at: Index, configuration: Configuration): void {
   const { node, moment } = turn
   if (node.role.name !== 'leader' || !isChangeAllowed(turn, at, configuration)) return
@@ -33,7 +32,7 @@ export function changeConfiguration(turn: Turn, at: Index, configuration: Config
   for (const [member, known] of next) if (!members.includes(member)) setProgress(turn, member, { ...known, departing })
 }
 
-/** Stops sending to removed nodes that know of their removal, or whose time is up. */
+/** Stops replicating to removed nodes that know of their removal, or after `DEPARTING_MS`. */
 export function letGoOfDeparted(turn: Turn): void {
   const { node, moment } = turn
   if (node.role.name !== 'leader') return
@@ -58,8 +57,8 @@ export function isRemoved(node: RaftNode, member: NodeId): boolean {
 }
 
 /**
- * True if every majority includes this node, in the newest committed configuration and in each one after it. Then nobody else can be
- * elected, and nothing can be committed without it.
+ * True if every majority includes this node, in the latest committed configuration and in all later ones. Then no other node can be
+ * elected, and nothing can commit without this one.
  */
 export function isInEveryMajority({ id, configurations, commitIndex }: RaftNode): boolean {
   const settled = configurations.findLastIndex((placed) => placed.index <= commitIndex)
@@ -69,8 +68,8 @@ export function isInEveryMajority({ id, configurations, commitIndex }: RaftNode)
 }
 
 /**
- * The rules M3 to M8, M12 and M13. A leader that is in every majority may remove a voter although the change before is not committed yet:
- * that change may be waiting for the very voter that is removed.
+ * Rules M3 to M8, M12 and M13. A leader that is in every majority may remove a voter while the previous change is still uncommitted,
+ * because that change may be waiting for this very voter.
  */
 function isChangeAllowed({ node }: Turn, at: Index, next: Configuration): boolean {
   const inForce = configurationOf(node)

@@ -8,7 +8,7 @@ interface Addressed {
   readonly term: Term
 }
 
-/** Why the sender campaigns. `transfer` and `leader-gone` pass leader stickiness (E13). */
+/** Why the sender campaigns. `transfer` and `leader-gone` bypass leader stickiness (E13). */
 export type VoteReason = 'timeout' | 'transfer' | 'leader-gone'
 
 /**
@@ -27,7 +27,7 @@ export interface RequestVoteReply extends Addressed {
   readonly type: 'RequestVoteReply'
   readonly preVote: boolean
   readonly granted: boolean
-  /** The term of the request, so that answers of earlier rounds are not counted. */
+  /** The term of the request, so that replies from earlier rounds are not counted. */
   readonly asked: Term
 }
 
@@ -36,19 +36,22 @@ export interface AppendEntries extends Addressed {
   readonly type: 'AppendEntries'
   readonly prevLogIndex: Index
   readonly prevLogTerm: Term
-  /** The log time of that entry. Only in probes: it exposes a leader that was restored from a backup and used a term twice (R22). */
+  /**
+   * The log time of the entry at prevLogIndex, sent only in probes. It exposes a leader that was restored from a backup and reused a term
+   * (R22).
+   */
   readonly prevLogTime?: Millis
   readonly entries: readonly Entry[]
   readonly leaderCommit: Index
-  /** The leader's clock when it sent this. The reply repeats it, so that the leader knows how recent an answer is. */
+  /** The leader's clock at send time. The reply echoes it, so that the leader knows how recent the reply is. */
   readonly sentAt: Millis
   /** How far each voter's log is known to match, for "stored in 4 of 5 tabs". */
   readonly matches: readonly (readonly [NodeId, Index])[]
-  /** The least election timeout that followers should use now (pace.ts). */
+  /** The minimum election timeout that followers should use now (adaptive-timeout.ts). */
   readonly pace: Millis
-  /** Only tells a commit index. A follower answers it only if it refuses. */
+  /** The message only carries a commit index. A follower replies only to reject it. */
   readonly quiet: boolean
-  /** There is nothing to do, so the next heartbeat may be seconds away. */
+  /** The leader is idle, so the next heartbeat may be seconds away. */
   readonly rests?: boolean
 }
 
@@ -58,18 +61,18 @@ export interface AppendEntriesReply extends Addressed {
   /** What the follower knows to be committed. The leader stops sending to a removed node once this covers the removal. */
   readonly commitIndex: Index
   readonly result: AppendResult
-  /** The least election timeout that the follower uses from now on. */
+  /** The minimum election timeout that the follower now uses. */
   readonly pace: Millis
-  /** It heard that the cluster rests, and waits as long. */
+  /** The follower is in idle mode and uses the longer idle timeout. */
   readonly rests?: boolean
 }
 
-/** On success, how far the follower's log matches. On refusal, where the leader should look next, and the term there (5.3). */
+/** On success, how far the follower's log matches. On rejection, the index and term that the leader should probe next (5.3). */
 export type AppendResult =
   | { readonly success: true; readonly matchIndex: Index }
   | {
       readonly success: false
-      /** Copied from the refused request, so that late refusals are recognised. */
+      /** Copied from the rejected request, so that the leader can recognise stale rejections. */
       readonly prevLogIndex: Index
       /** The follower's newest entry at or before prevLogIndex whose term is not above prevLogTerm. */
       readonly hintIndex: Index
@@ -92,16 +95,13 @@ export interface InstallSnapshot extends Addressed {
   readonly sentAt: Millis
 }
 
-/**
- * Sent while the follower does not have the whole snapshot. Once that is complete and durable, it answers with AppendEntriesReply
- * instead.
- */
+/** Reports progress while the snapshot is incomplete. Once it is complete and durable, the follower sends AppendEntriesReply instead. */
 export interface InstallSnapshotReply extends Addressed {
   readonly type: 'InstallSnapshotReply'
   readonly sentAt: Millis
-  /** Names the snapshot. */
+  /** Identifies the snapshot by its last index. */
   readonly index: Index
-  /** How many bytes of it the follower has. */
+  /** How many bytes of the snapshot the follower has. */
   readonly offset: number
 }
 
@@ -117,7 +117,7 @@ export interface Propose extends Addressed {
 }
 
 export type RefusalReason =
-  /** Send it to another node, or wait. */
+  /** The receiver is not the leader. Retry with another node, or later. */
   | 'not-leader'
   /** A command before this one is missing. Send again from `expected`. */
   | 'gap'
@@ -135,7 +135,7 @@ export interface ProposeRefused extends Addressed {
   readonly expected: number
 }
 
-/** Unique for one node over all its starts. */
+/** Unique per node, across restarts. */
 export type ReadId = number
 
 /** Asks the leader up to which index this node must have applied the log to answer a read (dissertation 6.4). Never forwarded. */
@@ -147,17 +147,17 @@ export interface ReadIndex extends Addressed {
 export interface ReadIndexReply extends Addressed {
   readonly type: 'ReadIndexReply'
   readonly id: ReadId
-  /** Null if the node that was asked does not lead, or is handing over. Ask again. */
+  /** Null if the receiver is not the leader or is transferring leadership. The reader should retry. */
   readonly index: Index | null
 }
 
-/** A tab says that its nodes are leaving. It is one frame, sent inside pagehide, where a page cannot wait for anything. */
+/** Announces that a tab's nodes are shutting down. It is a single frame sent during `pagehide`, when a page cannot wait for anything. */
 export interface Farewell extends Addressed {
   readonly type: 'Farewell'
   readonly nodes: readonly { readonly node: NodeId; readonly incarnation: number }[]
-  /** Who should campaign, in this order. Empty unless a leader is leaving. */
+  /** The nodes that should campaign, in order. Empty unless the leader is leaving. */
   readonly successors: readonly NodeId[]
-  /** The entries that this node has not acked. */
+  /** The entries that the recipient has not acknowledged. */
   readonly append: AppendEntries | null
 }
 

@@ -28,18 +28,18 @@ export interface Settings extends Timing, FlowLimits {
 /** A snapshot that is being sent to a member, chunk by chunk. */
 export interface Sending {
   readonly snapshot: Snapshot
-  /** How many bytes of it the member has. */
+  /** How many bytes of the snapshot the member has. */
   readonly offset: number
   /** The size of the last chunk sent. */
   readonly bytes: number
   readonly sentAt: Millis
-  /** The last chunk is not answered yet. */
+  /** The last chunk is still in flight. */
   readonly isOut: boolean
 }
 
 /** A snapshot that is being received. If another one begins, this one is dropped: chunks of two snapshots are never mixed. */
 export interface Gathering {
-  /** The term of the leader that sends it. */
+  /** The term of the leader that is sending the snapshot. */
   readonly inTerm: Term
   readonly index: Index
   readonly term: Term
@@ -52,17 +52,22 @@ export interface Gathering {
 /** What a leader knows about another member. */
 export interface Progress {
   readonly matchIndex: Index
-  /** When the leader learned this, by its clock. */
+  /** When `matchIndex` last advanced, by the leader's clock. */
   readonly matchedAt: Millis
   readonly nextIndex: Index
-  /** `probe`: looking for the last entry that both logs share, one message at a time. `stream`: sending entries ahead of their acks. */
+  /**
+   * `probe`: searching for the last entry that both logs share, one message at a time. `stream`: pipelining entries ahead of their acks.
+   */
   readonly state: 'probe' | 'stream'
   readonly flow: Flow
   /** The send time, by the leader's clock, of the newest message that this member answered. -Infinity if there is none. */
   readonly ackedSentAt: Millis
-  /** The newest commit index sent to it. */
+  /** The highest commit index sent to the member. */
   readonly commitSent: Index
-  /** A commit index overtook entries and was refused. Until this index is acked, commit indexes go only with heartbeats and entries. */
+  /**
+   * Set when a commit-only message overtook entries and was rejected. Until this index is acked, the commit index is sent only with
+   * heartbeats and entries.
+   */
   readonly overtaken: Index
   /** When the leader began to track this member. */
   readonly since: Millis
@@ -72,13 +77,13 @@ export interface Progress {
   readonly sending: Sending | null
   /** Null until the member has answered. */
   readonly measured: Measured | null
-  /** The least election timeout that the member last reported. */
+  /** The minimum election timeout that the member last reported. */
   readonly pace: Millis
-  /** It last said that it rests. */
+  /** The member's last reply reported idle mode. */
   readonly rests: boolean
 }
 
-/** The connection to a member, measured by its answers: round trips as in TCP (RFC 6298), and losses. */
+/** Estimates for the connection to a member, from its replies: round-trip time as in TCP (RFC 6298), and loss rate. */
 export interface Measured {
   /** Smoothed round trip, and its variation. */
   readonly roundTrip: Millis
@@ -96,9 +101,9 @@ export interface Transfer {
 export type Matches = readonly (readonly [NodeId, Index])[]
 
 interface ElectionTimer {
-  /** When to campaign if no leader is heard. For a leader: when to step down if no majority answers. */
+  /** When to start an election if no leader makes contact. For a leader: when to step down if no majority replies. */
   readonly deadline: Millis
-  /** The deadline was already put off once, after a late wake (E17) or for another candidate (E27). */
+  /** The deadline was already extended once, after a late timer (E17) or in favour of another candidate (E27). */
   readonly graced: boolean
 }
 
@@ -107,9 +112,9 @@ export type Role =
   | ({
       readonly name: 'follower'
       readonly leader: NodeId | null
-      /** When the leader was last heard. -Infinity if never. */
+      /** When the last request from the leader arrived. -Infinity if never. */
       readonly heardAt: Millis
-      /** The reason that it would give if it campaigned at the deadline. */
+      /** The reason to send in RequestVote if this node campaigns at the deadline. */
       readonly reason: VoteReason
       readonly matches: Matches
     } & ElectionTimer)
@@ -121,7 +126,7 @@ export type Role =
       readonly heartbeatDue: Millis
       /** The last rounds of heartbeats, oldest first. */
       readonly beats: readonly Beat[]
-      /** Since when heartbeats have been sent without a long gap. Silence counts only from here on: nobody was asked before. */
+      /** Since when heartbeats have been sent without a long gap. A member's silence is counted only from this time. */
       readonly asksSince: Millis
       /** The leader's clock when it last gave an entry its log time. */
       readonly stampedAt: Millis
@@ -165,25 +170,25 @@ export interface RaftNode {
   /** The last index given to the state machine to apply. */
   readonly handedOut: Index
   readonly lastApplied: Index
-  /** Own reads that may be answered once `lastApplied` reaches their index. */
+  /** Local reads that may be answered once `lastApplied` reaches their index. */
   readonly confirmedReads: readonly { readonly id: ReadId; readonly index: Index }[]
-  /** The last one is in force. Earlier ones are kept while a rollback could bring them back. Oldest first. */
+  /** Oldest first; the last is the current configuration. Earlier ones are retained while a log truncation could restore them. */
   readonly configurations: readonly PlacedConfiguration[]
   readonly role: Role
-  /** The least election timeout in force. Measured by leaders and candidates; followers take over their leader's (pace.ts). */
+  /** The adaptive minimum election timeout. Leaders and candidates measure it; followers adopt their leader's (adaptive-timeout.ts). */
   readonly pace: Millis
-  /** The leader said that there is nothing to do, so its heartbeats are rare (rest.ts). */
+  /** The node is in idle mode, with infrequent heartbeats and long timeouts (idle.ts). */
   readonly rests: boolean
   /** The last campaigns of this node, oldest first. */
   readonly campaigns: readonly { readonly term: Term; readonly since: Millis }[]
-  /** This node must not lead until its next start, because its state machine cannot go on. */
+  /** This node must not lead until it restarts, because its state machine has stopped. */
   readonly abstains: boolean
   /** This node's history differs from its leader's, so one of the two was restored from a backup (G10). */
   readonly isContradicted: boolean
   readonly saves: Saves
 }
 
-/** What a start reads from the journal. */
+/** The persistent state that a node loads from its journal at startup. */
 export interface Durable {
   readonly currentTerm: Term
   readonly votedFor: NodeId | null
@@ -239,7 +244,7 @@ export function electionTimeout(settings: Timing, moment: Moment): Millis {
   return settings.electionMin + moment.random * (settings.electionMax - settings.electionMin)
 }
 
-/** Scales a time of the settings to the current pace. */
+/** Scales a configured duration by the current adaptive timeout. */
 export function paced({ settings, pace }: { readonly settings: Timing; readonly pace: Millis }, time: Millis): Millis {
   return time * (pace / settings.electionMin)
 }
@@ -249,7 +254,7 @@ export function configurationOf(node: RaftNode): Configuration {
   return node.configurations.at(-1)?.configuration ?? NO_CONFIGURATION
 }
 
-/** The index of the entry that put it in force. A change names it, as in compare-and-set. */
+/** The log index of the current configuration. A change must quote it, as in compare-and-set. */
 export function configurationIndex(node: RaftNode): Index {
   return node.configurations.at(-1)?.index ?? 0
 }
@@ -298,12 +303,12 @@ export function configurationsIn(entries: readonly Entry[], snapshot: Snapshot |
   return placed
 }
 
-// What a leader keeps about its heartbeats, about reads and about rest.
+// Leader state for heartbeats, reads and idle mode.
 
 /** A round of heartbeats. */
 export interface Beat {
   readonly sentAt: Millis
-  /** How long the leader had sent none, if it was late itself. 0 if it was on time. */
+  /** The gap since the previous round if the leader's timer fired late, otherwise 0. */
   readonly stalled: Millis
 }
 
@@ -314,7 +319,7 @@ export interface AskedRead {
 
 /** One round of heartbeats that confirms leadership, on behalf of some reads. */
 export interface Round {
-  /** Messages with this send time or a later one were sent after the reads were asked. */
+  /** Messages with this send time or later were sent after the round's reads arrived. */
   readonly sentAt: Millis
   readonly confirmedBy: ReadonlySet<NodeId>
   readonly reads: readonly AskedRead[]
@@ -324,23 +329,23 @@ export interface Round {
 export interface OpenReads {
   /** When the leader last sent AppendEntries, by its own clock. */
   readonly sentAt: Millis
-  /** Reads asked since the current round began. They wait for the next one. */
+  /** Reads that arrived after the current round began. They wait for the next one. */
   readonly gathering: readonly AskedRead[]
   readonly round: Round | null
 }
 
 export const NO_READS: OpenReads = { sentAt: -Infinity, gathering: [], round: null }
 
-/** What a leader knows of the rest of its cluster. */
+/** The leader's idle-mode state. */
 export interface Rest {
-  /** When to send the next heartbeat to members that rest. */
+  /** When the next heartbeat to idle members is due. */
   readonly due: Millis
-  /** Of the last one: who answered what was sent then or later was there until it ended, and when that was. */
+  /** For the last idle period: a member that acknowledged a message sent at or after `answered` counts as alive until `endedAt`. */
   readonly answered: Millis
   readonly endedAt: Millis
 }
 
 export const NO_REST: Rest = { due: -Infinity, answered: Infinity, endedAt: -Infinity }
 
-/** Between two heartbeats to a member that rests. */
+/** The heartbeat interval for idle members. */
 export const REST_HEARTBEAT: Millis = 5_000

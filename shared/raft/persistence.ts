@@ -7,7 +7,7 @@ export interface Save {
   readonly number: SaveNumber
   readonly term: Term
   readonly votedFor: NodeId | null
-  /** A hint for the next start. No message waits for it. */
+  /** A hint for the next startup. No message waits for it to be durable. */
   readonly commitIndex: Index
   /** `entries` replace the log from this index on. */
   readonly from: Index
@@ -17,18 +17,18 @@ export interface Save {
 }
 
 /** True if term, vote or log differ from the newest save issued. */
-function isOwed({ node }: Turn): boolean {
+function hasUnsavedChanges({ node }: Turn): boolean {
   const { issued } = node.saves
   return node.currentTerm !== issued.term || node.votedFor !== issued.votedFor || node.log !== issued.log
 }
 
 /**
- * The save after which everything that the node has taken in is durable. Null if it already is. A repeated AppendEntries or RequestVote
- * changes nothing, but its answer must still wait for a save in flight.
+ * The number of the save that will make the node's current state durable, or null if it already is. A duplicate AppendEntries or
+ * RequestVote changes nothing, but its reply must still wait for a save in flight.
  */
 export function waitsFor(turn: Turn): SaveNumber | null {
   const { issued, inFlight } = turn.node.saves
-  if (isOwed(turn)) return issued.number + 1
+  if (hasUnsavedChanges(turn)) return issued.number + 1
   return inFlight?.number ?? null
 }
 
@@ -36,7 +36,7 @@ export function waitsFor(turn: Turn): SaveNumber | null {
 export function saveOwed(turn: Turn): Save | null {
   const { node } = turn
   const { issued, inFlight, durable } = node.saves
-  if (inFlight !== null || !isOwed(turn)) return null
+  if (inFlight !== null || !hasUnsavedChanges(turn)) return null
   const number = issued.number + 1
   const { currentTerm: term, votedFor, log, commitIndex, snapshot } = node
   const differs = log.divergence(issued.log)
@@ -50,7 +50,7 @@ export function saveOwed(turn: Turn): Save | null {
   return { number, term, votedFor, commitIndex, from, entries: log.slice(from), compaction }
 }
 
-/** Notes what save `number` made durable. Later changes are not covered by it. */
+/** Records what save `number` made durable. Later changes are not covered by it. */
 export function saveDone({ node }: Turn, number: SaveNumber): void {
   const { inFlight } = node.saves
   assert(inFlight?.number === number, 'saves finish in order, each once')
@@ -59,8 +59,8 @@ export function saveDone({ node }: Turn, number: SaveNumber): void {
 }
 
 /**
- * Entries that were cut off are no longer durable, even if a save in flight contains them: an entry with the same index and term may come
- * back (Figure 8).
+ * Marks truncated entries as not durable, even if a save in flight contains them: an entry with the same index and term may be appended
+ * again (Figure 8).
  */
 export function forgetDurable({ node }: Turn, lastIndex: Index): void {
   const { inFlight, durable } = node.saves

@@ -7,7 +7,7 @@ import type { Turn } from './step-context.ts'
 import type { Command, Mark } from './types.ts'
 
 /**
- * Commands of this node's own clients. A leader appends them, a follower sends them to the leader. Without a known leader they are
+ * Handles commands from local clients. A leader appends them and a follower forwards them to its leader. Without a known leader they are
  * refused.
  */
 export function propose(turn: Turn, commands: readonly Command[]): void {
@@ -18,17 +18,17 @@ export function propose(turn: Turn, commands: readonly Command[]): void {
     return send(turn, { type: 'Propose', to: leader, term: node.currentTerm, commands, from: node.id })
   const accepted = accept(turn, commands)
   for (const { header } of commands.slice(accepted)) {
-    turn.refused.push({ session: header.session, seq: header.seq, reason: whyRefused(node), expected: 0 })
+    turn.refused.push({ session: header.session, seq: header.seq, reason: refusalReason(node), expected: 0 })
   }
 }
 
-/** Commands that another node sent here. They are not forwarded again, so that they cannot travel in circles. */
+/** Handles commands forwarded by another node. They are never forwarded again, which prevents loops. */
 export function proposeForOther(turn: Turn, { from, commands }: Propose): void {
   const { node } = turn
   const { id, currentTerm: term } = node
   for (const { header } of commands.slice(accept(turn, commands))) {
     const { session, seq } = header
-    send(turn, { type: 'ProposeRefused', to: from, term, session, seq, reason: whyRefused(node), expected: 0, from: id })
+    send(turn, { type: 'ProposeRefused', to: from, term, session, seq, reason: refusalReason(node), expected: 0, from: id })
   }
 }
 
@@ -37,7 +37,7 @@ export function mark(turn: Turn, mark: Mark): void {
   if (role.name === 'leader' && role.transfer === null) appendAsLeader(turn, [mark])
 }
 
-/** Appends as many commands as there is room for, and returns how many. */
+/** Appends as many commands as `uncommittedMax` allows, and returns how many. */
 function accept(turn: Turn, commands: readonly Command[]): number {
   const { node } = turn
   if (node.role.name !== 'leader' || node.role.transfer !== null) return 0
@@ -50,6 +50,6 @@ function accept(turn: Turn, commands: readonly Command[]): number {
   return accepted.length
 }
 
-function whyRefused(node: RaftNode): RefusalReason {
+function refusalReason(node: RaftNode): RefusalReason {
   return node.role.name === 'leader' ? 'busy' : 'not-leader'
 }

@@ -1,6 +1,6 @@
 /**
- * Linearizable reads without a log entry (8; ReadIndex, dissertation 6.4). They see everything that was agreed before they were asked.
- * The leader confirms that it still leads by a round of heartbeats that a majority answers. One round runs at a time; reads that arrive
+ * Linearizable reads without a log entry (8; ReadIndex, dissertation 6.4). A read sees everything that was agreed before it was issued. The
+ * leader confirms its leadership with a round of heartbeats that a majority acknowledges. One round runs at a time; reads that arrive
  * meanwhile share the next one.
  */
 import type { AppendEntriesReply, ReadId, ReadIndex, ReadIndexReply } from './messages.ts'
@@ -13,28 +13,31 @@ import type { Millis } from './types.ts'
 /** With this many reads waiting, a leader refuses more. */
 const READS_MAX = 1_000
 
-/** A read of this node's own clients. The leader is asked for the index. */
+/** Starts a read for a local client by requesting a read index from the leader. */
 export function askToRead(turn: Turn, id: ReadId): void {
   const { node } = turn
   const leader = leaderOf(node)
   if (leader === null) turn.refusedReads.push({ node: node.id, id })
-  else if (leader === node.id) gather(turn, { node: node.id, id })
+  else if (leader === node.id) enqueueRead(turn, { node: node.id, id })
   else send(turn, { type: 'ReadIndex', to: leader, term: node.currentTerm, id, from: node.id })
 }
 
-/** Another node's read. It is not forwarded again, so that it cannot travel in circles. */
+/** Handles another node's read. It is never forwarded, which prevents loops. */
 export function hearReadIndex(turn: Turn, { from, id }: ReadIndex): void {
-  if (turn.node.role.name === 'leader') gather(turn, { node: from, id })
+  if (turn.node.role.name === 'leader') enqueueRead(turn, { node: from, id })
   else turn.refusedReads.push({ node: from, id })
 }
 
-/** An answer is valid however late it comes: the index covers everything that was agreed before the question. */
+/** A reply is valid however late it arrives: its index covers everything that was agreed before the request. */
 export function hearReadIndexReply({ node, refusedReads }: Turn, { id, index }: ReadIndexReply): void {
   if (index === null) refusedReads.push({ node: node.id, id })
   else node.confirmedReads = [...node.confirmedReads, { id, index }]
 }
 
-/** Counts a success in this term, to a message of this round or later. A refusal does not count, because it may come from an older term. */
+/**
+ * Counts a successful reply in this term to a message sent during or after the round. Rejections do not count, because they may answer a
+ * message from an older term.
+ */
 export function confirmRound({ node }: Turn, { from, sentAt, result }: AppendEntriesReply): void {
   const { reads } = node.role as Leader
   const { round } = reads
@@ -61,8 +64,8 @@ export function nextRoundAt({ gathering, round, sentAt }: OpenReads): Millis {
 }
 
 /**
- * Notes when AppendEntries were last sent. A round must begin at a later reading of the clock, so that older messages cannot count for
- * it.
+ * Records when AppendEntries were last sent. A read round must start at a later clock value, so that replies to older messages cannot
+ * confirm it.
  */
 export function noteSent({ node, moment, sent }: Turn): void {
   if (node.role.name !== 'leader' || node.role.reads.sentAt === moment.now) return
@@ -70,7 +73,7 @@ export function noteSent({ node, moment, sent }: Turn): void {
   node.role = { ...node.role, reads: { ...node.role.reads, sentAt: moment.now } }
 }
 
-/** Answers own reads once the state machine has applied their index. Returns the reads that nobody can serve now. */
+/** Answers local reads whose index has been applied, and reports refused reads to the nodes that issued them. */
 export function answerReads(turn: Turn): void {
   const { node } = turn
   for (const { node: from, id } of turn.refusedReads) {
@@ -82,8 +85,8 @@ export function answerReads(turn: Turn): void {
   node.confirmedReads = node.confirmedReads.filter(({ index }) => index > node.lastApplied)
 }
 
-/** Adds a read to the next round. A repeated question is ignored, since the first is still open. */
-function gather(turn: Turn, read: AskedRead): void {
+/** Adds a read to the next round. A duplicate of a pending read is ignored. */
+function enqueueRead(turn: Turn, read: AskedRead): void {
   const { node } = turn
   const role = node.role as Leader
   const { gathering, round } = role.reads
@@ -112,8 +115,8 @@ function isConfirmed({ node }: Turn, { confirmedBy }: Round): boolean {
 }
 
 /**
- * Does not begin while the clock still shows the time of the last AppendEntries: those were sent before the question, and their answers
- * could not be told apart.
+ * Starts the next read round, unless the clock has not advanced since the last AppendEntries: those predate the reads, and their replies
+ * would be indistinguishable.
  */
 function beginRound({ node, moment }: Turn): boolean {
   const role = node.role as Leader

@@ -12,10 +12,7 @@ import { becomeFollower, extendLog, send, setProgress } from './step-context.ts'
 import type { Leader, Turn } from './step-context.ts'
 import type { Entry, Index, NodeId } from './types.ts'
 
-/**
- * Receiver of AppendEntries (Figure 2). Heartbeats are AppendEntries too, and are answered. Quiet messages are answered only by a
- * refusal.
- */
+/** Receiver of AppendEntries (Figure 2), including heartbeats. A quiet message gets a reply only if it is rejected. */
 export function answerAppend(turn: Turn, append: AppendEntries): void {
   const { node } = turn
   // 1. Reply false if term < currentTerm. The reply has the newer term, so that the old leader learns of it.
@@ -42,7 +39,7 @@ export function answerAppend(turn: Turn, append: AppendEntries): void {
   if (!append.quiet) acknowledge(turn, append, matchIndex)
 }
 
-/** A follower answered: how far its log matches, or where to look next. */
+/** Updates a follower's progress from its AppendEntries reply. */
 export function hearAppendReply(turn: Turn, answer: AppendEntriesReply): void {
   const { node } = turn
   if (answer.term > node.currentTerm) return becomeFollower(turn, answer.term, null)
@@ -58,7 +55,7 @@ export function hearAppendReply(turn: Turn, answer: AppendEntriesReply): void {
   setProgress(turn, answer.from, {
     ...heard,
     ackedSentAt: Math.max(known.ackedSentAt, answer.sentAt),
-    // Acks wait for the follower's disk, refusals do not. While streaming, a refusal would therefore make the heartbeats before it look
+    // Acks wait for the follower's disk and rejections do not. While streaming, measuring a rejection would make earlier heartbeats appear
     // lost.
     measured: answer.result.success || known.state === 'probe' ? measure(turn, known, answer.sentAt) : known.measured,
     pace: answer.pace,
@@ -78,13 +75,13 @@ export function advanceCommitIndex({ node }: Turn): void {
   if (reached > node.commitIndex && log.termAt(reached) === currentTerm) node.commitIndex = reached
 }
 
-/** Sends a heartbeat to every member at once, with the entries that it still needs. Members that rest get one every five seconds. */
+/** Sends a heartbeat to all members, with any entries they still need. Idle members get one every five seconds. */
 export function heartbeatIfDue(turn: Turn): void {
   const { node, moment } = turn
   const { now } = moment
   if (node.role.name !== 'leader' || now < node.role.heartbeatDue) return
   const isRestDue = !node.rests || now >= node.role.rest.due
-  if (!isRestDue && doAllRest(node.role)) {
+  if (!isRestDue && areAllIdle(node.role)) {
     node.role = { ...node.role, heartbeatDue: node.role.rest.due }
     return
   }
@@ -97,17 +94,17 @@ export function heartbeatIfDue(turn: Turn): void {
     sendAppend(turn, member, isSilent || isPaused(node, known) || needsSnapshot(node, known) ? [] : entriesFor(node, known))
   }
   const rest = isRestDue ? { ...node.role.rest, due: now + REST_HEARTBEAT } : node.role.rest
-  const heartbeatDue = node.rests && doAllRest(node.role) ? rest.due : now + heartbeatInterval(turn, node.role)
+  const heartbeatDue = node.rests && areAllIdle(node.role) ? rest.due : now + heartbeatInterval(turn, node.role)
   node.role = { ...node.role, heartbeatDue, rest, beats: noteBeat(node.role, now), asksSince: asksSince(node, node.role, now) }
 }
 
-function doAllRest({ progress }: Leader): boolean {
+function areAllIdle({ progress }: Leader): boolean {
   return [...progress.values()].every(({ rests }) => rests)
 }
 
 /**
- * Sends each member what it lacks. A new commit index is sent in the next turn, which follows as soon as the entries are applied: new
- * entries may carry it by then. A leader that removed itself sends it now, because it has no next turn.
+ * Sends each member its missing entries. A new commit index is deferred to the next step, which follows as soon as the entries are applied,
+ * so that it can piggyback on new entries. A leader that removed itself sends it now, because it will not lead in the next step.
  */
 export function replicate(turn: Turn): void {
   const { node } = turn
@@ -124,11 +121,11 @@ export function replicate(turn: Turn): void {
       sendAppend(turn, member, entriesFor(node, known))
     }
     const known = node.role.progress.get(member)!
-    if (isTold && Math.min(node.commitIndex, toldUpTo(known)) > known.commitSent) sendAppend(turn, member, [], isQuiet(known))
+    if (isTold && Math.min(node.commitIndex, maxCommitToSend(known)) > known.commitSent) sendAppend(turn, member, [], isQuiet(known))
   }
 }
 
-/** How far each voter's log is known to match. Everybody is told, for display. */
+/** How far each voter's log is known to match. Sent to all members, for display only. */
 export function matchesOf(node: RaftNode): Matches {
   const { role, id, saves } = node
   if (role.name !== 'leader') return role.name === 'follower' ? role.matches : []
@@ -161,8 +158,8 @@ function merge(turn: Turn, entries: readonly Entry[]): void {
 }
 
 /**
- * Refuses, and names the newest entry that could match the leader's log: not after prevLogIndex, and not of a later term than
- * prevLogTerm.
+ * Builds a rejection whose hint is the newest entry that could match the leader's log: not after prevLogIndex, and with a term no later
+ * than prevLogTerm.
  */
 function refusal({ log }: RaftNode, { prevLogIndex, prevLogTerm }: AppendEntries): AppendResult {
   const hintIndex = log.lastIndexOfTermAtMost(prevLogTerm, prevLogIndex)
@@ -188,19 +185,22 @@ function matched(turn: Turn, known: Progress, matchIndex: Index): Progress {
   }
 }
 
-/** The member refuses a question that was asked after it had acked those entries. So its device was restored from an old backup. */
+/**
+ * True if the member rejects entries that it had acknowledged before this request was sent, which means that it was restored from an old
+ * backup.
+ */
 function hasLostItsLog({ matchIndex, matchedAt }: Progress, { result, sentAt }: AppendEntriesReply): boolean {
   return !result.success && result.prevLogIndex <= matchIndex && sentAt > matchedAt
 }
 
 /**
- * Both sides skip whole terms, so that each differing term costs one probe at most (5.3).
+ * Handles a rejection. Both sides skip whole terms, so that each differing term costs at most one probe (5.3).
  *
  *   index      1 2 3 4 5 6 7 8 9 10
- *   leader     1 3 3 3 5 5 5 5 5 6     asks whether entry 10 is of term 6
- *   follower   1 1 1 1 2 2             no: my newest entry that may be yours is 6, of term 2
- *   leader     ^                       up to there, my newest entry of term 2 or less is 1; asks for that
- *   follower   ^                       yes: they agree up to 1, and everything after it is sent
+ *   leader     1 3 3 3 5 5 5 5 5 6     probes entry 10, term 6
+ *   follower   1 1 1 1 2 2             rejects, with the hint: entry 6, term 2
+ *   leader     ^                       probes entry 1, its newest up to 6 with a term of at most 2
+ *   follower   ^                       accepts; the leader sends everything after entry 1
  */
 function mismatched(
   { node, moment }: Turn,
@@ -209,13 +209,13 @@ function mismatched(
   commitIndex: Index,
 ): Progress {
   const { log, settings } = node
-  // The refusal is older than an ack that arrived before it.
+  // A rejection is stale if an ack that arrived earlier already covers its index.
   const isOverruled = refused.prevLogIndex <= known.matchIndex
   const isStale = isOverruled || (known.state === 'probe' && refused.prevLogIndex !== known.nextIndex - 1)
-  // A small message may overtake large ones that are still under way. The follower refuses it, but nothing is lost.
+  // A small message may overtake large ones that are still in flight. The follower rejects it, but nothing was lost.
   const isEarly = known.state === 'stream' && mayStillArrive(known.flow, refused.hintIndex, moment.now, settings)
   if (isStale) return known
-  // The commit index is sent again once the member has acked what is under way.
+  // Resend the commit index once the member has acked the entries in flight.
   if (isEarly) return { ...known, overtaken: known.nextIndex - 1, commitSent: Math.min(known.commitSent, commitIndex) }
   const agree = log.lastIndexOfTermAtMost(refused.hintTerm, refused.hintIndex)
   return {
@@ -227,10 +227,10 @@ function mismatched(
 }
 
 /**
- * The highest commit index worth sending. A streaming member is told of entries before it acks them. If it refused such a message, the
- * leader waits for the acks.
+ * The highest commit index worth sending. A streaming member may learn that entries are committed before it acks them. If it rejected such
+ * a message, the leader waits for the acks.
  */
-function toldUpTo({ state, matchIndex, nextIndex, overtaken }: Progress): Index {
+function maxCommitToSend({ state, matchIndex, nextIndex, overtaken }: Progress): Index {
   if (state === 'probe') return matchIndex
   return matchIndex < overtaken ? 0 : nextIndex - 1
 }
@@ -251,7 +251,7 @@ function entriesFor(node: RaftNode, known: Progress): readonly Entry[] {
 function sendAppend(turn: Turn, to: NodeId, entries: readonly Entry[], quiet = false): void {
   const { node, moment } = turn
   const known = (node.role as Leader).progress.get(to)!
-  // A member that waits for a snapshot refuses this heartbeat, but it hears its leader.
+  // A member that is waiting for a snapshot rejects this heartbeat, but still resets its election timeout.
   const prevLogIndex = Math.max(known.nextIndex - 1, node.log.base.index)
   const isProbe = known.state === 'probe'
   send(turn, {

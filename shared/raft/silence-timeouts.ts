@@ -1,16 +1,19 @@
-/** How long silence means nothing while the cluster rests (rest.ts), or has many members. */
+/** Longer failure-detection timeouts for clusters that are idle (idle.ts) or have many members. */
 import { configurationOf, paced, type Progress, type RaftNode, type Rest } from './node.ts'
 import type { Millis } from './types.ts'
 
-/** The least election timeout of a member that rests: it bears two lost heartbeats. */
-const REST_PACE: Millis = 15_000
-/** Timeouts are one pace long for every so many other members. Many tabs may keep a leader busy, and an election adds to the load (E31). */
-const MEMBERS_A_PACE = 10
+/** The minimum election timeout of an idle member. It tolerates two lost heartbeats. */
+const IDLE_ELECTION_MIN: Millis = 15_000
+/**
+ * Timeouts grow by one adaptive timeout per this many other members. Many tabs can keep a leader busy, and an election adds to the load
+ * (E31).
+ */
+const MEMBERS_PER_TIMEOUT = 10
 
-/** A time of the settings after which somebody who says nothing is missed: as it is at the pace in force, or at rest. */
+/** Scales a configured failure-detection timeout for idle mode, or else for the adaptive timeout and the cluster size. */
 export function patient(node: RaftNode, time: Millis): Millis {
   const { settings, pace, rests } = node
-  return paced({ settings, pace: rests ? REST_PACE : pace * Math.max(1, otherMembers(node) / MEMBERS_A_PACE) }, time)
+  return paced({ settings, pace: rests ? IDLE_ELECTION_MIN : pace * Math.max(1, otherMembers(node) / MEMBERS_PER_TIMEOUT) }, time)
 }
 
 /** How many members a leader of this configuration sends to. */
@@ -19,7 +22,9 @@ export function otherMembers(node: RaftNode): number {
   return voters.length + learners.length - 1
 }
 
-/** Until when a member is known to have been there: who answered the last heartbeat of a rest, until that ended. */
+/**
+ * The last time a member was known to be alive. A member that answered the last idle heartbeat counts as alive until the idle period ended.
+ */
 export function thereUntil({ rest }: { readonly rest: Rest }, { ackedSentAt }: Progress): Millis {
   return ackedSentAt >= rest.answered ? Math.max(ackedSentAt, rest.endedAt) : ackedSentAt
 }

@@ -17,23 +17,23 @@ import type { Leader, Turn } from './step-context.ts'
 import type { Index, NodeId, Snapshot } from './types.ts'
 
 /**
- * A chunk without an answer for this long may be lost, or still on a slow link. The leader then asks how much has arrived. It waits longer
- * where answers take longer: it would ask for ever, since only the answer to its last question counts.
+ * An unanswered chunk may be lost or still on a slow link, so after this long the leader asks how much has arrived. On slower connections
+ * it waits longer; otherwise it would ask forever, since only the reply to its latest request counts.
  */
-const ASK_AGAIN_MS = 1_000
+const CHUNK_RETRY_MS = 1_000
 /** For members that answer but lag behind, the log keeps up to this many times `logTail` entries. */
 const TAILS_MAX = 4
 
 /** A snapshot, and the offset from which to send it. */
 type SnapshotPart = Pick<Sending, 'snapshot' | 'offset'>
 
-/** Takes over the state machine's state as of `index`. Ignored if it is of no use. */
+/** Stores the state machine's snapshot at `index` and compacts the log. Ignored if it is outdated or would remove no entries. */
 export function takeSnapshot(turn: Turn, index: Index, bytes: Uint8Array): void {
   const { node } = turn
   const last = node.log.at(index)
   const configuration = node.configurations.findLast((placed) => placed.index <= index)
   if (last === null || configuration === undefined || index > node.lastApplied || index <= (node.snapshot?.index ?? 0)) return
-  const log = node.log.compact(lastToGo(turn, index))
+  const log = node.log.compact(compactionIndex(turn, index))
   // No entry could be removed.
   if (log === node.log) return
   const { term, time } = last
@@ -42,8 +42,8 @@ export function takeSnapshot(turn: Turn, index: Index, bytes: Uint8Array): void 
 }
 
 /**
- * I9: what any tab has applied is committed, so the log of every later leader has it. A member leaves this to its leader, so that the
- * history of a restored device never reaches a voter.
+ * Installs a snapshot from a state transfer (I9). Anything that a tab has applied is committed, so every later leader has it. Members
+ * ignore this and wait for their leader, so that the history of a device restored from a backup never reaches a voter.
  */
 export function takeLent(turn: Turn, snapshot: Snapshot): void {
   const { node } = turn
@@ -52,7 +52,9 @@ export function takeLent(turn: Turn, snapshot: Snapshot): void {
   if (!hasEndOf(node, snapshot)) replaceLog(turn, snapshot)
 }
 
-/** Sends the next chunk to a member if it is time. One chunk is under way at a time, so that snapshots never fill a link. */
+/**
+ * Sends a member its next snapshot chunk when due. Only one chunk is in flight at a time, so that a snapshot never saturates a peer link.
+ */
 export function sendChunk(turn: Turn, to: NodeId): void {
   const { node, moment } = turn
   const known = (node.role as Leader).progress.get(to)!
@@ -65,7 +67,7 @@ export function sendChunk(turn: Turn, to: NodeId): void {
   }
   if (sending === null || sending.snapshot.index <= known.matchIndex) return install(turn, to, begin(node.snapshot!), 0)
   if (!sending.isOut) return install(turn, to, sending, chunkBytes(known.flow, node.settings))
-  if (moment.now - sending.sentAt >= Math.max(ASK_AGAIN_MS, silentAfter(node, known))) install(turn, to, sending, 0)
+  if (moment.now - sending.sentAt >= Math.max(CHUNK_RETRY_MS, silentAfter(node, known))) install(turn, to, sending, 0)
 }
 
 /** True if the log no longer has the next entry for this member. */
@@ -73,7 +75,7 @@ export function needsSnapshot({ log }: RaftNode, { nextIndex }: Progress): boole
   return nextIndex <= log.base.index
 }
 
-/** A member says how many bytes of the snapshot it has. */
+/** Handles a member's report of how many snapshot bytes it has. */
 export function hearInstallReply(turn: Turn, answer: InstallSnapshotReply): void {
   const { node } = turn
   if (answer.term > node.currentTerm) return becomeFollower(turn, answer.term, null)
@@ -82,7 +84,7 @@ export function hearInstallReply(turn: Turn, answer: InstallSnapshotReply): void
   if (known === undefined) return
   const { sending, flow } = known
   const ackedSentAt = Math.max(known.ackedSentAt, answer.sentAt)
-  // Ignore answers about another snapshot, answers to earlier questions, and impossible offsets.
+  // Ignore replies about another snapshot, replies to earlier requests, and impossible offsets.
   const isOurs = sending !== null && answer.index === sending.snapshot.index && answer.sentAt >= sending.sentAt
   const fits = isOurs && answer.offset <= sending.snapshot.bytes.length
   if (!fits) return setProgress(turn, answer.from, { ...known, ackedSentAt })
@@ -107,11 +109,11 @@ export function answerInstall(turn: Turn, chunk: InstallSnapshot): void {
     return
   }
   if (hasEndOf(node, { index: chunk.index, term: chunk.lastTerm })) return acknowledge(turn, chunk, chunk.index)
-  const gathered = gather(node.gathering, chunk)
+  const gathered = addChunk(node.gathering, chunk)
   if (gathered === null) return reply(turn, chunk, 0)
   node.gathering = gathered
   if (gathered.offset < chunk.size) return reply(turn, chunk, gathered.offset)
-  const bytes = joined(gathered)
+  const bytes = concatChunks(gathered)
   node.gathering = null
   if (hashOf(bytes) !== chunk.hash) return reply(turn, chunk, 0)
   const { index, lastTerm: term, lastTime: time, configuration, hash } = chunk
@@ -119,7 +121,7 @@ export function answerInstall(turn: Turn, chunk: InstallSnapshot): void {
   acknowledge(turn, chunk, index)
 }
 
-/** Step 6 of the receiver: a log that has the snapshot's last entry stays, and everything that a snapshot covers is committed. */
+/** Receiver step 6: returns true if the log already covers the snapshot's last entry, and then commits up to that entry. */
 function hasEndOf(node: Turn['node'], { index, term }: Pick<Snapshot, 'index' | 'term'>): boolean {
   if (index > node.commitIndex && node.log.termAt(index) !== term) return false
   node.commitIndex = Math.max(node.commitIndex, index)
@@ -139,16 +141,16 @@ function replaceLog(turn: Turn, snapshot: Snapshot): void {
 }
 
 /** Adds a chunk. The same snapshot may continue under another leader. Returns null for a late chunk of an older snapshot. */
-function gather(known: Gathering | null, chunk: InstallSnapshot): Gathering | null {
+function addChunk(known: Gathering | null, chunk: InstallSnapshot): Gathering | null {
   const { term: inTerm, index, lastTerm: term, hash, size, offset, bytes } = chunk
   const isSame = known !== null && known.index === index && known.term === term && known.hash === hash && known.size === size
   if (!isSame && known !== null && known.inTerm === inTerm && index < known.index) return null
-  const so = isSame ? { ...known, inTerm } : { inTerm, index, term, hash, size, chunks: [], offset: 0 }
-  if (offset !== so.offset || bytes.length === 0 || offset + bytes.length > size) return so
-  return { ...so, chunks: [...so.chunks, bytes], offset: offset + bytes.length }
+  const partial = isSame ? { ...known, inTerm } : { inTerm, index, term, hash, size, chunks: [], offset: 0 }
+  if (offset !== partial.offset || bytes.length === 0 || offset + bytes.length > size) return partial
+  return { ...partial, chunks: [...partial.chunks, bytes], offset: offset + bytes.length }
 }
 
-function joined({ chunks, size }: Gathering): Uint8Array {
+function concatChunks({ chunks, size }: Gathering): Uint8Array {
   const bytes = new Uint8Array(size)
   let at = 0
   for (const chunk of chunks) {
@@ -159,7 +161,8 @@ function joined({ chunks, size }: Gathering): Uint8Array {
 }
 
 /**
- * Begins with a question, because the member may have a part of the snapshot already: from before a broken link, or from another leader.
+ * A transfer starts with an empty chunk, because the member may already have part of the snapshot from before a disconnect or from another
+ * leader.
  */
 function begin(snapshot: Snapshot): SnapshotPart {
   return { snapshot, offset: 0 }
@@ -197,7 +200,7 @@ function reply(turn: Turn, { from: to, sentAt, index }: InstallSnapshot, offset:
  * The last index to remove from the log. `logTail` entries stay, and more for a member that answers and still needs them, up to TAILS_MAX
  * times as many.
  */
-function lastToGo({ node, moment }: Turn, index: Index): Index {
+function compactionIndex({ node, moment }: Turn, index: Index): Index {
   const { role, settings } = node
   const needed: Index[] = []
   if (role.name === 'leader') {

@@ -1,4 +1,4 @@
-/** The working state of one step: the node as it changes, and what it asks for. Only this folder uses it. */
+/** The working state of one step: a mutable copy of the node, and the outputs collected so far. Internal to the core. */
 import type { Message, ProposeRefused, ReadId } from './messages.ts'
 import { configurationOf, electionTimeout, type Progress, type RaftNode, type Role, type AskedRead } from './node.ts'
 import { patient } from './silence-timeouts.ts'
@@ -15,7 +15,7 @@ export interface Turn {
   readonly moment: Moment
   readonly sent: { readonly message: Message; readonly durable: boolean }[]
   readonly refused: RefusedProposal[]
-  /** Reads of this and other nodes that nobody can serve now. `answerReads` tells who asked. */
+  /** Local and remote reads that cannot be served now. `answerReads` notifies their senders. */
   readonly refusedReads: AskedRead[]
   readonly answer: { readonly id: ReadId; readonly index: Index }[]
   readonly unanswered: ReadId[]
@@ -34,7 +34,7 @@ export function send(turn: Turn, message: Message): void {
   turn.sent.push({ message, durable: false })
 }
 
-/** Sends a message after everything that this node has taken in is durable (S3). */
+/** Sends a message once the node's current term, vote and log are durable (S3). */
 export function sendWhenDurable(turn: Turn, message: Message): void {
   turn.sent.push({ message, durable: true })
 }
@@ -62,7 +62,7 @@ export function becomeFollower(turn: Turn, term: Term, leader: NodeId | null): v
     node.votedFor = null
   }
   const isAnew = node.role.name === 'leader' || (node.rests && leader === null)
-  // Whoever loses its leader misses it at once.
+  // Losing the leader ends idle mode immediately.
   if (leader === null) node.rests = false
   const waits = isAnew ? freshDeadline(turn) : node.role.deadline
   node.role = { name: 'follower', leader, heardAt: -Infinity, reason: 'timeout', matches: [], deadline: waits, graced: false }
@@ -93,7 +93,7 @@ export function extendLog(turn: Turn, entries: readonly Entry[]): void {
 /** Replaces what the leader knows about a member. */
 export function setProgress(turn: Turn, member: NodeId, known: Progress): void {
   const role = turn.node.role as Leader
-  // The map is copied once a turn. After that it belongs to this turn and can be changed.
+  // Copy-on-write: the map is copied once per step and can then be mutated.
   if (turn.before.role.name === 'leader' && turn.before.role.progress === role.progress) {
     turn.node.role = { ...role, progress: new Map(role.progress) }
   }

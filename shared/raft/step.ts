@@ -1,4 +1,4 @@
-/** The core: a function from a node, its waiting inputs and the time to the new node and what it asks for. */
+/** The Raft core: a pure function from a node, its pending inputs and the time to the next node state and its outputs. */
 import { stepDownIfUnanswered } from './check-quorum.ts'
 import { abstain, answerVote, becomeLeader, campaignIfDue, campaignNow, countVote, giveTimeToWin, hasWon } from './election.ts'
 import { hearFarewell } from './farewell.ts'
@@ -24,11 +24,14 @@ import { unreachable } from '../assert.ts'
 
 export type Input =
   | { readonly type: 'message'; readonly message: Message }
-  /** The time of the last `wake` may have come. */
+  /** The timer requested by the last `wake` output may have expired. */
   | { readonly type: 'wake' }
   /** Commands of this node's own clients. */
   | { readonly type: 'proposal'; readonly commands: readonly Command[] }
-  /** A note of this node's state machine. Ignored unless this node leads; the leader's own state machine notes the same. */
+  /**
+   * A level or checksum entry from the local state machine. Ignored unless this node leads; the leader's state machine produces the same
+   * one.
+   */
   | { readonly type: 'mark'; readonly mark: Mark }
   /** A linearizable read of this node's own clients. */
   | { readonly type: 'read'; readonly id: ReadId }
@@ -36,18 +39,18 @@ export type Input =
   | { readonly type: 'applied'; readonly index: Index }
   /** The state machine's state as of `index`. The bytes must not be changed afterwards. */
   | { readonly type: 'snapshot'; readonly index: Index; readonly bytes: Uint8Array }
-  /** What another tab has applied, for a node that was never admitted and hears no leader. */
+  /** A snapshot from another tab (state transfer), for a node that was never admitted and has no leader. */
   | { readonly type: 'lent'; readonly snapshot: Snapshot }
-  /** Compare-and-set: ignored unless the configuration in force is the one at index `at`. The caller then decides anew. */
+  /** Compare-and-set: ignored unless the current configuration is the one at index `at`. The caller must then decide again. */
   | { readonly type: 'change'; readonly at: Index; readonly configuration: Configuration }
   | { readonly type: 'transfer'; readonly to: NodeId }
   /** The state machine has stopped. This node no longer leads or campaigns, but still stores and votes. */
   | { readonly type: 'abstain' }
   /** A hint that nodes are gone. */
   | ({ readonly type: 'gone' } & Gone)
-  /** Nobody uses any tab, so a leader may announce rest, and a node without a leader asks for votes rarely. Followers ignore this. */
+  /** No tab is in use: a leader may enter idle mode, and a leaderless node retries elections less often. Followers ignore this. */
   | { readonly type: 'rest' }
-  /** Somebody uses a tab, here or elsewhere. The node rests no more. */
+  /** A local or remote tab is in use, so the node leaves idle mode. */
   | { readonly type: 'rouse' }
   /** The computer was suspended, so deadlines set before it mean nothing. */
   | { readonly type: 'suspended' }
@@ -55,8 +58,8 @@ export type Input =
 export interface Outgoing {
   readonly message: Message
   /**
-   * Send once save `after` is durable; null means at once. The message may be lost, delayed, repeated or reordered. Success acks and
-   * votes wait for the newest save issued or owed, even if this step saves nothing.
+   * Send once save `after` is durable; null means immediately. The message may be lost, delayed, duplicated or reordered. Successful acks
+   * and votes wait for the latest issued or pending save, even if this step saves nothing.
    */
   readonly after: SaveNumber | null
 }
@@ -69,11 +72,11 @@ export interface Output {
   readonly restore: Snapshot | null
   /** Give these to the state machine. They are committed, so they are durable on a majority, but perhaps not on this node yet. */
   readonly apply: readonly Entry[]
-  /** Own proposals that were refused and may be tried again. The outcome of all others is read from the log. */
+  /** Local proposals that were refused and may be retried. The outcome of all others is read from the log. */
   readonly refused: readonly RefusedProposal[]
-  /** Own reads that may be answered now, because everything up to `index` is applied. */
+  /** Local reads that may be answered now, because everything up to `index` is applied. */
   readonly answer: readonly { readonly id: ReadId; readonly index: Index }[]
-  /** Own reads that nobody can serve now. Ask again. */
+  /** Local reads that cannot be served now and should be retried. */
   readonly unanswered: readonly ReadId[]
   /** Call `step` again at this time at the latest. */
   readonly wake: Millis
@@ -84,7 +87,7 @@ export interface Step {
   readonly output: Output
 }
 
-/** One turn takes all waiting inputs, so they share one save and one message to each member. Pure: `before` does not change. */
+/** Processes all pending inputs in one step, so that they share one save and one message per member. Pure: `before` is not modified. */
 export function step(before: RaftNode, inputs: readonly Input[], moment: Moment): Step {
   const turn = begin(before, moment)
   for (const input of inputs) receive(turn, input)
@@ -141,7 +144,7 @@ function receive(turn: Turn, input: Input): void {
     case 'rouse':
       return rouse(turn)
     case 'suspended':
-      return wakeFromSleep(turn)
+      return handleResume(turn)
     default:
       return unreachable(input)
   }
@@ -159,7 +162,7 @@ function receiveMessage(turn: Turn, message: Message): void {
     case 'AppendEntriesReply':
       return hearAppendReply(turn, message)
     case 'TimeoutNow':
-      return hearTimeoutNow(turn, message.term)
+      return handleTimeoutNow(turn, message.term)
     case 'Propose':
       return proposeForOther(turn, message)
     case 'ProposeRefused':
@@ -180,8 +183,8 @@ function receiveMessage(turn: Turn, message: Message): void {
   }
 }
 
-/** The leader asks this node to lead (dissertation 3.10). Ignored if that leader's term is over. */
-function hearTimeoutNow(turn: Turn, term: Term): void {
+/** Starts an election at the leader's request (dissertation 3.10). Ignored if the request is from an older term. */
+function handleTimeoutNow(turn: Turn, term: Term): void {
   if (term < turn.node.currentTerm) return
   if (term > turn.node.currentTerm) becomeFollower(turn, term, null)
   campaignNow(turn, 'transfer')
@@ -191,7 +194,7 @@ function hearTimeoutNow(turn: Turn, term: Term): void {
  * While the computer was suspended, the others may have elected a new leader. So followers and candidates wait one new timeout before
  * they campaign.
  */
-function wakeFromSleep(turn: Turn): void {
+function handleResume(turn: Turn): void {
   const { role, currentTerm } = turn.node
   if (role.name === 'leader') return
   if (role.name === 'follower') turn.node.role = { ...role, deadline: freshDeadline(turn), graced: true }

@@ -26,7 +26,7 @@ export interface Member {
   readonly votes: boolean
 }
 
-/** In force from the moment its entry is appended (dissertation 4.1). */
+/** A cluster configuration. It takes effect as soon as its entry is appended (dissertation 4.1). */
 export interface Configuration {
   readonly voters: readonly Member[]
   readonly learners: readonly Member[]
@@ -80,7 +80,7 @@ export interface PlacedConfiguration {
 
 /** The state of the state machine after all entries up to `index`, which it replaces (7). */
 export interface Snapshot extends Position {
-  /** The configuration in force at `index`. */
+  /** The configuration in effect at `index`. */
   readonly configuration: PlacedConfiguration
   /** Opaque to the core, and the same on every node. Must not be changed. */
   readonly bytes: Uint8Array
@@ -100,15 +100,15 @@ export interface Moment {
   readonly random: number
 }
 
-/** Times for a fast network. On a slower one all of them are scaled up (pace.ts). */
+/** Durations for a fast network. On a slower one they are all scaled up (adaptive-timeout.ts). */
 export interface Timing {
   /** An election timeout is drawn from [electionMin, electionMax). */
   readonly electionMin: Millis
   readonly electionMax: Millis
   readonly heartbeat: Millis
   /**
-   * A leader steps down after this long without answers of a majority. It must exceed the slowest disk and network, because acks wait for
-   * saves.
+   * A leader steps down after this long without replies from a majority. It must exceed the slowest disk and network latency, because acks
+   * wait for saves.
    */
   readonly checkQuorum: Millis
   /** False only in tests of the paper's own scenarios. */

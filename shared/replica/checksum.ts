@@ -18,31 +18,31 @@ export interface Checksum {
   readonly hash: Uint8Array
 }
 
-/** The first and the last index of the entries that are applied in one go. */
+/** The first and last index of the entries that are applied together. */
 export interface Batch {
   readonly first: number
   readonly last: number
 }
 
-/** The hash is computed only when somebody asks for it. Until then the snapshot is kept. */
-interface Own {
+/** A local checksum. The hash is computed lazily, from a snapshot that is retained for it. */
+interface LocalChecksum {
   readonly index: number
   readonly hash: () => Uint8Array
 }
 
-/** A leader adds a checksum soon after it has one, so older ones are not needed. */
-const KEPT = 4
+/** How many local checksums to retain. A leader appends its checksum promptly, so older ones are not needed. */
+const RETAINED = 4
 
 /**
- * Hashing is slow, and a tab that starts or catches up should be quick. So only the newest state of a long batch is hashed: a difference
- * that remains is also found there. It is compared before anything more is applied.
+ * Compares local checksums with those in the log. Hashing is slow and a tab should catch up quickly, so only the newest state of a long
+ * batch is hashed: any lasting divergence shows there too. It is compared before further entries are applied.
  */
 export class Checksums {
   readonly #hashing: Hashing
-  /** Not compared yet, oldest first. */
-  #own: Own[] = []
-  /** To be compared once the batch up to `until` is applied. */
-  #owed: { readonly own: Own; readonly hash: Uint8Array; readonly until: number } | null = null
+  /** Local checksums that have not been compared yet, oldest first. */
+  #local: LocalChecksum[] = []
+  /** A comparison deferred until the batch ending at `until` has been applied. */
+  #deferred: { readonly own: LocalChecksum; readonly hash: Uint8Array; readonly until: number } | null = null
 
   constructor(hashing: Hashing) {
     this.#hashing = hashing
@@ -50,7 +50,7 @@ export class Checksums {
 
   /** The newest checksum that was not compared yet. */
   get newest(): Checksum | null {
-    const own = this.#own.at(-1)
+    const own = this.#local.at(-1)
     return own === undefined ? null : { index: own.index, hash: own.hash() }
   }
 
@@ -59,8 +59,8 @@ export class Checksums {
     if (index % every !== 0 || index + every <= last) return
     const state = snapshot()
     let known: Uint8Array | null = null
-    this.#own.push({ index, hash: () => (known ??= this.#hashing.hash(state)) })
-    if (this.#own.length > KEPT) this.#own.shift()
+    this.#local.push({ index, hash: () => (known ??= this.#hashing.hash(state)) })
+    if (this.#local.length > RETAINED) this.#local.shift()
   }
 
   /**
@@ -68,27 +68,27 @@ export class Checksums {
    * snapshot or compared it before.
    */
   agrees({ index, hash }: Checksum, { first, last }: Batch): boolean {
-    const own = this.#own.find((one) => one.index === index)
-    this.#own = this.#own.filter((one) => one.index > index)
+    const own = this.#local.find((one) => one.index === index)
+    this.#local = this.#local.filter((one) => one.index > index)
     if (own === undefined) return true
     const isLong = last - first >= this.#hashing.every
-    if (!isLong || this.#owed !== null) return isSameHash(own.hash(), hash)
-    this.#owed = { own, hash, until: last }
+    if (!isLong || this.#deferred !== null) return isSameHash(own.hash(), hash)
+    this.#deferred = { own, hash, until: last }
     return true
   }
 
   /** Makes a postponed comparison that is due before `index`. Returns the index at which the states differed, or null. */
   overdue(index: number): number | null {
-    const owed = this.#owed
+    const owed = this.#deferred
     if (owed === null || index <= owed.until) return null
-    this.#owed = null
+    this.#deferred = null
     return isSameHash(owed.own.hash(), owed.hash) ? null : owed.own.index
   }
 
-  /** The state was replaced, so earlier checksums mean nothing. */
+  /** Discards all checksums, after the state was replaced by a snapshot. */
   clear(): void {
-    this.#own = []
-    this.#owed = null
+    this.#local = []
+    this.#deferred = null
   }
 }
 

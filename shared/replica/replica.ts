@@ -30,7 +30,7 @@ export type Outcome<R> =
   | { readonly type: 'repeated'; readonly session: string; readonly seq: number; readonly result: R }
   /** The command was applied before, and its client confirmed the result. */
   | { readonly type: 'settled'; readonly session: string; readonly seq: number }
-  /** Not applied, and no command of this session ever will be: the session was forgotten, or cannot be told from a forgotten one. */
+  /** Not applied, and no command of this session ever will be: the session expired, or is indistinguishable from an expired one. */
   | { readonly type: 'expired'; readonly session: string; readonly seq: number }
   /** Not applied and not remembered. The command with seq `expected` has to come first. */
   | { readonly type: 'gap'; readonly session: string; readonly seq: number; readonly expected: number }
@@ -61,7 +61,7 @@ export class Replica<R> {
     if (this.#level >= limits.from) this.#sessions.beginExpiry()
   }
 
-  /** True if the machine remembers its commands, to run them again in another cluster. */
+  /** True if the state machine records its commands, so that they can be replayed in another cluster. */
   get hasHistory(): boolean {
     return this.#machine.history !== undefined
   }
@@ -79,7 +79,7 @@ export class Replica<R> {
     return this.#time
   }
 
-  /** Why nothing is applied any more. Null while all is well. */
+  /** Why the replica stopped applying entries, or null if it is running. */
   get stop(): Stop | null {
     return this.#stop
   }
@@ -109,7 +109,7 @@ export class Replica<R> {
     return this.#sessions.isStale(session, this.#time)
   }
 
-  /** All remembered sessions, and when one was last forgotten, as in a snapshot. */
+  /** All live sessions and the time of the last expiry, in snapshot form. */
   get table(): SessionTable {
     return { sessions: this.#sessions.snapshot(), forgottenAt: this.#sessions.forgottenAt }
   }
@@ -141,7 +141,7 @@ export class Replica<R> {
     if (other !== null) this.#stop ??= { type: 'checksum', index: other }
   }
 
-  /** The state as plain values. Replicas that applied the same log return the same values, apart from a machine's `history`. */
+  /** The state as plain values. Replicas that applied the same log return the same values, apart from the state machine's `history`. */
   snapshot(): unknown {
     const { history } = this.#machine
     return history === undefined ? this.#state() : { ...this.#state(), history: history.snapshot() }
@@ -213,20 +213,20 @@ export class Replica<R> {
 
   #applyCommand(header: ReplicaHeader, bytes: Uint8Array): Outcome<R> {
     const { session, seq } = header
-    const turn = this.#sessions.turn(header, this.#time)
-    switch (turn.type) {
+    const position = this.#sessions.turn(header, this.#time)
+    switch (position.type) {
       case 'expired':
         return { type: 'expired', session, seq }
       case 'gap':
-        return { type: 'gap', session, seq, expected: turn.expected }
+        return { type: 'gap', session, seq, expected: position.expected }
       case 'settled':
       case 'repeat':
         this.#sessions.heard(header)
-        return turn.type === 'repeat' ? { type: 'repeated', session, seq, result: turn.result } : { type: 'settled', session, seq }
+        return position.type === 'repeat' ? { type: 'repeated', session, seq, result: position.result } : { type: 'settled', session, seq }
       case 'next':
         return this.#applyNext(header, bytes)
       default:
-        return unreachable(turn)
+        return unreachable(position)
     }
   }
 
@@ -235,12 +235,12 @@ export class Replica<R> {
     if (!this.#supports(this.#level)) return { type: 'stopped', stop: { type: 'level', level: this.#level } }
     const applied = this.#machine.apply(this.#level, bytes, { session, seq, time: this.#time })
     if (!applied.known) return { type: 'stopped', stop: { type: 'unknown-command' } }
-    const result = 'union' in applied ? this.#unite(applied.union) : applied.result
+    const result = 'union' in applied ? this.#applyUnion(applied.union) : applied.result
     this.#sessions.record(header, result, this.#time)
     return { type: 'applied', session, seq, result }
   }
 
-  #unite({ time, tables, apply, results }: Union<R>): R {
+  #applyUnion({ time, tables, apply, results }: Union<R>): R {
     const others = tables.map((table) => Sessions.restore(table, this.#limits, (value) => this.#machine.readResult(value)))
     const areRead = others.every((other) => other !== null)
     const hasSeen = (session: string, seq: number): boolean => this.#sessions.last(session) >= seq || this.#sessions.isExpired(session)

@@ -1,6 +1,6 @@
 /**
- * Applies each command of a session once and in order (8, dissertation 6.3). Sessions that were unused for long are forgotten, on every
- * replica at the same entry. Their commands are then expired, and are never taken for those of a new session.
+ * Client sessions: each command of a session is applied once and in order (8, dissertation 6.3). Long-unused sessions expire at the same
+ * entry on every replica. Their commands are then rejected as expired, never mistaken for those of a new session.
  */
 import type { ReplicaHeader } from './state-machine.ts'
 import { birthOf } from './session-name.ts'
@@ -17,9 +17,9 @@ interface Session<R> {
 }
 
 export interface SessionLimits {
-  /** Sessions expire from this level of the machine on. */
+  /** The state machine level from which sessions expire. */
   readonly from: number
-  /** How many sessions are remembered. The one that was unused for longest is forgotten first. */
+  /** The maximum number of sessions. The least recently used one is evicted first. */
   readonly count: number
   /** A session is forgotten after this much log time without a command. */
   readonly idle: number
@@ -38,17 +38,19 @@ export type Fit<R> =
   | { readonly type: 'next' }
   | { readonly type: 'repeat'; readonly result: R }
   | { readonly type: 'settled' }
-  /** Earlier commands are missing, or its numbers are invalid. */
+  /** Earlier commands are missing, or the command's sequence numbers are invalid. */
   | { readonly type: 'gap'; readonly expected: number }
   /** The session was forgotten, or may have been. */
   | { readonly type: 'expired' }
 
 export class Sessions<R> {
   readonly #limits: SessionLimits
-  /** Once sessions expire, they are in the order of their last use. */
+  /** In least-recently-used order once expiry is enabled. */
   #sessions = new Map<string, Session<R>>()
   #isExpiring = false
-  /** When the last forgotten session had been used last. A session created later cannot have been forgotten. Null before the first. */
+  /**
+   * The last-use time of the most recently expired session, or null if none has expired. A session created after it cannot have expired.
+   */
   #forgottenAt: number | null = null
 
   constructor(limits: SessionLimits) {
@@ -64,17 +66,17 @@ export class Sessions<R> {
     return this.#sessions.get(session)?.last ?? 0
   }
 
-  /** True if no further command will be applied: the session was forgotten, or cannot be told from a forgotten one. */
+  /** True if no further command will be applied: the session expired, or is indistinguishable from an expired one. */
   isExpired(session: string): boolean {
     return this.#forgottenAt !== null && !this.#sessions.has(session) && birthOf(session) <= this.#forgottenAt
   }
 
-  /** The log time by which its last command was applied. */
+  /** The log time by which the session's last command was applied. */
   usedAt(session: string): number {
     return this.#sessions.get(session)?.usedAt ?? this.#forgottenAt ?? 0
   }
 
-  /** True if half of the time until it expires has passed. A page should then start a new session once nothing is under way. */
+  /** True if half of the session's idle limit has passed. The page should then start a new session once no command is in flight. */
   isStale(session: string, time: number): boolean {
     const usedAt = this.#sessions.get(session)?.usedAt ?? birthOf(session)
     return this.isExpired(session) || time - usedAt > this.#limits.idle / 2
@@ -83,8 +85,8 @@ export class Sessions<R> {
   turn({ session, seq, settled }: ReplicaHeader, time: number): Fit<R> {
     const known = this.#sessions.get(session)
     // A session created later than the current log time could not be recognised after it was forgotten.
-    const isFromAhead = this.#isExpiring && known === undefined && birthOf(session) > time
-    if (isFromAhead || this.isExpired(session)) return { type: 'expired' }
+    const isFromFuture = this.#isExpiring && known === undefined && birthOf(session) > time
+    if (isFromFuture || this.isExpired(session)) return { type: 'expired' }
     const last = known?.last ?? 0
     if (!isSeq(seq) || !Number.isSafeInteger(settled) || seq > last + 1) return { type: 'gap', expected: last + 1 }
     if (seq === last + 1) return { type: 'next' }
@@ -98,7 +100,7 @@ export class Sessions<R> {
     return known?.results[seq - known.settled - 1] ?? null
   }
 
-  /** Notes the result of the next command of a session. */
+  /** Records the result of a session's next command. */
   record(header: ReplicaHeader, result: R, time: number): void {
     const session = this.#sessions.get(header.session) ?? { last: 0, settled: 0, usedAt: time, results: [] }
     if (this.#isExpiring) this.#sessions.delete(header.session)
@@ -109,7 +111,10 @@ export class Sessions<R> {
     this.heard(header)
   }
 
-  /** Each command, even a repeated one, says which results its client knows. It cannot know its own result or a later one. */
+  /**
+   * Drops the results that the client has confirmed. Every command, even a duplicate, carries a confirmation, which cannot cover the
+   * command itself or later ones.
+   */
   heard(header: ReplicaHeader): void {
     const session = this.#sessions.get(header.session)
     const settled = Math.min(header.settled, header.seq - 1)
@@ -118,7 +123,7 @@ export class Sessions<R> {
     session.settled = settled
   }
 
-  /** Sessions expire from here on. */
+  /** Enables session expiry. */
   beginExpiry(): void {
     if (this.#isExpiring) return
     this.#isExpiring = true
@@ -136,25 +141,26 @@ export class Sessions<R> {
   }
 
   /**
-   * Adds what another cluster's table has seen beyond this one. `time` is the log time from now on. `gained` is by how much it was just
-   * raised; sessions here do not count as unused for that time.
+   * Merges in the sessions that are further ahead in another cluster's table. `time` is the new log time, and `gained` is how much the
+   * merge advanced it; local sessions do not count as idle for that span.
    */
   unite(other: Sessions<R>, time: number, gained: number): void {
     for (const known of this.#sessions.values()) known.usedAt += gained
     for (const [name, theirs] of other.#sessions) {
       const ours = this.#sessions.get(name) ?? { last: 0, settled: 0, results: [] }
       if (theirs.last <= ours.last || this.isExpired(name)) continue
-      // The client has confirmed the results between the two tables. Otherwise the other table would still have them.
-      const isFollowed = ours.last >= theirs.settled
-      const results = isFollowed ? [...ours.results, ...theirs.results.slice(ours.last - theirs.settled)] : [...theirs.results]
+      // If the tables' results do not overlap or adjoin, the client has confirmed those in between; otherwise the other table would still
+      // hold them.
+      const isContiguous = ours.last >= theirs.settled
+      const results = isContiguous ? [...ours.results, ...theirs.results.slice(ours.last - theirs.settled)] : [...theirs.results]
       this.#sessions.delete(name)
-      this.#sessions.set(name, { last: theirs.last, settled: isFollowed ? ours.settled : theirs.settled, usedAt: time, results })
+      this.#sessions.set(name, { last: theirs.last, settled: isContiguous ? ours.settled : theirs.settled, usedAt: time, results })
     }
     // Commands of sessions that the other cluster has forgotten may arrive here.
     if (other.#forgottenAt !== null) this.#forgottenAt = Math.max(this.#forgottenAt ?? 0, other.#forgottenAt)
   }
 
-  /** In the order in which the sessions were first seen or, once they expire, last used. That is the same on every replica. */
+  /** Sessions in order of creation or, once expiry is enabled, of last use. The order is the same on every replica. */
   snapshot(): readonly SessionRow[] {
     return [...this.#sessions].map(([name, { last, settled, usedAt, results }]) => [name, last, settled, usedAt, [...results]])
   }
@@ -189,7 +195,7 @@ function isSeq(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 1
 }
 
-/** A log time. */
+/** True if the value is a valid log time. */
 export function isTime(value: unknown): value is number {
   return Number.isFinite(value) && (value as number) >= 0
 }

@@ -1,4 +1,4 @@
-/** What a replica needs from its state machine, and what it reads of the log. Only types: the folder imports nothing of ours. */
+/** The interface between a replica and its state machine, and the parts of a log entry that a replica reads. Types only. */
 
 /** The session of the command, its number in it, and the log time of its entry in milliseconds. */
 export interface CommandContext {
@@ -13,11 +13,11 @@ export type Applied<R> =
   /** This build does not know the command at this level. Nothing has changed. The replica stops. */
   | { readonly known: false }
 
-/** What another replica of the same state machine has applied and this one has not. All of it is taken in, or nothing. */
+/** Commands that another replica of the same state machine has applied and this one has not. They are merged atomically. */
 export interface Union<R> {
   /** The log time of the other replica. */
   readonly time: number
-  /** The sessions that have gone further there, as in its snapshot. */
+  /** The sessions that are further ahead in the other replica, in snapshot form. */
   readonly tables: readonly { readonly sessions: unknown; readonly forgottenAt: unknown }[]
   /** Applies the commands that this replica has not seen. Returns false, and changes nothing, if they no longer fit. */
   readonly apply: (hasSeen: (session: string, seq: number) => boolean) => boolean
@@ -29,21 +29,21 @@ export interface Union<R> {
  * the same results.
  */
 export interface StateMachine<R> {
-  /** Never throws because of the bytes of a command: if they make no sense, the result says so. */
+  /** Must not throw on malformed command bytes; the result reports them instead. */
   apply(level: number, command: Uint8Array, context: CommandContext): Applied<R>
   /**
    * The state as plain values (null, booleans, numbers, strings, arrays, records with keys in a fixed order). Equal states give equal
    * values.
    */
   snapshot(): unknown
-  /** Takes over the state of a snapshot. Returns false, and changes nothing, if the value is not one. */
+  /** Replaces the state with a snapshot. Returns false, and changes nothing, if the value is not a valid snapshot. */
   restore(snapshot: unknown): boolean
   /** Checks a result from a snapshot, and returns it with its keys in the order that `apply` gives them. Null if it is not a result. */
   readResult(value: unknown): R | null
   readonly history?: MachineHistory
 }
 
-/** How a state came about. Snapshots carry it, but checksums do not cover it, so replicas may remember more or less of it. */
+/** The command history behind a state. Snapshots include it but checksums do not, so replicas may retain different amounts. */
 export interface MachineHistory {
   snapshot(): unknown
   /** Gets undefined if the snapshot has no history. */

@@ -1,4 +1,4 @@
-/** Names for messages, computed in the same way by the sender and by the receiver. */
+/** Message summaries and ids for traces. The sender and the receiver compute the same ones. */
 import type { Message } from '../raft/messages.ts'
 import type { Command, Millis } from '../raft/types.ts'
 import type { MessageSummary } from './types.ts'
@@ -13,7 +13,7 @@ export function isPreVote({ key }: MessageSummary): boolean {
   return key.startsWith(PRE_VOTE)
 }
 
-/** The unique name of a message in a recording. A message that is sent again has the same name. */
+/** Identifies a message in a recording. A retransmission has the same id. */
 export function nameOf({ type, from, to, term, key }: MessageSummary): string {
   return `${type} ${from} ${to} ${term} ${key}`
 }
@@ -48,7 +48,7 @@ function keyOf(message: Message): string {
   }
 }
 
-/** Any format will do, because both ends have the same number. */
+/** A short form of a send time. The format is arbitrary, because sender and receiver have the same number. */
 function brief(time: Millis): string {
   return Math.round(time * 1_000).toString(36)
 }

@@ -1,4 +1,4 @@
-/** What is drawn of a node, computed from its state. */
+/** Derives the visualizer's view of a node from its Raft state. */
 import { configurationOf, leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
 import type { Entry, Index, Millis, NodeId } from '../raft/types.ts'
@@ -7,14 +7,14 @@ import type { Cell, Event, NodeView } from './types.ts'
 /** How many of the newest log entries are drawn. */
 export const CELLS_MAX = 50
 
-/** Of a node that nobody has heard of its log. An empty log begins at 1. */
+/** Placeholder for a node whose log has not been reported. A known empty log has `first` 1. */
 export const UNKNOWN_LOG: NodeView['log'] = { first: 0, cells: [] }
 
 /** Describes the bytes of a command in a word or two. */
 export type Words = (bytes: Uint8Array) => string
 
-/** `deadline` is by the node's own clock. */
-export function portraitOf(node: RaftNode, words: Words): NodeView {
+/** The full view of a node. `deadline` is by the node's own clock. */
+export function portraitOf(node: RaftNode, label: Words): NodeView {
   const first = firstDrawn(node)
   return {
     role: node.role.name,
@@ -23,17 +23,17 @@ export function portraitOf(node: RaftNode, words: Words): NodeView {
     leader: leaderOf(node),
     votes: votesOf(node),
     deadline: deadlineOf(node),
-    log: { first, cells: cellsFrom(node, first, words) },
+    log: { first, cells: cellsFrom(node, first, label) },
     commitIndex: node.commitIndex,
     voters: votersOf(node),
   }
 }
 
 /**
- * What a turn changed; empty if nothing. The log contains the entries from the first changed one on. `isLogAnew` is set if drawn entries
- * moved into a snapshot, so that the whole log is replaced.
+ * The view fields that a step changed; empty if none. `log` holds the entries from the first changed one on. `isLogAnew` is set if
+ * displayed entries were compacted, in which case the whole log is replaced.
  */
-export function changesOf(before: RaftNode, after: RaftNode, words: Words): { now: Partial<NodeView>; isLogAnew: boolean } {
+export function changesOf(before: RaftNode, after: RaftNode, label: Words): { now: Partial<NodeView>; isLogAnew: boolean } {
   const now: { -readonly [K in keyof NodeView]?: NodeView[K] } = {}
   if (after.role.name !== before.role.name) now.role = after.role.name
   if (after.currentTerm !== before.currentTerm) now.term = after.currentTerm
@@ -48,12 +48,12 @@ export function changesOf(before: RaftNode, after: RaftNode, words: Words): { no
   const isLogAnew = first < was || after.log.base.index >= was
   const from = isLogAnew ? first : Math.max(first, after.log.divergence(before.log))
   if (isLogAnew || from <= after.log.lastIndex || after.log.lastIndex < before.log.lastIndex) {
-    now.log = { first: from, cells: cellsFrom(after, from, words) }
+    now.log = { first: from, cells: cellsFrom(after, from, label) }
   }
   return { now, isLogAnew }
 }
 
-/** True if this tells what a node is, and not what it did then: somebody has just begun to watch it. */
+/** True if the event is a node's full state, sent to a new subscriber, and not the record of a step. */
 export function isPortrait({ heard, said, now }: Pick<Extract<Event, { is: 'turn' }>, 'heard' | 'said' | 'now'>): boolean {
   return heard.length + said.length === 0 && now.role !== undefined && now.voters !== undefined && now.log !== undefined
 }
@@ -62,14 +62,14 @@ function firstDrawn({ log }: RaftNode): Index {
   return Math.max(log.base.index, log.lastIndex - CELLS_MAX) + 1
 }
 
-function cellsFrom({ log }: RaftNode, first: Index, words: Words): readonly Cell[] {
-  return log.slice(first).map((entry) => cellOf(entry, words))
+function cellsFrom({ log }: RaftNode, first: Index, label: Words): readonly Cell[] {
+  return log.slice(first).map((entry) => cellOf(entry, label))
 }
 
-function cellOf({ term, body }: Entry, words: Words): Cell {
+function cellOf({ term, body }: Entry, label: Words): Cell {
   if (body.type !== 'command') return { term, kind: body.type, edit: null, text: '' }
   const { header, bytes } = body.command
-  return { term, kind: body.type, edit: `${header.session}.${header.seq}`, text: words(bytes) }
+  return { term, kind: body.type, edit: `${header.session}.${header.seq}`, text: label(bytes) }
 }
 
 /** The votes that a candidate has and that count; its own counts once it is stored. For a pre-candidate, the nodes that would vote for it. */

@@ -1,4 +1,4 @@
-/** A recording of a cluster: events in the order of time, and the picture that they give at any moment. */
+/** Types for cluster recordings: events in time order, and the frame that they yield at any moment. */
 import type { Message } from '../raft/messages.ts'
 import type { RaftNode } from '../raft/node.ts'
 import type { Body, Index, Millis, NodeId, Term } from '../raft/types.ts'
@@ -7,13 +7,13 @@ import type { Body, Index, Millis, NodeId, Term } from '../raft/types.ts'
 export interface Cell {
   readonly term: Term
   readonly kind: Body['type']
-  /** The command's session and number. Null if nobody typed it. */
+  /** The command's session and sequence number. Null if the entry is not a command. */
   readonly edit: string | null
-  /** The command in a word or two. Empty if nobody typed it. */
+  /** A short label for the command. Empty if the entry is not a command. */
   readonly text: string
 }
 
-/** What is drawn of a node. */
+/** The visualizer's view of a node. */
 export interface NodeView {
   readonly role: RaftNode['role']['name']
   readonly term: Term
@@ -21,7 +21,7 @@ export interface NodeView {
   readonly leader: NodeId | null
   /** The nodes that voted for this candidate. */
   readonly votes: readonly NodeId[]
-  /** When it will campaign, by the recording's clock. Null for a leader. */
+  /** The election deadline, by the recording's clock. Null for a leader. */
   readonly deadline: Millis | null
   /** The newest entries. `first` is the index of the first of them. */
   readonly log: { readonly first: Index; readonly cells: readonly Cell[] }
@@ -35,14 +35,14 @@ export interface MessageSummary {
   readonly from: NodeId
   readonly to: NodeId
   readonly term: Term
-  /** Tells it from other messages of the same type, sender, receiver and term. */
+  /** Distinguishes messages with the same type, sender, receiver and term. */
   readonly key: string
   readonly entries: number
-  /** For an answer: whether it is positive. */
+  /** For a reply: whether it is positive. */
   readonly yes: boolean | null
 }
 
-/** What a person does to a cluster. */
+/** What the user can do to a cluster in the visualizer. */
 export type UserAction =
   | { readonly do: 'cut'; readonly some: readonly NodeId[]; readonly others: readonly NodeId[] }
   | { readonly do: 'mend' }
@@ -53,7 +53,7 @@ export type UserAction =
 
 export type Event = { readonly at: Millis } & (
   | {
-      /** A turn of a node. `now` has only what changed. Its log has the entries from `first` on. */
+      /** One step of a node. `now` holds only the fields that changed; its log holds the entries from `first` on. */
       readonly is: 'turn'
       readonly node: NodeId
       readonly heard: readonly MessageSummary[]
@@ -69,7 +69,7 @@ export type TurnEvent = Extract<Event, { is: 'turn' }>
 
 export interface Participant {
   readonly node: NodeId
-  /** The person's id, from which the flag is drawn. */
+  /** The user's id, from which their flag is drawn. */
   readonly person: string
   readonly name: string
 }
@@ -83,7 +83,7 @@ export interface DrawnNode extends NodeView {
 
 export interface Flight extends MessageSummary {
   readonly left: Millis
-  /** Null if it was lost. */
+  /** The arrival time, or null if the message was lost. */
   readonly arrives: Millis | null
 }
 
@@ -101,14 +101,14 @@ export interface ClusterFrame {
   readonly nodes: readonly DrawnNode[]
   readonly flights: readonly Flight[]
   readonly edits: readonly Edit[]
-  /** The deeds that are still in effect. */
+  /** The user actions that are still in effect. */
   readonly faults: readonly UserAction[]
 }
 
 export interface Recording {
   readonly version: 1
   readonly crew: readonly Participant[]
-  /** The picture before the first event. */
+  /** The frame before the first event. */
   readonly from: ClusterFrame
   readonly events: readonly Event[]
 }

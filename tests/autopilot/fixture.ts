@@ -1,4 +1,4 @@
-/** Describes briefly what a leader knows of its members, and asks the autopilot. */
+/** Builds a leader and its view of the members from a compact description, and runs the autopilot on it. */
 import type { Advice, Surroundings, TabSeen } from '../../shared/autopilot/member-health.ts'
 import { autopilot, handOver } from '../../shared/autopilot/autopilot.ts'
 import { newProgress } from '../../shared/raft/election.ts'
@@ -10,7 +10,7 @@ export const NOW = 1_000_000
 export const LONG_AGO = 100_000
 
 interface Known extends Partial<Progress> {
-  /** How many milliseconds ago it last answered. */
+  /** How many milliseconds ago the member last replied. */
   readonly ago?: number
 }
 
@@ -18,13 +18,13 @@ export interface Situation {
   readonly voters: readonly NodeId[]
   readonly learners?: readonly NodeId[]
   readonly guests?: readonly NodeId[]
-  /** How members differ from one that has just answered and has everything. */
+  /** Overrides per member. By default a member has just replied and is caught up. */
   readonly known?: Readonly<Record<NodeId, Known>>
   /** Which nodes share a tab. By default, each has its own. */
   readonly tabs?: readonly (readonly [main: NodeId, hosted?: readonly NodeId[], since?: number])[]
-  /** How many milliseconds ago each said farewell. */
+  /** How many milliseconds ago each node sent its farewell. */
   readonly farewells?: Readonly<Record<NodeId, number>>
-  /** The nodes whose tabs are late. */
+  /** The nodes whose tabs have late timers. */
   readonly late?: readonly NodeId[]
   readonly max?: number
   readonly leader?: string
@@ -37,18 +37,18 @@ export interface Situation {
   readonly keepers?: readonly NodeId[]
   /** The nodes of keepers that are about to leave. */
   readonly leaving?: readonly NodeId[]
-  /** The nodes whose tabs are visible, and among them those that somebody uses. */
+  /** The nodes whose tabs are visible (`seen`) and in use (`used`). */
   readonly seen?: readonly NodeId[]
   readonly used?: readonly NodeId[]
-  /** How many milliseconds ago A's tab said that it is hidden, or a keeper that it ends. */
+  /** How many milliseconds ago A's tab reported that it is hidden or, for a keeper, stopping. */
   readonly leaves?: number
-  /** The newest change is not committed. Before it, these were the voters. */
+  /** If set, the latest configuration is uncommitted, and these were the voters before it. */
   readonly before?: readonly NodeId[]
 }
 
 const machineOf = (id: NodeId, { shares = false }: Situation): { readonly machine?: string } => (shares ? { machine: id[0]! } : {})
 
-/** A leads. */
+/** Builds the node A, which is the leader by default. */
 export function situation(of: Situation): RaftNode {
   const { voters, learners = [], guests = [], known = {}, leader = 'A leader t2  1 2 |', awake, before } = of
   const node = draw(leader, voters)
@@ -73,22 +73,22 @@ export function situation(of: Situation): RaftNode {
   return { ...node, configurations: [...older, inForce], role }
 }
 
-/** The node to which the leader hands over, if these voters are visible or not. */
+/** The leadership transfer that the autopilot picks, given which voters are visible. */
 export function askWhoLeads(of: Situation, seen: Readonly<Record<NodeId, boolean>>, editedBy: NodeId | null = null): string {
-  const around = surroundings(of)
-  const tabs = around.tabs.map((tab) => ({ ...tab, seen: seen[tab.main.node] }))
-  return inWords(handOver(situation(of), { ...around, tabs, editedBy }))
+  const context = contextOf(of)
+  const tabs = context.tabs.map((tab) => ({ ...tab, seen: seen[tab.main.node] }))
+  return formatAction(handOver(situation(of), { ...context, tabs, editedBy }))
 }
 
 export function askForTransfer(of: Situation): string {
-  return inWords(handOver(situation(of), surroundings(of)))
+  return formatAction(handOver(situation(of), contextOf(of)))
 }
 
 export function ask(of: Situation, more: (node: RaftNode) => RaftNode = (node) => node): string {
-  return inWords(autopilot(more(situation(of)), surroundings(of)))
+  return formatAction(autopilot(more(situation(of)), contextOf(of)))
 }
 
-function surroundings(of: Situation): Surroundings {
+function contextOf(of: Situation): Surroundings {
   const {
     voters,
     learners = [],
@@ -117,11 +117,11 @@ function surroundings(of: Situation): Surroundings {
       ...(main === 'A' && leaves !== undefined ? { seen: false, saidAt: NOW - leaves } : {}),
     }
   })
-  const heard = new Map(Object.entries(farewells).map(([id, ago]) => [id, NOW - ago]))
+  const farewellTimes = new Map(Object.entries(farewells).map(([id, ago]) => [id, NOW - ago]))
   return {
     now: NOW,
     tabs: seen,
-    farewells: heard,
+    farewells: farewellTimes,
     votersMax: max,
     membersMax: 64,
     level: 1,
@@ -130,7 +130,7 @@ function surroundings(of: Situation): Surroundings {
 }
 
 /** `A B C / L`: the voters and learners after the change. */
-function inWords(advice: Advice | null): string {
+function formatAction(advice: Advice | null): string {
   if (advice === null) return 'nothing'
   if (advice.type === 'transfer') return `transfer to ${advice.to}`
   const { voters, learners } = advice.configuration

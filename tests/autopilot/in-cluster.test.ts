@@ -6,7 +6,7 @@ import { configurationOf } from '../../shared/raft/node.ts'
 import type { Millis, NodeId } from '../../shared/raft/types.ts'
 import { Cluster, member } from '../support/cluster.ts'
 
-class Fleet {
+class TabCluster {
   readonly cluster: Cluster
   readonly #tabs = new Map<NodeId, TabSeen>()
   readonly #farewells = new Map<NodeId, Millis>()
@@ -46,7 +46,7 @@ class Fleet {
       this.cluster.pass(50)
       const { leader } = this.cluster
       if (leader === null) continue
-      const around = {
+      const context = {
         now: this.cluster.now,
         tabs: [...this.#tabs.values()],
         farewells: this.#farewells,
@@ -54,7 +54,7 @@ class Fleet {
         membersMax: 64,
         level: 1,
       }
-      const advice = autopilot(this.cluster.node(leader), around)
+      const advice = autopilot(this.cluster.node(leader), context)
       if (advice !== null) this.cluster.act(leader, advice)
     }
     return this
@@ -71,64 +71,64 @@ class Fleet {
   }
 }
 
-describe('lived', () => {
-  test('A2 A3: 1 -> 2 -> 3 -> 4 -> 5, and the sixth stays a learner', () => {
-    const fleet = new Fleet('ABCDEF')
+describe('autopilot in a running cluster', () => {
+  test('A2 A3: grows from one to five voters as tabs open, and the sixth tab stays a learner', () => {
+    const tabs = new TabCluster('ABCDEF')
     const seen: string[] = []
-    for (const id of 'BCDEF') seen.push(fleet.open(id).pass(3_000).members)
+    for (const id of 'BCDEF') seen.push(tabs.open(id).pass(3_000).members)
     expect(seen).toEqual(['AB/', 'ABC/', 'ABCD/', 'ABCDE/', 'ABCDE/F'])
-    fleet.cluster.propose('F', 'milk').pass(100)
-    expect(fleet.cluster.applied('F')).toEqual(['milk'])
+    tabs.cluster.propose('F', 'milk').pass(100)
+    expect(tabs.cluster.applied('F')).toEqual(['milk'])
   })
 
-  test('A5 A3: a leaver of five makes room, and the sixth takes its seat', () => {
-    const fleet = new Fleet('ABCDEF').open('BCDEF').pass(12_000).close('B').pass(8_000)
-    expect(fleet.members).toBe('ACDEF/')
+  test('A5 A3: promotes the sixth tab when one of five voters closes', () => {
+    const tabs = new TabCluster('ABCDEF').open('BCDEF').pass(12_000).close('B').pass(8_000)
+    expect(tabs.members).toBe('ACDEF/')
   })
 
-  test('A5: a reload keeps its seat', () => {
-    const fleet = new Fleet('ABCDE').open('BCDE').pass(12_000)
-    fleet.close('B').pass(300).open('B').pass(10_000)
-    expect(fleet.members).toBe('ABCDE/')
+  test('A5: a voter whose tab reloads keeps its vote', () => {
+    const tabs = new TabCluster('ABCDE').open('BCDE').pass(12_000)
+    tabs.close('B').pass(300).open('B').pass(10_000)
+    expect(tabs.members).toBe('ABCDE/')
   })
 
-  test("A5 L5: the leader's tab closes, and three go on as two, then as one", () => {
-    const fleet = new Fleet('ABC').open('BC').pass(8_000)
-    fleet.close('A').pass(3_000)
-    expect(fleet.members).toBe('BC/')
-    const next = fleet.cluster.leader!
-    fleet.close(next).pass(3_000)
+  test("A5 L5: shrinks from three voters to two, then one, as each leader's tab closes", () => {
+    const tabs = new TabCluster('ABC').open('BC').pass(8_000)
+    tabs.close('A').pass(3_000)
+    expect(tabs.members).toBe('BC/')
+    const next = tabs.cluster.leader!
+    tabs.close(next).pass(3_000)
     const last = next === 'B' ? 'C' : 'B'
-    expect(fleet.members).toBe(`${last}/`)
-    fleet.cluster.propose(last, 'still here')
-    expect(fleet.cluster.applied(last)).toEqual(['still here'])
+    expect(tabs.members).toBe(`${last}/`)
+    tabs.cluster.propose(last, 'still here')
+    expect(tabs.cluster.applied(last)).toEqual(['still here'])
   })
 
-  test('A6: a silent voter of five is swapped for the learner', () => {
-    const fleet = new Fleet('ABCDEF').open('BCDEF').pass(12_000).vanish('C').pass(9_000)
-    expect(fleet.members).toBe('ABCDE/F')
-    fleet.pass(4_000)
-    expect(fleet.members).toBe('ABDEF/')
+  test('A6: replaces a silent voter of five with the learner', () => {
+    const tabs = new TabCluster('ABCDEF').open('BCDEF').pass(12_000).vanish('C').pass(9_000)
+    expect(tabs.members).toBe('ABCDE/F')
+    tabs.pass(4_000)
+    expect(tabs.members).toBe('ABDEF/')
   })
 
-  test('A6: of three, too: a new tab takes the seat of a silent voter', () => {
-    const fleet = new Fleet('ABCD').open('BC').pass(8_000).vanish('C').open('D').pass(9_000)
-    expect(fleet.members).toBe('ABC/D')
-    fleet.pass(4_000)
-    expect(fleet.members).toBe('ABD/')
+  test('A6: replaces a silent voter of three with a new tab', () => {
+    const tabs = new TabCluster('ABCD').open('BC').pass(8_000).vanish('C').open('D').pass(9_000)
+    expect(tabs.members).toBe('ABC/D')
+    tabs.pass(4_000)
+    expect(tabs.members).toBe('ABD/')
   })
 
-  test('A7: one silent voter of three keeps its seat for five minutes', () => {
-    const fleet = new Fleet('ABC').open('BC').pass(8_000).vanish('C').pass(60_000)
-    expect(fleet.members).toBe('ABC/')
-    fleet.pass(245_000)
-    expect(fleet.members).toBe('AB/')
+  test('A7: removes a silent voter of three only after five minutes', () => {
+    const tabs = new TabCluster('ABC').open('BC').pass(8_000).vanish('C').pass(60_000)
+    expect(tabs.members).toBe('ABC/')
+    tabs.pass(245_000)
+    expect(tabs.members).toBe('AB/')
   })
 
-  test('A10 U1: a third that vanished while the second reloads costs nothing once the second is back', () => {
-    const fleet = new Fleet('ABC').open('BC').pass(8_000).vanish('C').close('B').pass(300).open('B').pass(3_000)
-    expect(fleet.members).toBe('ABC/')
-    fleet.cluster.propose('A', 'milk').pass(100)
-    expect(fleet.cluster.applied('A')).toEqual(['milk'])
+  test('A10 U1: stays available when one of three voters crashes while another reloads', () => {
+    const tabs = new TabCluster('ABC').open('BC').pass(8_000).vanish('C').close('B').pass(300).open('B').pass(3_000)
+    expect(tabs.members).toBe('ABC/')
+    tabs.cluster.propose('A', 'milk').pass(100)
+    expect(tabs.cluster.applied('A')).toEqual(['milk'])
   })
 })

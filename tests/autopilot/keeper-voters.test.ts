@@ -1,51 +1,51 @@
-/** A17: who votes beside a keeper that leads. A leads in all situations. */
+/** A17, A18: which members vote when the cluster has a keeper. A is the leader in every case. */
 import { describe, expect, test } from 'vitest'
 import { ask, askForTransfer } from './fixture.ts'
 import type { Situation } from './fixture.ts'
 
-const kept = { keepers: ['A'] }
+const keeperLeads = { keepers: ['A'] }
 const silent = { ago: 60_000 }
 
-describe('A17: beside a keeper', () => {
+describe('A17: voters while a keeper leads', () => {
   test.each<[string, Situation, string]>([
-    ['one phone in use has no vote', { ...kept, voters: ['A'], learners: ['B'], used: ['B'] }, 'nothing'],
-    ['two in use get one each: the first', { ...kept, voters: ['A'], learners: ['B', 'C'], used: ['B', 'C'] }, 'A B / C'],
-    ['and the second', { ...kept, voters: ['A', 'B'], learners: ['C'], used: ['B', 'C'] }, 'A B C'],
+    ['a leading keeper does not promote a single phone in use', { ...keeperLeads, voters: ['A'], learners: ['B'], used: ['B'] }, 'nothing'],
+    ['a leading keeper promotes the first of two phones in use', { ...keeperLeads, voters: ['A'], learners: ['B', 'C'], used: ['B', 'C'] }, 'A B / C'],
+    ['a leading keeper promotes the second of two phones in use', { ...keeperLeads, voters: ['A', 'B'], learners: ['C'], used: ['B', 'C'] }, 'A B C'],
     [
-      'two tabs of one machine are no pair',
-      { ...kept, shares: true, voters: ['A'], learners: ['B1', 'B2'], used: ['B1', 'B2'] },
+      'a leading keeper does not treat two tabs of one machine as a pair',
+      { ...keeperLeads, shares: true, voters: ['A'], learners: ['B1', 'B2'], used: ['B1', 'B2'] },
       'nothing',
     ],
-    ['a third in use waits for a partner', { ...kept, voters: ['A', 'B', 'C'], learners: ['D'], used: ['B', 'C', 'D'] }, 'nothing'],
+    ['a leading keeper does not promote a third phone without a partner', { ...keeperLeads, voters: ['A', 'B', 'C'], learners: ['D'], used: ['B', 'C', 'D'] }, 'nothing'],
     [
-      'two pairs at most',
-      { ...kept, voters: ['A', 'B', 'C', 'D', 'E'], learners: ['F', 'G'], used: ['B', 'C', 'D', 'E', 'F', 'G'] },
+      'a leading keeper promotes at most two pairs',
+      { ...keeperLeads, voters: ['A', 'B', 'C', 'D', 'E'], learners: ['F', 'G'], used: ['B', 'C', 'D', 'E', 'F', 'G'] },
       'nothing',
     ],
-    ['who is only visible keeps the vote', { ...kept, voters: ['A', 'B', 'C'], seen: ['B', 'C'], used: ['B'] }, 'nothing'],
-    ['who is only visible gets none', { ...kept, voters: ['A'], learners: ['B', 'C'], seen: ['B', 'C'], used: ['B'] }, 'nothing'],
-    ['a hidden one loses it', { ...kept, voters: ['A', 'B', 'C'], used: ['C'] }, 'A C / B'],
-    ['and then its partner', { ...kept, voters: ['A', 'C'], learners: ['B'], used: ['C'] }, 'A / B C'],
-    ['a lost one loses it', { ...kept, voters: ['A', 'B', 'C'], used: ['B', 'C'], known: { B: { ago: 2_000 } } }, 'A C / B'],
+    ['a leading keeper keeps a voter that is visible but not in use', { ...keeperLeads, voters: ['A', 'B', 'C'], seen: ['B', 'C'], used: ['B'] }, 'nothing'],
+    ['a leading keeper does not promote a learner that is visible but not in use', { ...keeperLeads, voters: ['A'], learners: ['B', 'C'], seen: ['B', 'C'], used: ['B'] }, 'nothing'],
+    ['a leading keeper demotes a hidden voter', { ...keeperLeads, voters: ['A', 'B', 'C'], used: ['C'] }, 'A C / B'],
+    ['a leading keeper demotes a voter whose partner was demoted', { ...keeperLeads, voters: ['A', 'C'], learners: ['B'], used: ['C'] }, 'A / B C'],
+    ['a leading keeper demotes an unresponsive voter', { ...keeperLeads, voters: ['A', 'B', 'C'], used: ['B', 'C'], known: { B: { ago: 2_000 } } }, 'A C / B'],
     [
-      'one whose link was lost a moment ago does',
-      { ...kept, voters: ['A', 'B', 'C'], used: ['C'], tabs: [['A'], ['C']], known: { B: { ago: 60 } } },
+      'a leading keeper demotes a voter that has just disconnected',
+      { ...keeperLeads, voters: ['A', 'B', 'C'], used: ['C'], tabs: [['A'], ['C']], known: { B: { ago: 60 } } },
       'A C / B',
     ],
     [
-      'not before the other one has answered later',
-      { ...kept, voters: ['A', 'B', 'C'], used: ['C'], tabs: [['A'], ['C']], known: { C: { ago: 60 } } },
+      'a leading keeper does not demote a disconnected voter until its partner has replied since',
+      { ...keeperLeads, voters: ['A', 'B', 'C'], used: ['C'], tabs: [['A'], ['C']], known: { C: { ago: 60 } } },
       'nothing',
     ],
-    ['a third one in use takes its place', { ...kept, voters: ['A', 'C'], learners: ['B', 'D'], used: ['C', 'D'] }, 'A C D / B'],
-    ['nobody votes once the list comes to rest', { ...kept, voters: ['A', 'B', 'C'], seen: ['B', 'C'], used: [] }, 'A C / B'],
-    ['both are lost at once: it waits for one', { ...kept, voters: ['A', 'B', 'C'], known: { B: silent, C: silent } }, 'nothing'],
-    ['another keeper and a phone are a pair', { keepers: ['A', 'K'], voters: ['A'], learners: ['K', 'B'], used: ['K', 'B'] }, 'A K / B'],
+    ['a leading keeper promotes another phone in use to complete a pair', { ...keeperLeads, voters: ['A', 'C'], learners: ['B', 'D'], used: ['C', 'D'] }, 'A C D / B'],
+    ['a leading keeper demotes visible voters once no tab is in use', { ...keeperLeads, voters: ['A', 'B', 'C'], seen: ['B', 'C'], used: [] }, 'A C / B'],
+    ['a leading keeper changes nothing when both other voters are lost together', { ...keeperLeads, voters: ['A', 'B', 'C'], known: { B: silent, C: silent } }, 'nothing'],
+    ['a leading keeper pairs another keeper with a phone', { keepers: ['A', 'K'], voters: ['A'], learners: ['K', 'B'], used: ['K', 'B'] }, 'A K / B'],
   ])('%s', (_, situation, expected) => {
     expect(ask(situation)).toBe(expected)
   })
 
-  test('a keeper gets a vote before others, and leads as soon as it has everything', () => {
+  test('promotes a keeper before other learners, and makes it leader once it has caught up', () => {
     expect(ask({ keepers: ['K'], voters: ['A'], learners: ['B', 'K'], used: ['B', 'K'] })).toBe('A K / B')
     expect(ask({ keepers: ['K'], voters: ['A', 'B', 'C', 'D', 'E'], learners: ['K'], seen: ['K'] })).toBe('A B C D E K')
     expect(askForTransfer({ keepers: ['K'], voters: ['A', 'B', 'K'], used: ['A', 'B'] })).toBe('transfer to K')
@@ -53,38 +53,38 @@ describe('A17: beside a keeper', () => {
     expect(askForTransfer({ keepers: ['K'], voters: ['A', 'K'], known: { K: { matchIndex: 0 } } })).toBe('nothing')
   })
 
-  test('a keeper that ends gives its vote only to a tab that has answered since', () => {
+  test('a stopping keeper promotes only a tab that has replied since it began to stop', () => {
     expect(ask({ voters: ['A'], learners: ['B'], leaves: 50, known: { B: { ago: 10 } } })).toBe('A B')
     expect(ask({ voters: ['A'], learners: ['B'], leaves: 50, known: { B: { ago: 60 } } })).toBe('nothing')
   })
 
-  test('a keeper does not hand over to the device in use', () => {
-    expect(askForTransfer({ ...kept, voters: ['A', 'B'], used: ['B'] })).toBe('nothing')
+  test('a keeper does not transfer leadership to the device in use', () => {
+    expect(askForTransfer({ ...keeperLeads, voters: ['A', 'B'], used: ['B'] })).toBe('nothing')
   })
 })
 
 describe('A18: a keeper that is about to leave', () => {
   test.each<[string, Situation, string]>([
     [
-      'gives a vote to a tab, and none to another keeper that leaves',
+      'a leaving keeper promotes a tab and not another leaving keeper',
       { leaving: ['A', 'K'], voters: ['A'], learners: ['K', 'B'] },
       'A B / K',
     ],
-    ['prefers a tab in use as its successor', { leaving: ['A'], voters: ['A'], learners: ['B', 'C'], used: ['C'] }, 'A C / B'],
+    ['a leaving keeper prefers a tab in use as its successor', { leaving: ['A'], voters: ['A'], learners: ['B', 'C'], used: ['C'] }, 'A C / B'],
     [
-      'prefers a keeper that stays to a tab',
+      'a leaving keeper prefers a staying keeper to a tab as its successor',
       { leaving: ['A'], keepers: ['K'], voters: ['A'], learners: ['B', 'K'], used: ['B'] },
       'A K / B',
     ],
-    ['takes the vote of another keeper that leaves before its own', { leaving: ['A', 'K'], voters: ['A', 'K', 'B'] }, 'A B / K'],
-    ['becomes a learner once the other voters stay', { leaving: ['A'], voters: ['A', 'B'] }, 'B / A'],
+    ['a leaving keeper demotes another leaving keeper before itself', { leaving: ['A', 'K'], voters: ['A', 'K', 'B'] }, 'A B / K'],
+    ['a leaving keeper demotes itself once all other voters are staying', { leaving: ['A'], voters: ['A', 'B'] }, 'B / A'],
     [
-      'keeps its vote while the other voter does not answer',
+      'a leaving keeper keeps its vote while the other voter is unresponsive',
       { leaving: ['A'], voters: ['A', 'B'], known: { B: { ago: 2_000 } } },
       'nothing',
     ],
-    ['keeps its vote while it is the only voter', { leaving: ['A', 'K'], voters: ['A'], learners: ['K'] }, 'nothing'],
-    ['loses its vote when a tab leads', { leaving: ['K'], voters: ['A', 'K'] }, 'A / K'],
+    ['a leaving keeper keeps its vote while it is the only voter', { leaving: ['A', 'K'], voters: ['A'], learners: ['K'] }, 'nothing'],
+    ['a leading tab demotes a leaving keeper', { leaving: ['K'], voters: ['A', 'K'] }, 'A / K'],
   ])('%s', (_, situation, expected) => {
     expect(ask(situation)).toBe(expected)
   })

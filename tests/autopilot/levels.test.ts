@@ -1,4 +1,4 @@
-/** The levels that members can apply, according to the log and to their tabs. */
+/** How the autopilot records the levels that members support, and uses them for promotion. */
 import { describe, expect, test } from 'vitest'
 import { autopilot } from '../../shared/autopilot/autopilot.ts'
 import type { Advice, TabSeen } from '../../shared/autopilot/member-health.ts'
@@ -8,8 +8,8 @@ import { SETTINGS, draw, member } from '../support/cluster.ts'
 
 const NOW = 1_000_000
 
-interface Scene {
-  /** The newest level of each member in its record. A and B vote, L is a learner. */
+interface Fixture {
+  /** Each member's maximum level in the configuration. A and B vote, L is a learner. */
   readonly records?: Readonly<Record<NodeId, number>>
   /** For each tab: the hosted nodes, the newest level of its build, since when it has been connected, and the oldest level. */
   readonly tabs?: readonly (readonly [hosted: readonly NodeId[], max: number, since?: number, min?: number])[]
@@ -17,7 +17,7 @@ interface Scene {
   readonly silent?: readonly NodeId[]
 }
 
-function advised({ records = {}, tabs = [], level = 1, silent = [] }: Scene): Advice | null {
+function decide({ records = {}, tabs = [], level = 1, silent = [] }: Fixture): Advice | null {
   const node = draw('A leader t2  1 2 |', ['A', 'B'])
   if (node.role.name !== 'leader') throw new Error('A leads')
   const of = (id: NodeId, max: number, min = 1) => member(id, { levels: { min, max } })
@@ -34,7 +34,7 @@ function advised({ records = {}, tabs = [], level = 1, silent = [] }: Scene): Ad
 }
 
 /** `A1 B2 / L1`: the voters and learners after the change, with the newest level of each. */
-function inWords(advice: Advice | null): string {
+function formatAction(advice: Advice | null): string {
   if (advice?.type !== 'change') return 'nothing'
   const { voters, learners } = advice.configuration
   const names = (members: typeof voters): string => members.map(({ node, levels }) => `${node}${levels.max}`).join(' ')
@@ -43,21 +43,21 @@ function inWords(advice: Advice | null): string {
 
 describe('levels of members', () => {
   const own = [['A'], 1] as const
-  test.each<[string, Scene, string]>([
-    ['A12: are noted when a tab was reloaded with a newer build', { tabs: [own, [['B'], 2]] }, 'A1 B2 / L1'],
-    ['A12: or with an older one', { records: { B: 2 }, tabs: [own, [['B'], 1]] }, 'A1 B1 / L1'],
-    ['A12: of the leader too', { tabs: [[['A'], 2]] }, 'A2 B1 / L1'],
-    ['A12: of every node of the tab', { tabs: [own, [['X', 'B'], 2]] }, 'A1 B2 / L1'],
-    ['A12: of a learner before it votes', { tabs: [own, [['L'], 2]] }, 'A1 B1 / L2'],
-    ['A12: as the newest of two tabs says', { records: { B: 2 }, tabs: [own, [['B'], 2, 900], [['B'], 1, 100]] }, 'nothing'],
-    ['A12: whichever is met first', { records: { B: 2 }, tabs: [own, [['B'], 1, 100], [['B'], 2, 900]] }, 'nothing'],
-    ['A12: also where only the oldest is another', { records: { B: 2 }, tabs: [own, [['B'], 2, 0, 2]] }, 'A1 B2 / L1'],
-    ['A12 A10: one that cannot be noted yet keeps no other', { tabs: [own, [['B'], 2, NOW - 5], [['L'], 2]] }, 'A1 B1 / L2'],
-    ['A12: of who is seen; of others what was known stays', { records: { B: 2 }, tabs: [own] }, 'nothing'],
-    ['A12 A10: not while no majority answers', { tabs: [own, [['B'], 2]], silent: ['B'] }, 'nothing'],
-    ['A13: a learner that can apply what all do is promoted', { records: { L: 2 }, tabs: [own, [['L'], 2]], level: 2 }, 'A1 B1 L2'],
-    ['A13: one that cannot stays a learner', { tabs: [own, [['L'], 1]], level: 2 }, 'nothing'],
+  test.each<[string, Fixture, string]>([
+    ['A12: records the levels of a tab that reloaded with a newer build', { tabs: [own, [['B'], 2]] }, 'A1 B2 / L1'],
+    ['A12: records the levels of a tab that reloaded with an older build', { records: { B: 2 }, tabs: [own, [['B'], 1]] }, 'A1 B1 / L1'],
+    ["A12: records a change in the leader's own levels", { tabs: [[['A'], 2]] }, 'A2 B1 / L1'],
+    ['A12: records new levels for a node that is not the main node of its tab', { tabs: [own, [['X', 'B'], 2]] }, 'A1 B2 / L1'],
+    ['A12: records the new levels of a learner before promoting it', { tabs: [own, [['L'], 2]] }, 'A1 B1 / L2'],
+    ['A12: uses the levels of the newer of two tabs hosting a node when it is listed first', { records: { B: 2 }, tabs: [own, [['B'], 2, 900], [['B'], 1, 100]] }, 'nothing'],
+    ['A12: uses the levels of the newer of two tabs hosting a node when it is listed last', { records: { B: 2 }, tabs: [own, [['B'], 1, 100], [['B'], 2, 900]] }, 'nothing'],
+    ['A12: records a change of only the minimum level', { records: { B: 2 }, tabs: [own, [['B'], 2, 0, 2]] }, 'A1 B2 / L1'],
+    ['A12 A10: records the levels of one member while the change for another must wait', { tabs: [own, [['B'], 2, NOW - 5], [['L'], 2]] }, 'A1 B1 / L2'],
+    ['A12: keeps the recorded levels of a member whose tab is not connected', { records: { B: 2 }, tabs: [own] }, 'nothing'],
+    ['A12 A10: does not record new levels while no majority replies', { tabs: [own, [['B'], 2]], silent: ['B'] }, 'nothing'],
+    ['A13: promotes a learner that supports the current level', { records: { L: 2 }, tabs: [own, [['L'], 2]], level: 2 }, 'A1 B1 L2'],
+    ['A13: does not promote a learner that does not support the current level', { tabs: [own, [['L'], 1]], level: 2 }, 'nothing'],
   ])('%s', (_, fixture, advice) => {
-    expect(inWords(advised(fixture))).toBe(advice)
+    expect(formatAction(decide(fixture))).toBe(advice)
   })
 })

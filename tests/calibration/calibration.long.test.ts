@@ -5,7 +5,7 @@ import { FIGURE_16, LAN, SPLIT_CASES, measureDowntime, measureSplitVotes, splitV
 const FIVE = SPLIT_CASES.filter(({ servers }) => servers === 5)
 
 describe('thesis 9.2 split votes', () => {
-  test('the formula says what the text says', () => {
+  test('the split-vote formula reproduces the rates quoted in the dissertation', () => {
     const [one, ten, twenty, half] = FIVE.map(splitVoteRate)
     expect(one).toBeCloseTo(0.0006, 4)
     expect(ten).toBeCloseTo(0.052, 3)
@@ -14,21 +14,21 @@ describe('thesis 9.2 split votes', () => {
   })
 
   test.each(FIVE)(
-    'of $servers servers, $available up, at a latency of $latency of the range: within a percentage point of it over 10,000 elections',
+    'the split-vote rate is within a percentage point of the formula for $servers servers, $available up, at relative latency $latency',
     (one) => {
       expect(Math.abs(measureSplitVotes(one, 10_000, false) - splitVoteRate(one))).toBeLessThan(0.01)
     },
     120_000,
   )
 
-  test('E27: with pre-vote, where who is asked gives way, hardly any are split', () => {
+  test('E27: pre-vote with deferral cuts the split-vote rate to under a twentieth of the formula', () => {
     const one = FIVE[2]!
     expect(measureSplitVotes(one, 4_000, true)).toBeLessThan(splitVoteRate(one) / 20)
   }, 120_000)
 })
 
 describe('Figure 16', () => {
-  test('medians within a tenth, tails within a factor of 1.7, and a little randomness tames them as it does there', () => {
+  test('election downtime matches Figure 16 (medians within 10%, tails within 1.7x), and wider timeout ranges shorten the tails', () => {
     const ours = FIGURE_16.map((one) => ({ ...one, ours: measureDowntime(one, LAN, 3_000, false) }))
     for (const { published, ours: own } of ours) {
       expect(Math.abs(own.p50 / published.p50 - 1)).toBeLessThan(0.1)
@@ -40,7 +40,7 @@ describe('Figure 16', () => {
     for (const key of ['p99', 'max'] as const) expect(narrow![key]).toBeGreaterThan(1.8 * Math.max(some![key], wide![key]))
   }, 120_000)
 
-  test('E27: with pre-vote the tails are two thirds of the published ones', () => {
+  test('E27: with pre-vote, tail downtime is under three quarters of the published value', () => {
     const wide = FIGURE_16[2]!
     const ours = measureDowntime(wide, LAN, 3_000, true)
     expect(Math.abs(ours.p50 / wide.published.p50 - 1)).toBeLessThan(0.1)

@@ -1,6 +1,6 @@
 /**
- * One election after a crash, in virtual time: the real core of every server, a network and disks. Written for ten thousand elections in
- * a row, so there are no other faults.
+ * Simulates one election after a leader crash in virtual time, with real cores, a network and disks. It has no other faults, so that ten
+ * thousand elections run quickly.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Durable } from '../../shared/raft/node.ts'
@@ -13,7 +13,7 @@ import { serverOf, type SceneServer } from '../support/cluster-node.ts'
 import { appendEntries } from '../support/cluster-messages.ts'
 import { SETTINGS, configuration, drawnEntry } from '../support/cluster-diagram.ts'
 
-/** Computed for each message and save from a random number in [0, 1). */
+/** Maps a random number in [0, 1) to the delay of one message or save. */
 export type Delay = (random: number) => Millis
 
 export interface Simulation {
@@ -26,14 +26,14 @@ export interface Simulation {
   readonly latency: Delay
   readonly save: Delay
   readonly preVote: boolean
-  /** Every log has another length. Otherwise all are equal. */
+  /** Gives each server a log of a different length. Otherwise all logs are equal. */
   readonly logsDiffer: boolean
 }
 
 export interface Outcome {
   /**
-   * From the last heartbeat, which started all timers, until all other running servers have heard the new leader. Null if the simulation
-   * was stopped early.
+   * The time from the last heartbeat, which started all timers, until every other running server has received AppendEntries from the new
+   * leader. Null if the simulation was stopped early.
    */
   readonly electedAfter: Millis | null
   /** True if the first term with a candidate had a leader. */
@@ -51,20 +51,20 @@ export function elect(simulation: Simulation, prng: () => number, { firstTermOnl
     if (outcome !== null) return outcome
     election.next()
   }
-  throw new Error('nobody is ever elected')
+  throw new Error('no leader was elected')
 }
 
 class Election {
   readonly #simulation: Simulation
   readonly #prng: () => number
-  /** None of them crashes, so each has a core. */
+  /** The running servers. None crashes during the election, so `core` is never null. */
   readonly #servers = new Map<NodeId, SceneServer>()
-  readonly #agenda = new EventQueue()
+  readonly #events = new EventQueue()
   #now: Millis = 0
   #firstLeader: Term | null = null
   /** The highest term. Once it exceeds the first term with a candidate, that term is over. */
   #highest: Term = TERM
-  readonly #heard = new Set<NodeId>()
+  readonly #reachedByLeader = new Set<NodeId>()
 
   constructor(simulation: Simulation, prng: () => number) {
     this.#simulation = simulation
@@ -85,21 +85,21 @@ class Election {
 
   next(): void {
     const soonest = this.#soonest()
-    const planned = this.#agenda.peek()
+    const planned = this.#events.peek()
     if (planned === null || soonest.wake < planned.at) {
       this.#now = soonest.wake
       return this.#act(soonest.id, { type: 'wake' })
     }
-    this.#agenda.take()
+    this.#events.take()
     this.#now = planned.at
     planned.run?.()
   }
 
-  /** Null while it is undecided. */
+  /** Null while the election is undecided. */
   outcome(firstTermOnly: boolean): Outcome | null {
     const firstTermWon = this.#firstLeader === TERM + 1
     if (firstTermOnly && (this.#firstLeader !== null || this.#highest > TERM + 1)) return { electedAfter: null, firstTermWon }
-    return this.#heard.size < this.#servers.size - 1 ? null : { electedAfter: this.#now, firstTermWon }
+    return this.#reachedByLeader.size < this.#servers.size - 1 ? null : { electedAfter: this.#now, firstTermWon }
   }
 
   #act(id: NodeId, input: Input): void {
@@ -109,7 +109,7 @@ class Election {
     const node = server.core!
     if (node.role.name === 'leader' && before.role.name !== 'leader') {
       this.#firstLeader ??= node.currentTerm
-      this.#heard.clear()
+      this.#reachedByLeader.clear()
     }
     this.#highest = Math.max(this.#highest, node.currentTerm)
     for (const message of leaving) this.#send(message)
@@ -117,7 +117,7 @@ class Election {
     if (save === null) return
     const took = this.#simulation.save(this.#prng())
     if (took === 0) this.#saved(id, save)
-    else this.#agenda.add(this.#now + took, () => this.#saved(id, save))
+    else this.#events.add(this.#now + took, () => this.#saved(id, save))
   }
 
   #saved(id: NodeId, save: Save): void {
@@ -126,12 +126,12 @@ class Election {
   }
 
   #send(message: Message): void {
-    if (this.#servers.has(message.to)) this.#agenda.add(this.#now + this.#simulation.latency(this.#prng()), () => this.#receive(message))
+    if (this.#servers.has(message.to)) this.#events.add(this.#now + this.#simulation.latency(this.#prng()), () => this.#receive(message))
   }
 
   #receive(message: Message): void {
     this.#act(message.to, { type: 'message', message })
-    if (message.type === 'AppendEntries' && message.term >= this.#server(message.to).core!.currentTerm) this.#heard.add(message.to)
+    if (message.type === 'AppendEntries' && message.term >= this.#server(message.to).core!.currentTerm) this.#reachedByLeader.add(message.to)
   }
 
   #soonest(): SceneServer {

@@ -3,7 +3,7 @@ import { prngOf } from '../support/prng.ts'
 import { elect } from './election.ts'
 import type { Delay, Simulation } from './election.ts'
 
-/** The size of a cluster, how many servers are up, and the latency as a part of the range of election timeouts. */
+/** The cluster size, how many servers are up, and the latency as a fraction of the election timeout range. */
 export interface SplitCase {
   readonly servers: number
   readonly available: number
@@ -53,7 +53,7 @@ export function measureSplitVotes({ servers, available, latency }: SplitCase, el
   return split / elections
 }
 
-/** In ms, from the crash of the leader until all others have heard the next. `max` is of a thousand elections. */
+/** Milliseconds from the leader's crash until the new leader has reached all other servers. `max` is the maximum of 1,000 elections. */
 export interface Downtime {
   readonly p50: number
   readonly p99: number
@@ -73,7 +73,7 @@ export const FIGURE_16: readonly RandomnessCase[] = [
   { electionMin: 150, electionMax: 300, published: { p50: 171, p99: 415, max: 603 } },
 ]
 
-/** The parts of the paper's broadcast time of 15 ms. */
+/** How the paper's 15 ms broadcast time divides into network latency and disk writes. */
 export interface Machines {
   readonly latency: Delay
   readonly save: Delay
@@ -85,12 +85,12 @@ export interface Machines {
  */
 export const LAN: Machines = { latency: () => 0.25, save: (random) => -7.25 * Math.log(1 - random) }
 
-/** The same 15 ms, but only the timeouts are random. */
+/** The same 15 ms broadcast time with no jitter, so that only the timeouts are random. */
 export const CLOCKWORK: Machines = { latency: () => 7.5, save: () => 0 }
 
 /**
- * Five servers, heartbeats at half of the least timeout, a crash at a random moment between two heartbeats, and four different log
- * lengths.
+ * Measures downtime with five servers, heartbeats at half the minimum timeout, a crash at a random moment between two heartbeats, and four
+ * different log lengths.
  */
 export function measureDowntime(
   { electionMin, electionMax }: RandomnessCase,

@@ -1,6 +1,6 @@
 /**
- * `npm run calibrate`: prints the tables of docs/evidence.md, our elections compared with the published ones. An optional number sets how
- * many.
+ * `npm run calibrate`: prints the tables in docs/evidence.md that compare our elections with published results. An optional argument sets
+ * the number of elections.
  */
 import { CLOCKWORK, FIGURE_16, LAN, SPLIT_CASES, measureDowntime, measureSplitVotes, splitVoteRate } from './figures.ts'
 import type { Downtime } from './figures.ts'
@@ -23,6 +23,6 @@ row('election timeout', 'published', 'ours', 'ours with pre-vote', 'ours without
 row('---', '---', '---', '---', '---')
 for (const one of FIGURE_16) {
   const ours = [measureDowntime(one, LAN, elections, false), measureDowntime(one, LAN, elections, true)]
-  const clockwork = measureDowntime(one, CLOCKWORK, Math.min(elections, 2_000), false)
-  row(`${one.electionMin}-${one.electionMax}`, rounded(one.published), ...[...ours, clockwork].map(rounded))
+  const noJitter = measureDowntime(one, CLOCKWORK, Math.min(elections, 2_000), false)
+  row(`${one.electionMin}-${one.electionMax}`, rounded(one.published), ...[...ours, noJitter].map(rounded))
 }

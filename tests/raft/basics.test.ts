@@ -1,11 +1,11 @@
-/** Basic statements about Raft. Each title is one of them. */
+/** The basic behaviour of Raft, one statement per test. */
 import { describe, expect, test } from 'vitest'
 import { Cluster, lines } from '../support/cluster.ts'
 
 const roles = (cluster: Cluster): string[] => cluster.ids.map((id) => cluster.node(id).role.name)
 
 describe('basic statements about Raft', () => {
-  test('E1: "three roles; all start as followers and there is no leader at first"', () => {
+  test('E1: all nodes start as followers without a leader, and an election passes through all three roles', () => {
     const cluster = Cluster.with(['A', 'B', 'C'], { settings: { preVote: false } })
     expect(roles(cluster)).toEqual(['follower', 'follower', 'follower'])
     expect(cluster.leader).toBe(null)
@@ -18,7 +18,7 @@ describe('basic statements about Raft', () => {
     expect([...seen].toSorted()).toEqual(['candidate', 'follower', 'leader'])
   })
 
-  test('E2: "the election timeout is random in 150-300 ms and reset by heartbeats"', () => {
+  test('E2: each heartbeat resets the election timeout to a random value of 150-300 ms', () => {
     const cluster = Cluster.of('A', 'B', 'C').timeout('A').settle()
     const drawn: number[] = []
     for (let count = 0; count < 400; count++) {
@@ -33,13 +33,13 @@ describe('basic statements about Raft', () => {
     expect(Math.max(...drawn)).toBeGreaterThan(290)
   })
 
-  test('E3: "when it expires a follower becomes a candidate, votes for itself and asks every other"', () => {
+  test('E3: a follower whose election timeout expires becomes a candidate, votes for itself and requests all other votes', () => {
     const cluster = Cluster.with(['A', 'B', 'C', 'D'], { settings: { preVote: false } }).timeout('B')
     expect(cluster.node('B')).toMatchObject({ currentTerm: 1, votedFor: 'B', role: { name: 'candidate' } })
     expect(cluster.messages({ type: 'RequestVote' }).map(({ to }) => to)).toEqual(['A', 'C', 'D'])
   })
 
-  test('E4 E2: "one vote a term, and who votes resets its timeout"', () => {
+  test('E4 E2: a node votes once per term, and granting a vote resets its election timeout', () => {
     const cluster = Cluster.with(['A', 'B', 'C'], { settings: { preVote: false } })
       .timeout('A')
       .timeout('B')
@@ -57,7 +57,7 @@ describe('basic statements about Raft', () => {
     expect(deadline(), 'a vote refused resets nothing').toBe(after)
   })
 
-  test('E6: "a majority elects"', () => {
+  test('E6: a candidate becomes leader once a majority has voted for it', () => {
     const cluster = Cluster.with(['A', 'B', 'C', 'D', 'E'], { settings: { preVote: false } }).timeout('A')
     cluster.deliver({ to: 'B' }).deliver({ from: 'B' })
     expect(cluster.node('A').role.name).toBe('candidate')
@@ -65,7 +65,7 @@ describe('basic statements about Raft', () => {
     expect(cluster.node('A').role.name).toBe('leader')
   })
 
-  test('R1: "AppendEntries are the heartbeats and followers answer each"', () => {
+  test('R1: heartbeats are empty AppendEntries, and followers reply to each', () => {
     const cluster = Cluster.of('A', 'B', 'C').timeout('A').settle().heartbeat('A')
     expect(cluster.messages()).toMatchObject([
       { type: 'AppendEntries', from: 'A', to: 'B', entries: [] },
@@ -78,7 +78,7 @@ describe('basic statements about Raft', () => {
     ])
   })
 
-  test('P1: "all changes go through the leader"', () => {
+  test('P1: a follower forwards a proposal to the leader instead of appending it', () => {
     const cluster = Cluster.of('A', 'B', 'C').timeout('A').settle().propose('C', 'milk')
     expect(cluster.node('C').log.lastIndex).toBe(1)
     expect(cluster.messages()).toMatchObject([{ type: 'Propose', from: 'C', to: 'A' }])
@@ -86,7 +86,7 @@ describe('basic statements about Raft', () => {
     expect(cluster.ids.map((id) => cluster.applied(id))).toEqual([['milk'], ['milk'], ['milk']])
   })
 
-  test('P6 R5: "an entry takes effect only once a majority has it, then the leader commits, tells the followers and answers the client"', () => {
+  test('P6 R5: an entry is applied only once a majority has it, first by the leader and then by the followers', () => {
     const cluster = Cluster.of('A', 'B', 'C').timeout('A').settle().propose('A', 'milk')
     const applied = (): readonly (readonly string[])[] => cluster.ids.map((id) => cluster.applied(id))
     expect(applied()).toEqual([[], [], []])
@@ -98,14 +98,14 @@ describe('basic statements about Raft', () => {
     expect(applied()).toEqual([['milk'], ['milk'], ['milk']])
   })
 
-  test('E2: "a term lasts until a follower stops hearing heartbeats"', () => {
+  test('E2: a term lasts until the followers stop receiving heartbeats', () => {
     const cluster = Cluster.of('A', 'B', 'C').timeout('A').settle().pass(60_000)
     expect(cluster.ids.map((id) => cluster.node(id).currentTerm)).toEqual([1, 1, 1])
     cluster.crash('A').pass(2_000)
     expect(cluster.node(cluster.leader!).currentTerm).toBeGreaterThan(1)
   })
 
-  test('E6: "a split vote (four nodes, two candidates, two votes each) ends undecided and a new election follows"', () => {
+  test('E6: a two-two split vote elects no leader, and the next election does', () => {
     const cluster = Cluster.with(['A', 'B', 'C', 'D'], { settings: { preVote: false } })
       .timeout('A')
       .timeout('D')
@@ -116,7 +116,7 @@ describe('basic statements about Raft', () => {
     expect(cluster.picture).toBe(lines('A follower  t2  2 |', 'B follower  t2  2 |', 'C follower  t2  2 |', 'D leader    t2  2 |'))
   })
 
-  test('P6 R3: "five nodes cut into three and two with a client on each side: the three commit, the two cannot, and on healing the uncommitted entries give way to the new leader\'s log"', () => {
+  test('P6 R3: in a three-two partition only the majority commits, and healing overwrites the uncommitted entries of the minority', () => {
     const cluster = Cluster.of('A', 'B', 'C', 'D', 'E').timeout('A').settle().propose('A', 'before').settle()
     cluster.cut(['A', 'B'], ['C', 'D', 'E']).timeout('D').settle()
     cluster.propose('B', 'lost').propose('A', 'lost too').settle()

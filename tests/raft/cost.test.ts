@@ -1,4 +1,4 @@
-/** Counts work instead of measuring time: how often entries of the log are read or copied. */
+/** Checks that a step's cost does not grow with the log, by counting entry reads and copies instead of measuring time. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { Log } from '../../shared/raft/log.ts'
 import type { AppendEntries } from '../../shared/raft/messages.ts'
@@ -10,7 +10,7 @@ import type { Body, Entry, Index, Term } from '../../shared/raft/types.ts'
 import { appendEntries, appendReply, requestVote, vote } from '../support/cluster-messages.ts'
 import { SETTINGS, configuration } from '../support/cluster.ts'
 
-let looks = 0
+let accesses = 0
 
 /** Counts every access to its fields. */
 class CountedEntry implements Entry {
@@ -23,22 +23,22 @@ class CountedEntry implements Entry {
   }
 
   get index(): Index {
-    looks++
+    accesses++
     return this.#index
   }
 
   get term(): Term {
-    looks++
+    accesses++
     return this.#term
   }
 
   get time(): number {
-    looks++
+    accesses++
     return 0
   }
 
   get body(): Body {
-    looks++
+    accesses++
     return { type: 'noop' }
   }
 }
@@ -48,7 +48,7 @@ beforeAll(() => {
   const slice = Log.prototype.slice
   vi.spyOn(Log.prototype, 'slice').mockImplementation(function (this: Log, ...args) {
     const entries = slice.apply(this, args)
-    looks += entries.length
+    accesses += entries.length
     return entries
   })
 })
@@ -56,15 +56,15 @@ afterAll(() => void vi.restoreAllMocks())
 
 const command = { header: { session: 's', seq: 1, settled: 0 }, bytes: new Uint8Array(10) }
 
-/** How many accesses the last of these turns makes. */
-function count(node: RaftNode, turns: readonly ((last: Step | null) => readonly Input[])[]): number {
+/** The number of entry accesses in the last of these steps. */
+function count(node: RaftNode, steps: readonly ((last: Step | null) => readonly Input[])[]): number {
   let last: Step | null = null
-  for (const turn of turns) {
-    const inputs = turn(last)
-    looks = 0
+  for (const inputsOf of steps) {
+    const inputs = inputsOf(last)
+    accesses = 0
     last = step(last?.node ?? node, inputs, { now: 10_000, random: 0.5 })
   }
-  return looks
+  return accesses
 }
 
 function nodeWith(entries: number): RaftNode {
@@ -100,11 +100,11 @@ const elect = (last: Index): ((of: Step | null) => readonly Input[])[] => [
   ],
 ]
 
-const TURNS: Readonly<Record<string, (last: Index) => ((of: Step | null) => readonly Input[])[]>> = {
-  'a heartbeat heard': (last) => [() => [append(last, {})]],
-  'an entry appended by its leader': (last) => [() => [append(last, { entries: [new CountedEntry(last + 1, 2)] })]],
+const STEPS: Readonly<Record<string, (last: Index) => ((of: Step | null) => readonly Input[])[]>> = {
+  'receiving a heartbeat': (last) => [() => [append(last, {})]],
+  'receiving an entry': (last) => [() => [append(last, { entries: [new CountedEntry(last + 1, 2)] })]],
   'an entry replaced': (last) => [() => [append(last - 1, { entries: [new CountedEntry(last, 2)] })]],
-  'a vote given': (last) => [
+  'granting a vote': (last) => [
     () => [
       {
         type: 'message',
@@ -112,42 +112,42 @@ const TURNS: Readonly<Record<string, (last: Index) => ((of: Step | null) => read
       },
     ],
   ],
-  'an election won': (last) => elect(last).slice(0, 2),
+  'winning an election': (last) => elect(last).slice(0, 2),
   'a commit': elect,
-  'a proposal taken': (last) => [...elect(last), () => [{ type: 'proposal', commands: [command] }]],
-  'a save done': (last) => [
+  'accepting a proposal': (last) => [...elect(last), () => [{ type: 'proposal', commands: [command] }]],
+  'completing a save': (last) => [
     ...elect(last),
     () => [{ type: 'proposal', commands: [command] }],
     (of) => [{ type: 'saved', number: of!.output.save!.number }],
   ],
 }
 
-describe('cost', () => {
-  test('R15: looks are counted', () => {
-    expect(count(nodeWith(2_000), TURNS['an entry replaced']!(2_000))).toBeGreaterThan(0)
-    expect(count(nodeWith(2_000), TURNS['a commit']!(2_000))).toBeGreaterThan(0)
+describe('cost of a step', () => {
+  test("R15: the test's access counter detects entry accesses", () => {
+    expect(count(nodeWith(2_000), STEPS['an entry replaced']!(2_000))).toBeGreaterThan(0)
+    expect(count(nodeWith(2_000), STEPS['a commit']!(2_000))).toBeGreaterThan(0)
   })
 
-  test.each(Object.entries(TURNS))('R15: %s looks at as many entries in a log of 2,000 as in one of 200,000', (_, turns) => {
-    const [short, long] = [2_000, 200_000].map((entries) => count(nodeWith(entries), turns(entries)))
+  test.each(Object.entries(STEPS))('R15: %s accesses as many entries with a log of 200,000 as with one of 2,000', (_, steps) => {
+    const [short, long] = [2_000, 200_000].map((entries) => count(nodeWith(entries), steps(entries)))
     expect(long).toBeLessThanOrEqual(short! + 8)
     expect(long).toBeLessThan(3_000)
   })
 
-  test('R15: a refusal searches by halving', () => {
-    const looked = count(nodeWith(200_000), [() => [append(199_999, { prevLogTerm: 7 })]])
-    expect(looked).toBeLessThan(64)
+  test('R15: rejecting AppendEntries finds its hint by binary search', () => {
+    const accessed = count(nodeWith(200_000), [() => [append(199_999, { prevLogTerm: 7 })]])
+    expect(accessed).toBeLessThan(64)
   })
 
-  test('R15: the log shares what it can: appending to a long one makes no copy of it', () => {
+  test('R15: appending to a long log does not copy it', () => {
     const log = Log.of(Array.from({ length: 50_000 }, (_, at) => new CountedEntry(at + 1, 1)))
-    looks = 0
+    accesses = 0
     const slice = vi.spyOn(Array.prototype, 'slice')
     const longer = log.append([new CountedEntry(50_001, 1)])
     const copies = slice.mock.calls.length
     slice.mockRestore()
     expect(copies).toBe(0)
     expect(longer.divergence(log)).toBe(50_001)
-    expect(looks).toBeLessThan(4)
+    expect(accesses).toBeLessThan(4)
   })
 })

@@ -1,4 +1,4 @@
-/** The code computes the same as the worked examples in the comments of flow.ts and pace.ts. */
+/** Checks the worked examples in the header comments of flow-control.ts and adaptive-timeout.ts. */
 import { expect, test } from 'vitest'
 import { acked, newFlow, sent } from '../../shared/raft/flow-control.ts'
 import { setPace } from '../../shared/raft/adaptive-timeout.ts'
@@ -12,7 +12,7 @@ test.each([
   [10, 96],
   [35, 80],
   [70, 32],
-])('R18: after an ack of %d ms the window has %d KiB', (took, window) => {
+])('R18: an ack after %d ms changes a full 64 KiB window to %d KiB', (took, window) => {
   const settings = { appendBytes: 256 * KIB, appendsInFlight: 16, windowMin: 16 * KIB, chunkBytes: 256 * KIB, heartbeat: 50 }
   const full = sent({ ...newFlow(settings), window: 64 * KIB, leastTook: 10 }, { last: 1, bytes: 32 * KIB, sentAt: 0 })
   expect(acked(full, 1, { now: took, isLate: false }, settings).window).toBe(window * KIB)
@@ -21,7 +21,7 @@ test.each([
 test.each([
   [0, 200],
   [0.2, 250],
-])('E21: a round trip of 100 ms that varies by 25, with a loss of %d, needs %d ms', (loss, pace) => {
+])('E21: a round trip of 100 ms varying by 25, with a loss rate of %d, gives a timeout of %d ms', (loss, pace) => {
   const leader = draw('A leader t1  1 |', ['A', 'B'])
   if (leader.role.name !== 'leader') throw new Error('A leads')
   const known = { ...newProgress(SETTINGS, 2, 0), ackedSentAt: 1_000, measured: { roundTrip: 100, variation: 25, loss } }

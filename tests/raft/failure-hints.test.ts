@@ -1,4 +1,4 @@
-/** Hints that the leader is gone: how soon followers react, and that no rule is broken. */
+/** Hints that the leader is gone: how soon followers react, and that the election rules still hold. */
 import { describe, expect, test } from 'vitest'
 import type { AppendEntries } from '../../shared/raft/messages.ts'
 import { Cluster, SETTINGS } from '../support/cluster.ts'
@@ -9,8 +9,8 @@ const { heartbeat, electionMin } = SETTINGS
 const STEP = 50
 const gone = (isCertain: boolean, ...nodes: readonly string[]) => ({ type: 'gone', nodes, isCertain }) as const
 const deadline = (cluster: Cluster, id: string): number => (cluster.node(id).role as { deadline: number }).deadline
-/** A leads and was heard a moment ago. */
-const led = (): Cluster =>
+/** A leads, and its last heartbeat arrived 10 ms ago. */
+const withLeader = (): Cluster =>
   Cluster.of(...ABCD)
     .timeout('A')
     .settle()
@@ -18,9 +18,9 @@ const led = (): Cluster =>
     .settle()
     .advance(10)
 
-describe('a death certificate', () => {
-  test('E25: a follower that learns of its leader’s death campaigns, even if others heard the leader lately', () => {
-    const cluster = led().crash('A')
+describe('certain failure hints', () => {
+  test('E25: a follower told that its leader is dead wins an election immediately, despite leader stickiness', () => {
+    const cluster = withLeader().crash('A')
     const diedAt = cluster.now
     cluster.act('C', gone(true, 'A'))
     expect(cluster.node('C').role).toMatchObject({ name: 'follower', leader: null, reason: 'leader-gone' })
@@ -29,24 +29,24 @@ describe('a death certificate', () => {
     expect(cluster.now).toBe(diedAt)
   })
 
-  test('E25: the voters take turns in the order of the configuration, the first at once, and a node that is gone too has no turn', () => {
-    const cluster = led().act('C', gone(true, 'A')).act('D', gone(true, 'A'))
+  test("E25: after the leader's death, voters campaign in configuration order, skipping other dead nodes", () => {
+    const cluster = withLeader().act('C', gone(true, 'A')).act('D', gone(true, 'A'))
     expect(['C', 'D'].map((id) => deadline(cluster, id) - cluster.now)).toEqual([STEP, 2 * STEP])
-    const both = led()
+    const both = withLeader()
       .act('C', gone(true, 'A', 'B'))
       .act('D', gone(true, 'A', 'B'))
     expect(both.node('C').role.name).toBe('pre-candidate')
     expect(deadline(both, 'D') - both.now).toBe(STEP)
   })
 
-  test('E22 E25: a turn is as long as the network needs', () => {
-    const cluster = led()
+  test('E22 E25: the delay between successors scales with the adaptive timeout', () => {
+    const cluster = withLeader()
     const [beat] = cluster.heartbeat('A').messages({ type: 'AppendEntries', to: 'C' })
     cluster.receive({ ...beat, pace: 3 * electionMin } as AppendEntries).act('C', gone(true, 'A'))
     expect(deadline(cluster, 'C') - cluster.now).toBe(3 * STEP)
   })
 
-  test('E25: a node that cannot campaign forgets the leader and waits as before', () => {
+  test('E25: a learner told that its leader is dead forgets the leader and does not campaign', () => {
     const cluster = Cluster.with(ABCD, { learners: ['L'] })
       .timeout('A')
       .settle()
@@ -59,14 +59,14 @@ describe('a death certificate', () => {
     expect(cluster.messages({ from: 'L' })).toEqual([])
   })
 
-  test('E25: it votes for whoever asks because it hears nobody', () => {
+  test('E25: a follower told that its leader is dead grants an ordinary pre-vote', () => {
     const asked = requestVote({ preVote: true, term: 2, from: 'D', to: 'C', lastLogIndex: 9, lastLogTerm: 2 })
-    const cluster = led().act('C', gone(true, 'A')).receive(asked)
+    const cluster = withLeader().act('C', gone(true, 'A')).receive(asked)
     expect(cluster.messages({ from: 'C', type: 'RequestVoteReply' })).toMatchObject([{ granted: true }])
   })
 
-  test('E25: the death of another node than the leader changes nothing', () => {
-    const cluster = led()
+  test('E25: a failure hint changes nothing at the leader, or if it names only a follower', () => {
+    const cluster = withLeader()
     const before = [cluster.node('A'), cluster.node('B')]
     cluster.act('B', gone(true, 'C')).act('A', gone(true, 'A', 'B'))
     expect([cluster.node('A').role, cluster.node('B').role]).toMatchObject(
@@ -75,16 +75,16 @@ describe('a death certificate', () => {
     expect(cluster.node('B').role).toMatchObject({ leader: 'A', reason: 'timeout' })
   })
 
-  test('E25: a leader that lives after all is followed again once it is heard, and its term goes on', () => {
-    const cluster = led().act('B', gone(true, 'A')).act('C', gone(true, 'A')).heartbeat('A').settle()
+  test("E25: after a false hint, the leader's next heartbeat restores it in the same term", () => {
+    const cluster = withLeader().act('B', gone(true, 'A')).act('C', gone(true, 'A')).heartbeat('A').settle()
     expect(cluster.node('B').role).toMatchObject({ leader: 'A', reason: 'timeout' })
     cluster.pass(1_000)
     expect(cluster.leader).toBe('A')
     expect(cluster.node('C').currentTerm).toBe(1)
   })
 
-  test('E25: it never makes anybody wait longer', () => {
-    const cluster = led()
+  test('E25: a failure hint never postpones an election deadline', () => {
+    const cluster = withLeader()
     cluster.now = deadline(cluster, 'D') - 1
     const before = deadline(cluster, 'D')
     cluster.act('D', gone(true, 'A'))
@@ -92,9 +92,9 @@ describe('a death certificate', () => {
   })
 })
 
-describe('a hint of the signaling server', () => {
-  test('E26: a leader that somebody lost sight of is doubted once it owes two heartbeats, and stays the leader until then', () => {
-    const cluster = led()
+describe('uncertain failure hints from the signaling server', () => {
+  test('E26: after an uncertain hint, a follower keeps its leader until two heartbeats are missing', () => {
+    const cluster = withLeader()
     const heardAt = cluster.now - 10
     cluster.act('B', gone(false, 'A'))
     expect(cluster.node('B').role).toMatchObject({ leader: 'A', heardAt, reason: 'leader-gone' })
@@ -103,20 +103,20 @@ describe('a hint of the signaling server', () => {
     expect(cluster.leader).toBe('B')
   })
 
-  test('E26: its next heartbeat ends the doubt', () => {
-    const cluster = led().act('B', gone(false, 'A')).heartbeat('A').settle()
+  test('E26: a heartbeat cancels an uncertain hint about the leader', () => {
+    const cluster = withLeader().act('B', gone(false, 'A')).heartbeat('A').settle()
     expect(cluster.node('B').role).toMatchObject({ leader: 'A', reason: 'timeout' })
     expect(deadline(cluster, 'B')).toBeGreaterThanOrEqual(cluster.now + electionMin)
   })
 
-  test('E26: if heartbeats have become rare, it waits for two of those', () => {
+  test('E26: the two-heartbeat wait after an uncertain hint scales with the adaptive timeout', () => {
     const cluster = Cluster.of('A', 'B', 'L').receive(appendEntries({ pace: 4 * electionMin }))
     cluster.act('A', gone(false, 'L'))
     expect(deadline(cluster, 'A')).toBe(cluster.now + 8 * heartbeat)
   })
 
-  test('E26: if it owes them already, turns begin now', () => {
-    const cluster = led().advance(2 * heartbeat + 30)
+  test('E26: an uncertain hint starts staggered elections immediately if two heartbeats are already missing', () => {
+    const cluster = withLeader().advance(2 * heartbeat + 30)
     cluster.act('C', gone(false, 'A')).act('B', gone(false, 'A'))
     expect(deadline(cluster, 'C')).toBe(cluster.now + STEP)
     expect(cluster.node('B').role).toMatchObject({ name: 'pre-candidate', reason: 'leader-gone' })

@@ -1,4 +1,4 @@
-/** The figures of the paper as clusters. */
+/** Replays Figures 7 and 8 of the Raft paper. */
 import { describe, expect, test } from 'vitest'
 import { step } from '../../shared/raft/step.ts'
 import { appendReply } from '../support/cluster-messages.ts'
@@ -19,7 +19,7 @@ const DIFFERING: Readonly<Record<string, number>> = { a: 0, b: 2, c: 1, d: 1, e:
 
 describe('Figure 7', () => {
   test.each(Object.entries(FOLLOWERS))(
-    'R7 R3: follower (%s) is brought into step, with at most one probe a differing term',
+    'R7 R3: the log of follower (%s) in Figure 7 is repaired with at most one probe per differing term',
     (name, log) => {
       const cluster = Cluster.draw(LEADER, `${name} follower t7  ${log} |`.replace('|', ''))
       cluster.propose('L', 'x').settle().heartbeat('L').settle()
@@ -29,7 +29,7 @@ describe('Figure 7', () => {
     },
   )
 
-  test('R7: six followers at once, whatever each has, and the first new entry commits them all', () => {
+  test('R7: one new entry repairs and commits the logs of all six followers in Figure 7', () => {
     const drawn = Object.entries(FOLLOWERS).map(([name, log]) => `${name} follower t7  ${log}`)
     const cluster = Cluster.draw('L leader t8  1 1 1 4 4 5 5 6 6 6', ...drawn)
     cluster.propose('L', 'x').settle().heartbeat('L').settle()
@@ -38,7 +38,7 @@ describe('Figure 7', () => {
     )
   })
 
-  test('R7: a follower that is a thousand entries of two terms off costs two probes', () => {
+  test('R7: a follower that diverges by a thousand entries over two terms needs at most two probes', () => {
     const terms = (of: readonly (readonly [term: number, count: number])[]): string =>
       of.flatMap(([term, count]) => Array.from({ length: count }, () => term)).join(' ')
     const cluster = Cluster.draw(
@@ -63,7 +63,7 @@ describe('Figure 7', () => {
 describe('Figure 8', () => {
   const FIVE = ['S1', 'S2', 'S3', 'S4', 'S5']
 
-  test('R5: (c) an entry of an older term is not committed by counting its replicas', () => {
+  test('R5: an entry from an older term is not committed by counting replicas (Figure 8c)', () => {
     const acks = ['S2', 'S3'].map((from) => appendReply(from, { to: 'S1', matchIndex: 2, commitIndex: 1 }))
     const { node } = step(
       draw('S1 leader t4  1 | 2 4', FIVE),
@@ -73,7 +73,7 @@ describe('Figure 8', () => {
     expect(node.commitIndex).toBe(1)
   })
 
-  test('R5: (c) to (d) as they are drawn: term 2 is on a majority, is not committed, and gives way', () => {
+  test('R5: an uncommitted older-term entry is overwritten although a majority has it (Figure 8c to 8d)', () => {
     const cluster = Cluster.draw(
       'S1 leader t4  1 | 2 4',
       'S2 follower t4  1 | 2',
@@ -113,7 +113,7 @@ describe('Figure 8', () => {
     )
   })
 
-  test('R5 E5: (e) once the entry of term 4 is on a majority, S5 cannot win', () => {
+  test('R5 E5: S5 cannot win once the entry of term 4 is on a majority (Figure 8e)', () => {
     const cluster = Cluster.draw(
       'S1 leader t4  1 | 2 4',
       'S2 follower t4  1 | 2',

@@ -1,4 +1,4 @@
-/** The window of a member on links that are slow, distant, fast or changing. */
+/** The flow-control window on slow, high-latency, fast and changing links. */
 import { describe, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import type { Progress, Role, Settings } from '../../shared/raft/node.ts'
@@ -7,8 +7,8 @@ import { Cluster, SETTINGS } from '../support/cluster.ts'
 import { narrow, Roads, twoLanes } from '../support/cluster-latency.ts'
 
 const { heartbeat } = SETTINGS
-/** Sizes as in the page. */
-const PAGE: Partial<Settings> = {
+/** The sizes used in production. */
+const PRODUCTION: Partial<Settings> = {
   appendBytes: LIMITS.appendBytes,
   appendsInFlight: LIMITS.appendsInFlight,
   windowMin: LIMITS.windowMin,
@@ -19,11 +19,13 @@ const progress = (cluster: Cluster): Progress | undefined =>
   (cluster.node('A').role as Partial<Extract<Role, { name: 'leader' }>>).progress?.get('B')
 const windowOf = (cluster: Cluster): number => progress(cluster)!.flow.window
 
-describe('on links', () => {
+describe('flow control on simulated links', () => {
   const texts = (count: number, length: number): readonly string[] => Array.from({ length: count }, () => 'x'.repeat(length))
 
-  /** Links as in the page, all alike. `waits`: how long each heartbeat waited for earlier messages. */
-  function roadsOf(cluster: Cluster, bytesPerMs: number, oneWay: Millis): { readonly roads: Roads; readonly waits: readonly Millis[] } {
+  /**
+   * Connects the cluster by identical bandwidth-limited links. `waits` collects how long each heartbeat was queued behind earlier messages.
+   */
+  function linksOf(cluster: Cluster, bytesPerMs: number, oneWay: Millis): { readonly roads: Roads; readonly waits: readonly Millis[] } {
     const waits: Millis[] = []
     const takes = narrow(cluster, bytesPerMs, oneWay)
     const roads = new Roads(cluster, (message) => {
@@ -34,15 +36,15 @@ describe('on links', () => {
     return { roads, waits }
   }
 
-  function led(bytesPerMs: number, oneWay: Millis, settings = PAGE): ReturnType<typeof roadsOf> & { readonly cluster: Cluster } {
+  function withLeader(bytesPerMs: number, oneWay: Millis, settings = PRODUCTION): ReturnType<typeof linksOf> & { readonly cluster: Cluster } {
     const cluster = Cluster.with(['A', 'B'], { settings }).timeout('A')
-    const { roads, waits } = roadsOf(cluster, bytesPerMs, oneWay)
+    const { roads, waits } = linksOf(cluster, bytesPerMs, oneWay)
     roads.pass(1_000)
     return { cluster, roads, waits }
   }
 
-  test('R18: beside 4 MB on 125 bytes a millisecond no heartbeat waits for four of their intervals', () => {
-    const { cluster, roads, waits } = led(125, 10)
+  test('R18: sending 4 MB at 125 kB/s delays no heartbeat by four intervals', () => {
+    const { cluster, roads, waits } = withLeader(125, 10)
     cluster.propose('A', ...texts(500, 8_000))
     roads.pass(40_000)
     expect(cluster.applied('B').length).toBe(500)
@@ -50,23 +52,23 @@ describe('on links', () => {
     expect(Math.max(...waits)).toBeLessThan(4 * heartbeat)
   })
 
-  test('R18: with a window as wide as all messages together they would wait for the whole of it', () => {
+  test('R18: with the window fixed at its maximum, heartbeats queue behind nearly all of a 4 MB backlog', () => {
     const windowMin = LIMITS.appendBytes * LIMITS.appendsInFlight
-    const { cluster, roads, waits } = led(125, 10, { ...PAGE, windowMin })
+    const { cluster, roads, waits } = withLeader(125, 10, { ...PRODUCTION, windowMin })
     cluster.propose('A', ...texts(500, 8_000))
     roads.pass(500)
     expect(Math.max(...waits)).toBeGreaterThan((0.8 * 4_000_000) / 125)
   })
 
-  test('R18: far and fast, it is a megabyte wide after ten round trips', () => {
-    const { cluster, roads } = led(12_500, 100)
+  test('R18: on a fast, high-latency link the window exceeds 1 MB within ten round trips', () => {
+    const { cluster, roads } = withLeader(12_500, 100)
     cluster.propose('A', ...texts(60, 50_000))
     roads.pass(2_000)
     expect(windowOf(cluster)).toBeGreaterThan(1_000_000)
   })
 
-  test('R20: if a small message overtakes a large one, nothing is sent twice', () => {
-    const cluster = Cluster.with(['A', 'B'], { settings: PAGE }).timeout('A')
+  test('R20: no entry is sent twice when small messages overtake large ones', () => {
+    const cluster = Cluster.with(['A', 'B'], { settings: PRODUCTION }).timeout('A')
     const roads = new Roads(cluster, twoLanes(cluster, 12_500, 100)).pass(1_000)
     for (let k = 0; k < 200; k++) {
       cluster.propose('A', ...texts(20, 1_000))
@@ -80,15 +82,15 @@ describe('on links', () => {
     expect(carried.length).toBe(new Set(carried).size)
   })
 
-  test('R18: near, 2,000 edits at once are agreed after ten round trips', () => {
-    const { cluster, roads } = led(50_000, 2)
+  test('R18: on a low-latency link, a burst of 2,000 edits is agreed within ten round trips', () => {
+    const { cluster, roads } = withLeader(50_000, 2)
     cluster.propose('A', ...texts(2_000, 200))
     roads.pass(40)
     expect(cluster.applied('A').length).toBe(2_000)
   })
 
-  test('R19: a way that became longer by far is learnt', () => {
-    const { cluster, roads } = led(12_500, 2)
+  test('R19: the base ack time is measured again after latency rises sharply', () => {
+    const { cluster, roads } = withLeader(12_500, 2)
     roads.way = narrow(cluster, 12_500, 100)
     cluster.propose('A', ...texts(20, 50_000))
     roads.pass(5_000)
@@ -96,12 +98,12 @@ describe('on links', () => {
     expect(progress(cluster)!.flow.leastTook).toBeGreaterThanOrEqual(200)
   })
 
-  test('I8: beside a snapshot of 2 MB on 125 bytes a millisecond no heartbeat waits for three of their intervals', () => {
-    const cluster = Cluster.with(['A', 'B', 'C'], { settings: { ...PAGE, logTail: 0 } }).cut(['A', 'B'], ['C'])
+  test('I8: sending a 2 MB snapshot at 125 kB/s delays no heartbeat by three intervals', () => {
+    const cluster = Cluster.with(['A', 'B', 'C'], { settings: { ...PRODUCTION, logTail: 0 } }).cut(['A', 'B'], ['C'])
     cluster.timeout('A').settle()
     for (const text of texts(20, 100_000)) cluster.propose('A', text).settle()
     cluster.snapshot('A').heal()
-    const { roads, waits } = roadsOf(cluster, 125, 10)
+    const { roads, waits } = linksOf(cluster, 125, 10)
     roads.pass(30_000)
     expect(cluster.applied('C').length).toBe(20)
     expect(cluster.node('C').snapshot).not.toBe(null)

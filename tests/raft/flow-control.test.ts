@@ -1,4 +1,4 @@
-/** How much is under way to one member, and how a leader handles silence. Tests with links are in flow-on-links.test.ts. */
+/** How much data may be in flight to one member, and how a leader handles a silent one. See also flow-control-links.test.ts. */
 import { describe, expect, test } from 'vitest'
 import { acked, arrived, bytesUnderWay, chunkBytes, isFull, messageBytes, newFlow, sent } from '../../shared/raft/flow-control.ts'
 import type { Flow } from '../../shared/raft/flow-control.ts'
@@ -10,12 +10,12 @@ import { Cluster, SETTINGS } from '../support/cluster.ts'
 
 const ABC = ['A', 'B', 'C']
 
-const known = (cluster: Cluster): Progress => (cluster.node('A').role as Extract<Role, { name: 'leader' }>).progress.get('B')!
+const progressOfB = (cluster: Cluster): Progress => (cluster.node('A').role as Extract<Role, { name: 'leader' }>).progress.get('B')!
 const withEntries = (cluster: Cluster): readonly AppendEntries[] =>
   (cluster.messages({ from: 'A', to: 'B' }) as readonly AppendEntries[]).filter(({ entries }) => entries.length > 0)
 
 describe('flow control', () => {
-  test('R10: an ack frees the messages that it covers, and no others', () => {
+  test('R10: an ack frees exactly the in-flight messages that it covers', () => {
     const three = [2, 4, 7].reduce((flow, last) => sent(flow, { last, bytes: 100 * last, sentAt: last }), newFlow(SETTINGS))
     const left = (matchIndex: number): readonly number[] =>
       acked(three, matchIndex, { now: 9, isLate: false }, SETTINGS).underWay.map(({ last }) => last)
@@ -23,7 +23,7 @@ describe('flow control', () => {
     expect(bytesUnderWay(three)).toBe(1_300)
   })
 
-  test('R10: the answer to a heartbeat from before them frees nothing', () => {
+  test('R10: the reply to an earlier heartbeat frees no in-flight entries', () => {
     const cluster = Cluster.with(['A', 'B'], { settings: { appendsInFlight: 2 } })
       .timeout('A')
       .settle()
@@ -33,17 +33,17 @@ describe('flow control', () => {
     cluster.network.take(0)
     cluster.receive(heartbeat!).deliver({ to: 'A' })
     expect(withEntries(cluster).length).toBe(2)
-    expect(known(cluster).flow.underWay.map(({ last }) => last)).toEqual([2, 3])
+    expect(progressOfB(cluster).flow.underWay.map(({ last }) => last)).toEqual([2, 3])
   })
 
-  test('R10: with as many bytes under way as the window has, what comes gathers and goes together once an ack makes room', () => {
+  test('R10: entries proposed while the window is full are sent as one batch after the next ack', () => {
     const cluster = Cluster.with(['A', 'B'], { settings: { windowMin: 1_000 } })
       .timeout('A')
       .settle()
-    // About 100 bytes each. A message may have half of the least window.
+    // About 100 bytes each. A message may take half of the minimum window.
     for (let count = 0; count < 10; count++) cluster.propose('A', 'x'.repeat(36))
     expect(withEntries(cluster).map(({ entries }) => entries.length)).toEqual([1, 1, 1, 1, 1, 1])
-    expect(bytesUnderWay(known(cluster).flow)).toBe(600)
+    expect(bytesUnderWay(progressOfB(cluster).flow)).toBe(600)
     const [first] = cluster.messages({ to: 'B' })
     cluster.network.take(0)
     cluster.receive(first!).deliver({ to: 'A' })
@@ -52,7 +52,7 @@ describe('flow control', () => {
     expect(cluster.applied('B').length).toBe(10)
   })
 
-  test('R10: an entry larger than the window goes alone', () => {
+  test('R10: an entry larger than the window is sent alone', () => {
     const cluster = Cluster.with(['A', 'B'], { settings: { windowMin: 1_000 } })
       .timeout('A')
       .settle()
@@ -61,19 +61,19 @@ describe('flow control', () => {
     expect(cluster.settle().applied('B').length).toBe(2)
   })
 
-  test('R10: a refusal forgets what is under way; a probe is one message until it is answered', () => {
+  test('R10: a rejection clears the in-flight messages, and only one probe is sent until it is answered', () => {
     const cluster = Cluster.with(['A', 'B'], { settings: { appendsInFlight: 2 } })
       .timeout('A')
       .settle()
     cluster.propose('A', 'a').propose('A', 'b').drop().heartbeat('A').deliver({ to: 'B' })
     cluster.deliver({ to: 'A' })
-    expect(known(cluster)).toMatchObject({ state: 'probe', nextIndex: 2, flow: { underWay: [{ last: 3 }] } })
+    expect(progressOfB(cluster)).toMatchObject({ state: 'probe', nextIndex: 2, flow: { underWay: [{ last: 3 }] } })
     cluster.propose('A', 'c').heartbeat('A')
     expect(cluster.messages({ to: 'B' })).toMatchObject([{ entries: [{}, {}] }, { entries: [] }])
     expect(cluster.settle().applied('B')).toEqual(['a', 'b', 'c'])
   })
 
-  test('R10: no more messages with entries are under way than allowed, and each ack lets one more go', () => {
+  test('R10: at most appendsInFlight messages with entries are in flight, and each ack releases another', () => {
     const cluster = Cluster.with(['A', 'B'], { settings: { appendsInFlight: 3 } })
       .timeout('A')
       .settle()
@@ -88,7 +88,7 @@ describe('flow control', () => {
     expect(cluster.applied('B')).toEqual(Array.from({ length: 10 }, (_, at) => `${at}`))
   })
 
-  test('R10: with a full window heartbeats pass, empty, and their answers open it again', () => {
+  test('R10: empty heartbeats are still sent when the window is full, and their replies reopen it', () => {
     const cluster = Cluster.with(['A', 'B'], { settings: { appendsInFlight: 2 } })
       .timeout('A')
       .settle()
@@ -99,7 +99,7 @@ describe('flow control', () => {
     expect(cluster.applied('B').length).toBe(5)
   })
 
-  test('R10: a message carries so many bytes of entries at most, and one entry at least', () => {
+  test('R10: a message carries at most appendBytes of entries, but at least one entry', () => {
     const cluster = Cluster.with(['A', 'B'], { settings: { appendBytes: 300 } })
       .timeout('A')
       .settle()
@@ -115,7 +115,7 @@ describe('flow control', () => {
     )
   })
 
-  test('R8: a member that lost entries it had acked, since it was restored from a backup, is sent them again', () => {
+  test('R8: the leader resends acked entries that a member lost by being restored from a backup', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -136,7 +136,7 @@ describe('flow control', () => {
     ])
   })
 
-  test('R11: a silent member is sent empty messages, which begin where its log surely matches', () => {
+  test('R11: a silent member gets only empty probes from its match index', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -151,6 +151,15 @@ describe('flow control', () => {
     cluster.settle().restart('C').heartbeat('A').settle()
     expect(cluster.applied('C')).toEqual(['one', 'two'])
   })
+
+  test('R10: pipelined AppendEntries follow each other without gaps', () => {
+    const cluster = Cluster.with(ABC, { settings: { appendBytes: 100 } })
+      .timeout('A')
+      .settle()
+      .propose('A', 'one', 'two', 'three', 'four')
+    const appends = cluster.messages({ to: 'B' })
+    expect(appends.map((append) => (append.type === 'AppendEntries' ? append.prevLogIndex : null))).toEqual([1, 2, 3, 4])
+  })
 })
 
 const LIMITED = { ...SETTINGS, appendBytes: 4_000, appendsInFlight: 4, windowMin: 1_000 }
@@ -159,24 +168,24 @@ const { heartbeat } = LIMITED
 /** The flow after this many bytes were sent at `sentAt` and acked `took` later. */
 const after = (flow: Flow, took: Millis, bytes: number, sentAt: Millis = 1_000, isLate = false): Flow =>
   acked(sent(flow, { last: 2, bytes, sentAt }), 2, { now: sentAt + took, isLate }, LIMITED)
-/** An ack takes 20 ms on this connection. */
+/** A flow whose fastest ack took 20 ms. */
 const measured = after(newFlow(LIMITED), 20, 64, 0)
 const wide = { ...measured, window: 8_000 }
 
-describe('the window', () => {
-  test('R18: it begins at the least, doubles with each prompt round trip that fills it, and ends at all messages together', () => {
+describe('flow-control window', () => {
+  test('R18: the window starts at its minimum and doubles with each prompt, full round trip up to its maximum', () => {
     const widths = [measured]
     for (let count = 0; count < 6; count++) widths.push(after(widths.at(-1)!, 20, widths.at(-1)!.window))
     expect(widths.map(({ window }) => window)).toEqual([1_000, 2_000, 4_000, 8_000, 16_000, 16_000, 16_000])
   })
 
-  test('R18: the longer than the least an ack takes the less it grows, and beyond a heartbeat it is halved, down to the least', () => {
-    const ways = [20, 20 + heartbeat / 2, 20 + heartbeat, 21 + heartbeat]
-    expect(ways.map((took) => after(wide, took, 8_000).window)).toEqual([16_000, 12_000, 8_000, 4_000])
+  test('R18: the window grows less the later an ack is, and halves down to its minimum if it is over a heartbeat late', () => {
+    const ackTimes = [20, 20 + heartbeat / 2, 20 + heartbeat, 21 + heartbeat]
+    expect(ackTimes.map((took) => after(wide, took, 8_000).window)).toEqual([16_000, 12_000, 8_000, 4_000])
     expect(after({ ...wide, window: 1_500 }, 200, 1_500).window).toBe(1_000)
   })
 
-  test('R18: it is halved once for all that was under way then', () => {
+  test('R18: the window is halved only once for messages that were in flight together', () => {
     const both = sent(sent(wide, { last: 2, bytes: 4_000, sentAt: 1_000 }), { last: 3, bytes: 4_000, sentAt: 1_001 })
     const first = acked(both, 2, { now: 1_200, isLate: false }, LIMITED)
     expect(first.window).toBe(4_000)
@@ -185,20 +194,20 @@ describe('the window', () => {
     expect(after(second, 200, 4_000, 1_300).window, 'what was sent after that is late, too').toBe(2_000)
   })
 
-  test('R18: few bytes say nothing of it, late or not', () => {
+  test('R18: an ack does not change a window that is less than half used', () => {
     expect(after(wide, 500, 3_999).window).toBe(8_000)
     expect(after(wide, 20, 3_999).window).toBe(8_000)
   })
 
-  test('R19: acks that came while the timers of the leader itself were late are not measured', () => {
+  test('R19: an ack processed while the leader was stalled does not adjust the window', () => {
     expect(after(wide, 500, 8_000, 1_000, true)).toEqual(wide)
     const cluster = Cluster.with(['A', 'B']).timeout('A').settle().propose('A', 'a').deliver({ to: 'B' })
-    const { flow } = known(cluster)
+    const { flow } = progressOfB(cluster)
     cluster.advance(heartbeat + LATE_MS + 1).deliver({ to: 'A' })
-    expect(known(cluster).flow).toEqual({ ...flow, underWay: [] })
+    expect(progressOfB(cluster).flow).toEqual({ ...flow, underWay: [] })
   })
 
-  test('R19: if even the smallest window is late, one entry alone measures the round trip anew, once in a while', () => {
+  test('R19: late acks at the minimum window trigger a rate-limited new measurement with a single entry', () => {
     const late = after(measured, 300, 1_000)
     expect(late).toMatchObject({ window: 0, leastTook: 20 })
     expect([messageBytes(late, LIMITED), chunkBytes(late, LIMITED)]).toEqual([0, 0])
@@ -210,28 +219,28 @@ describe('the window', () => {
     expect(after(again, 300, 1_000, 60_000).window).toBe(0)
   })
 
-  test('R19: messages sent before the measurement began do not count', () => {
+  test('R19: acks of messages sent before a new measurement began are not used for it', () => {
     const two = sent(sent(measured, { last: 2, bytes: 500, sentAt: 1_000 }), { last: 3, bytes: 500, sentAt: 1_001 })
     const first = acked(two, 2, { now: 1_300, isLate: false }, LIMITED)
     expect(first.window).toBe(0)
     expect(acked(first, 3, { now: 1_400, isLate: false }, LIMITED)).toEqual({ ...first, underWay: [] })
   })
 
-  test('R19: after a silence nothing is known of the way', () => {
+  test('R19: the flow state is reset when a member goes silent', () => {
     const cluster = Cluster.with(['A', 'B']).timeout('A').settle()
     cluster.propose('A', 'x'.repeat(40_000)).settle()
-    expect(known(cluster).flow.window).toBeGreaterThan(SETTINGS.windowMin)
+    expect(progressOfB(cluster).flow.window).toBeGreaterThan(SETTINGS.windowMin)
     cluster.propose('A', 'y').advance(400).heartbeat('A')
-    expect(known(cluster).flow).toEqual({ ...newFlow(SETTINGS), underWay: [{ last: 2, bytes: 0, sentAt: cluster.now }] })
+    expect(progressOfB(cluster).flow).toEqual({ ...newFlow(SETTINGS), underWay: [{ last: 2, bytes: 0, sentAt: cluster.now }] })
   })
 
-  test('I8: a chunk of a snapshot has no more bytes than the window, and its answer tells of the way', () => {
+  test('I8: a snapshot chunk is limited by the window, and its reply adjusts the window', () => {
     expect([chunkBytes(wide, { ...LIMITED, chunkBytes: 9_000 }), chunkBytes(wide, { ...LIMITED, chunkBytes: 7_000 })]).toEqual([
       8_000, 7_000,
     ])
-    const came = (took: Millis): number =>
+    const windowAfter = (took: Millis): number =>
       arrived(wide, { bytes: 7_000, bytesUnderWay: 7_000, sentAt: 0 }, { now: took, isLate: false }, LIMITED).window
-    expect([came(20), came(200)]).toEqual([15_000, 4_000])
+    expect([windowAfter(20), windowAfter(200)]).toEqual([15_000, 4_000])
     const cluster = Cluster.with(ABC, { settings: { logTail: 0, windowMin: 1_000, chunkBytes: 100_000 } }).cut(['A', 'C'], ['B'])
     cluster.timeout('A').settle()
     cluster.propose('A', 'x'.repeat(10_000)).settle().snapshot('A').heal().heartbeat('A').settle()

@@ -1,4 +1,4 @@
-/** Where nobody does anything heartbeats become rare, and nobody waits for it. */
+/** Idle mode: heartbeats become rare in an unused cluster, without delaying work when it resumes. */
 import { describe, expect, test } from 'vitest'
 import type { AppendEntries } from '../../shared/raft/messages.ts'
 import { REST_HEARTBEAT } from '../../shared/raft/node.ts'
@@ -9,52 +9,52 @@ import { Roads } from '../support/cluster-latency.ts'
 const ABC = ['A', 'B', 'C']
 const { electionMin, electionMax, heartbeat, checkQuorum } = SETTINGS
 
-/** A leads, and all rest. */
-function atRest(voters: readonly string[] = ABC): Cluster {
+/** A leads, and all nodes are idle. */
+function idleCluster(voters: readonly string[] = ABC): Cluster {
   return Cluster.with(voters, {}).timeout('A').settle().heartbeat('A').settle().act('A', { type: 'rest' }).settle().pass(100)
 }
 
-const rests = (cluster: Cluster): readonly boolean[] => cluster.ids.map((id) => cluster.node(id).rests)
+const idleFlags = (cluster: Cluster): readonly boolean[] => cluster.ids.map((id) => cluster.node(id).rests)
 const terms = (cluster: Cluster): readonly number[] => cluster.ids.map((id) => cluster.node(id).currentTerm)
-const waits = (cluster: Cluster, id: string): number => (cluster.node(id).role as { deadline: number }).deadline - cluster.now
+const timeToDeadline = (cluster: Cluster, id: string): number => (cluster.node(id).role as { deadline: number }).deadline - cluster.now
 const appendsSince = (cluster: Cluster, since: number): readonly AppendEntries[] =>
   cluster.network.sent.filter((message) => message.type === 'AppendEntries').filter(({ sentAt }) => sentAt > since)
 
-/** What a tab does that hears that another one rests no more. */
-function rouseAll(cluster: Cluster, ...ids: readonly string[]): Cluster {
+/** Wakes these nodes, as their tabs do when another tab reports activity. */
+function wakeAll(cluster: Cluster, ...ids: readonly string[]): Cluster {
   return ids.reduce((all, id) => all.act(id, { type: 'rouse' }), cluster)
 }
 
-describe('a cluster in which nobody does anything', () => {
-  test('E28: hears its leader every five seconds, and elects no other', () => {
-    const cluster = atRest()
+describe('an idle cluster', () => {
+  test('E28: an idle leader sends a heartbeat every five seconds, and no election starts', () => {
+    const cluster = idleCluster()
     const since = cluster.now
-    expect(rests(cluster)).toEqual([true, true, true])
+    expect(idleFlags(cluster)).toEqual([true, true, true])
     cluster.pass(60_000)
     expect(appendsSince(cluster, since)).toHaveLength((2 * 60_000) / REST_HEARTBEAT)
     expect(terms(cluster)).toEqual([1, 1, 1])
   })
 
-  test('E28: rests only where everything is committed, and a leader that is given something to do ends it', () => {
+  test('E28: a leader goes idle only when everything is committed, and a proposal ends idle mode', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
     cluster.cut(['A'], ['B', 'C']).propose('A', 'x').act('A', { type: 'rest' })
     expect(cluster.node('A').rests).toBe(false)
-    const rested = atRest().propose('A', 'x').settle()
-    expect(rests(rested)).toEqual([false, false, false])
-    expect(ABC.map((id) => rested.applied(id))).toEqual([['x'], ['x'], ['x']])
+    const wasIdle = idleCluster().propose('A', 'x').settle()
+    expect(idleFlags(wasIdle)).toEqual([false, false, false])
+    expect(ABC.map((id) => wasIdle.applied(id))).toEqual([['x'], ['x'], ['x']])
   })
 
-  test('E28: a follower does not begin it', () => {
+  test('E28: a follower with a leader ignores the input to go idle', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
       .act('B', { type: 'rest' })
-    expect(rests(cluster)).toEqual([false, false, false])
+    expect(idleFlags(cluster)).toEqual([false, false, false])
   })
 
-  test('E28: a member that fell silent keeps nobody awake, and one that answers and lags does', () => {
+  test('E28: a cluster goes idle despite a silent member, which catches up when it returns', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -69,13 +69,13 @@ describe('a cluster in which nobody does anything', () => {
     expect(terms(cluster)).toEqual([1, 1, 1])
   })
 
-  test('E28: a member of a build that knows no rest is sent heartbeats as ever, and the others are not', () => {
+  test('E28: only a member whose build lacks idle mode keeps getting frequent heartbeats', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
       .heartbeat('A')
       .settle()
-    // Its build passes over what it does not know.
+    // Simulates an old build, which ignores the `rests` field.
     const old = (): void => {
       for (const message of cluster.messages({ to: 'C', type: 'AppendEntries' })) {
         const { rests: _, ...known } = message as AppendEntries
@@ -93,27 +93,27 @@ describe('a cluster in which nobody does anything', () => {
     const to = (id: string): number => appendsSince(cluster, since).filter((one) => one.to === id).length
     expect(cluster.now - since).toBe(100 * heartbeat)
     expect([to('B'), to('C')]).toEqual([1, 100])
-    expect(rests(cluster)).toEqual([true, true, false])
+    expect(idleFlags(cluster)).toEqual([true, true, false])
   })
 })
 
-describe('whoever has something to do', () => {
-  test('E29: misses a leader that is gone an ordinary timeout later', () => {
-    const cluster = atRest().pass(3_000).crash('A')
-    rouseAll(cluster, 'B', 'C')
-    for (const id of ['B', 'C']) expect(waits(cluster, id)).toBeLessThan(electionMax + electionMin)
+describe('leaving idle mode', () => {
+  test('E29: followers that leave idle mode detect a dead leader within a normal timeout', () => {
+    const cluster = idleCluster().pass(3_000).crash('A')
+    wakeAll(cluster, 'B', 'C')
+    for (const id of ['B', 'C']) expect(timeToDeadline(cluster, id)).toBeLessThan(electionMax + electionMin)
     cluster.pass(2 * electionMax)
     expect(['B', 'C']).toContain(cluster.leader)
   })
 
-  test('E29: the others are asked, and wake by that', () => {
-    const cluster = atRest().pass(3_000).crash('A')
-    rouseAll(cluster, 'B').pass(2 * electionMax)
+  test('E29: a vote request wakes the other idle followers, so that the election succeeds', () => {
+    const cluster = idleCluster().pass(3_000).crash('A')
+    wakeAll(cluster, 'B').pass(2 * electionMax)
     expect(cluster.leader).toBe('B')
   })
 
-  test('E29: a leader that rests sends heartbeats at once when it is asked for a vote, and stays the leader', () => {
-    const cluster = atRest().pass(3_000)
+  test('E29: an idle leader that gets a pre-vote request sends heartbeats immediately and stays leader', () => {
+    const cluster = idleCluster().pass(3_000)
     const since = cluster.now
     cluster.advance(1).receive(requestVote({ preVote: true, term: 2, from: 'B', to: 'A', lastLogIndex: 9, lastLogTerm: 1 }))
     expect(appendsSince(cluster, since).map(({ to }) => to)).toEqual(['B', 'C'])
@@ -121,38 +121,38 @@ describe('whoever has something to do', () => {
     expect(terms(cluster)).toEqual([1, 1, 1])
   })
 
-  test('E29: a command at a follower ends its rest, and is agreed without an election', () => {
-    const cluster = atRest().pass(3_000)
+  test('E29: a proposal at an idle follower wakes the cluster and is agreed without an election', () => {
+    const cluster = idleCluster().pass(3_000)
     const { now } = cluster
     cluster.propose('B', 'x').settle()
     expect(cluster.now).toBe(now)
     expect(ABC.map((id) => cluster.applied(id))).toEqual([['x'], ['x'], ['x']])
-    expect(rests(cluster)).toEqual([false, false, false])
+    expect(idleFlags(cluster)).toEqual([false, false, false])
   })
 
-  test('E29: the first entry after a rest streams, as if there had been none', () => {
-    const cluster = atRest().pass(REST_HEARTBEAT - 200)
+  test('E29: the first entry after an idle period is streamed without a probe', () => {
+    const cluster = idleCluster().pass(REST_HEARTBEAT - 200)
     const since = cluster.now
     cluster.advance(1).propose('A', 'x')
     expect(appendsSince(cluster, since).map(({ entries }) => entries.length)).toEqual([1, 1])
   })
 
-  test('E28: a leader that falls silent during a rest is missed, first by an ordinary timeout', () => {
-    const cluster = atRest().crash('A').pass(40_000)
+  test('E28: followers replace a leader that crashed while idle in a single election', () => {
+    const cluster = idleCluster().crash('A').pass(40_000)
     expect(['B', 'C']).toContain(cluster.leader)
     expect(terms(cluster).slice(1)).toEqual([2, 2])
   })
 
-  test('E19 E28: a leader that was cut off during a rest steps down an ordinary time after it was roused', () => {
-    const cluster = atRest().pass(1_000).cut(['A'], ['B', 'C']).pass(10_000)
+  test('E19 E28: a leader partitioned while idle steps down within the normal check-quorum time after waking', () => {
+    const cluster = idleCluster().pass(1_000).cut(['A'], ['B', 'C']).pass(10_000)
     expect(cluster.node('A').role.name).toBe('leader')
-    rouseAll(cluster, 'A').pass(2 * checkQuorum)
+    wakeAll(cluster, 'A').pass(2 * checkQuorum)
     expect(cluster.node('A').role.name).not.toBe('leader')
   })
 })
 
 describe('a node without a leader', () => {
-  /** C asked for votes in vain, and rests. */
+  /** C is partitioned, has failed a pre-vote, and is idle. */
   const alone = (): Cluster =>
     Cluster.of(...ABC)
       .cut(['A', 'B'], ['C'])
@@ -160,25 +160,25 @@ describe('a node without a leader', () => {
       .act('C', { type: 'rest' })
   const asked = (cluster: Cluster): number => cluster.network.sent.filter(({ type, to }) => type === 'RequestVote' && to === 'A').length
 
-  test('E30: asks for votes only every 15 to 30 s while nobody uses the list', () => {
+  test('E30: an idle leaderless node requests votes only every 15 to 30 s', () => {
     const cluster = alone()
     expect(cluster.node('C').rests).toBe(true)
     const before = asked(cluster)
-    // Its host wants it to rest all the time.
+    // The host keeps asking the node to go idle.
     while (asked(cluster) < before + 5) cluster.pass(10).act('C', { type: 'rest' })
     expect(cluster.now).toBeGreaterThan(5 * 15_000)
     expect(cluster.now).toBeLessThan(5 * 31_000)
   })
 
-  test('E30: asks as soon as if it had not rested when somebody uses it, and when it is asked itself', () => {
-    const roused = alone().pass(3_000).act('C', { type: 'rouse' })
-    expect(waits(roused, 'C')).toBeLessThan(electionMax - electionMin)
-    const resting = alone().pass(3_000)
-    const [leader, other] = resting.leader === 'A' ? ['A', 'B'] : ['B', 'A']
-    expect(resting.crash(leader).heal().timeout(other).settle().leader).toBe(other)
+  test('E30: an idle leaderless node causes no election delay when woken by activity or a vote request', () => {
+    const woken = alone().pass(3_000).act('C', { type: 'rouse' })
+    expect(timeToDeadline(woken, 'C')).toBeLessThan(electionMax - electionMin)
+    const idle = alone().pass(3_000)
+    const [leader, other] = idle.leader === 'A' ? ['A', 'B'] : ['B', 'A']
+    expect(idle.crash(leader).heal().timeout(other).settle().leader).toBe(other)
   })
 
-  test('E30: does not rest before it has asked, and wins if the answers come during the rest', () => {
+  test('E30: a leaderless node goes idle only after requesting votes, and still wins if they arrive later', () => {
     const fresh = Cluster.of(...ABC).act('C', { type: 'rest' })
     expect(fresh.node('C').rests).toBe(false)
     const late = Cluster.of(...ABC)
@@ -189,22 +189,22 @@ describe('a node without a leader', () => {
   })
 })
 
-describe('word from outside during a rest', () => {
-  test('E25 E29: that the leader is no more begins an election at once', () => {
-    const cluster = atRest().pass(3_000).crash('A')
+describe('failure hints and farewells while idle', () => {
+  test('E25 E29: a certain hint that the idle leader is dead starts an election immediately', () => {
+    const cluster = idleCluster().pass(3_000).crash('A')
     const { now } = cluster
     cluster.act('B', { type: 'gone', nodes: ['A'], isCertain: true }).settle()
     expect([cluster.leader, cluster.now]).toEqual(['B', now])
   })
 
-  test('E26 E29: that somebody lost sight of it gives it time for two heartbeats', () => {
-    const cluster = atRest().pass(3_000)
+  test('E26 E29: an uncertain hint about an idle leader gives it two heartbeat intervals', () => {
+    const cluster = idleCluster().pass(3_000)
     cluster.act('B', { type: 'gone', nodes: ['A'], isCertain: false })
-    expect(waits(cluster, 'B')).toBe(2 * heartbeat)
+    expect(timeToDeadline(cluster, 'B')).toBe(2 * heartbeat)
   })
 
-  test('L5 L6 E28: a leader that leaves names its successors, and the first campaigns at once', () => {
-    const cluster = atRest().pass(REST_HEARTBEAT - 200)
+  test("L5 L6 E28: an idle leader's farewell makes its first successor campaign immediately", () => {
+    const cluster = idleCluster().pass(REST_HEARTBEAT - 200)
     const { now } = cluster
     cluster.leave('A').settle()
     expect(cluster.leader).not.toBe(null)
@@ -212,43 +212,43 @@ describe('word from outside during a rest', () => {
   })
 })
 
-test('E21 E28: a rest changes no pace, and what answers slowly then is not measured', () => {
+test('E21 E28: slow replies while idle do not change the adaptive timeout', () => {
   const cluster = Cluster.of(...ABC)
-  const roads = new Roads(cluster, () => 50)
-  roads.pass(10_000)
+  const links = new Roads(cluster, () => 50)
+  links.pass(10_000)
   const leader = cluster.leader!
   const { pace } = cluster.node(leader)
   const before = cluster.node(leader)
   cluster.act(leader, { type: 'rest' })
-  roads.pass(300)
-  roads.way = () => 400
-  roads.pass(60_000)
+  links.pass(300)
+  links.way = () => 400
+  links.pass(60_000)
   expect(cluster.node(leader)).toMatchObject({ pace, rests: true, currentTerm: before.currentTerm })
-  roads.way = () => 50
-  rouseAll(cluster, ...ABC)
-  roads.pass(5_000)
+  links.way = () => 50
+  wakeAll(cluster, ...ABC)
+  links.pass(5_000)
   expect(cluster.node(leader)).toMatchObject({ pace: expect.closeTo(pace, -1.5), currentTerm: before.currentTerm })
   expect(pace).toBeGreaterThan(electionMin - 1)
 })
 
-test('E21 E28: a member that answered slowly before a rest is near once it answers quickly during the rest', () => {
+test("E21 E28: a fast reply while idle lowers a member's high round-trip estimate", () => {
   const cluster = Cluster.of(...ABC)
-  let [way, slow] = [5, 'C']
-  const roads = new Roads(cluster, ({ from, to }) => (from === slow || to === slow ? way : 5))
-  roads.pass(5_000)
+  let [latency, slow] = [5, 'C']
+  const links = new Roads(cluster, ({ from, to }) => (from === slow || to === slow ? latency : 5))
+  links.pass(5_000)
   const leader = cluster.leader!
   slow = ABC.find((id) => id !== leader)!
-  way = 300
-  roads.pass(3_000)
+  latency = 300
+  links.pass(3_000)
   const roundTrip = (): number | undefined => {
     const { role } = cluster.node(leader)
     return role.name === 'leader' ? role.progress.get(slow)?.measured?.roundTrip : undefined
   }
   expect(roundTrip()).toBeGreaterThan(electionMin)
   cluster.act(leader, { type: 'rest' })
-  roads.pass(1_000)
-  way = 5
-  roads.pass(2 * REST_HEARTBEAT)
+  links.pass(1_000)
+  latency = 5
+  links.pass(2 * REST_HEARTBEAT)
   expect(cluster.node(leader).rests).toBe(true)
   expect(roundTrip()).toBe(10)
 })

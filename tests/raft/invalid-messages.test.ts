@@ -16,7 +16,7 @@ function follower(): RaftNode {
   return start('A', { currentTerm: 1, votedFor: null, entries: ENTRIES, commitIndex: 2 }, ROOMY, { now: 0, random: 0 })
 }
 
-const hear = (node: RaftNode, message: Message): ReturnType<typeof step> =>
+const receive = (node: RaftNode, message: Message): ReturnType<typeof step> =>
   step(node, [{ type: 'message', message }], { now: 10, random: 0 })
 
 const append = {
@@ -35,29 +35,29 @@ const append = {
 } as const
 const noop = (index: number, term: number, time: number): Entry => ({ index, term, time, body: { type: 'noop' } })
 
-describe('R17: a leader whose log contradicts what is committed here is not answered, and the node notes it:', () => {
+describe('R17 R22: a leader whose log contradicts the committed log of a follower', () => {
   test.each<[string, Partial<AppendEntries>]>([
-    ['an entry of another term', { entries: [noop(2, 2, 0)] }],
-    ['an entry of the same term and another time', { entries: [noop(2, 1, 1)] }],
-    ['the entry before the new ones', { prevLogIndex: 2, prevLogTerm: 2 }],
+    ['flags and does not answer an entry whose term differs from the committed one', { entries: [noop(2, 2, 0)] }],
+    ['flags and does not answer an entry whose log time differs from the committed one', { entries: [noop(2, 1, 1)] }],
+    ['flags and does not answer a prevLogTerm that differs from the committed entry', { prevLogIndex: 2, prevLogTerm: 2 }],
     [
-      'R22: a probe whose previous entry has the same term and another time',
+      'R22: flags and does not answer a probe whose previous entry has the same term but another log time',
       { prevLogIndex: 2, prevLogTerm: 1, prevLogTime: 1, entries: [] },
     ],
   ])('%s', (_, more) => {
-    const { node, output } = hear(follower(), { ...append, ...more })
+    const { node, output } = receive(follower(), { ...append, ...more })
     expect([node.log.at(2), node.isContradicted]).toEqual([ENTRIES[1], true])
     expect(output.send).toEqual([])
   })
 
-  test('an entry that a snapshot covers, of a later term than the snapshot', () => {
+  test('flags and does not answer an entry that the snapshot covers but whose term is later than the snapshot', () => {
     const configuration = { index: 1, configuration: { voters: [member('A'), member('B')], learners: [] } }
     const base = { index: 5, term: 2, time: 0 }
     const compaction = { base, snapshot: { ...base, configuration, bytes: new Uint8Array(1), hash: 0 } }
     const durable = { currentTerm: 2, votedFor: null, entries: [], commitIndex: 5, compaction }
     const node = start('A', durable, ROOMY, { now: 0, random: 0 })
-    expect(hear(node, { ...append, entries: [noop(2, 2, 0)] }).node.isContradicted).toBe(false)
-    const contradicted = hear(node, { ...append, entries: [noop(2, 3, 0)] })
+    expect(receive(node, { ...append, entries: [noop(2, 2, 0)] }).node.isContradicted).toBe(false)
+    const contradicted = receive(node, { ...append, entries: [noop(2, 3, 0)] })
     expect([contradicted.node.isContradicted, contradicted.output.send]).toEqual([true, []])
   })
 })
@@ -68,15 +68,15 @@ function leader(): RaftNode {
   return { ...follower(), role: { name: 'leader', progress, transfer: null, reads: NO_READS, rest: NO_REST, ...times } }
 }
 
-test('R17, G10: a node notes a second leader of the same term', () => {
-  const following = hear(follower(), append).node
-  expect(hear(following, append).node.isContradicted).toBe(false)
-  expect(hear(following, { ...append, from: 'C' }).node.isContradicted).toBe(true)
-  expect(hear(leader(), append).node.isContradicted).toBe(false)
-  expect(hear(leader(), { ...append, term: 1 }).node.isContradicted).toBe(true)
+test('R17, G10: a node flags a second leader in the same term as a contradiction', () => {
+  const following = receive(follower(), append).node
+  expect(receive(following, append).node.isContradicted).toBe(false)
+  expect(receive(following, { ...append, from: 'C' }).node.isContradicted).toBe(true)
+  expect(receive(leader(), append).node.isContradicted).toBe(false)
+  expect(receive(leader(), { ...append, term: 1 }).node.isContradicted).toBe(true)
 })
 
-test('R17: an ack beyond the log moves no match index', () => {
+test("R17: an ack beyond the end of the leader's log does not move the match index", () => {
   const ack = {
     type: 'AppendEntriesReply',
     from: 'B',
@@ -87,6 +87,6 @@ test('R17: an ack beyond the log moves no match index', () => {
     result: { success: true, matchIndex: 99 },
     pace: 0,
   } as const
-  const { node } = hear(leader(), ack)
+  const { node } = receive(leader(), ack)
   expect(node.role.name === 'leader' && node.role.progress.get('B')?.matchIndex).toBe(1)
 })

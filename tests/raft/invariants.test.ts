@@ -1,4 +1,4 @@
-/** Each invariant is seen to fail in a state that breaks it. */
+/** Checks that each runtime invariant throws on a state that violates it. */
 import { describe, expect, test } from 'vitest'
 import { newProgress } from '../../shared/raft/election.ts'
 import { checkStep } from '../../shared/raft/invariants.ts'
@@ -31,14 +31,14 @@ const snapshot = (index: Index): Snapshot => {
   return { index, term: 1, time: 0, configuration: placed, bytes: new Uint8Array(), hash: 0 }
 }
 
-const knowing = (members: readonly string[], more: Partial<Progress> = {}): Change => {
+const withProgress = (members: readonly string[], more: Partial<Progress> = {}): Change => {
   if (leader.role.name !== 'leader') throw new Error('it leads')
   return { role: { ...leader.role, progress: new Map(members.map((member) => [member, { ...newProgress(SETTINGS, 6, 0), ...more }])) } }
 }
 
 const NOTHING: Change = {}
 
-describe('Figure 3 from one step to the next', () => {
+describe('Figure 3 invariants between two steps of a node', () => {
   test.each([
     ['currentTerm increases monotonically', follower, { currentTerm: 7 }, NOTHING],
     ['Election Safety: one vote per term', follower, { votedFor: 'B' }, { votedFor: 'C' }],
@@ -56,32 +56,32 @@ describe('Figure 3 from one step to the next', () => {
     ['a snapshot holds only what was handed out', follower, NOTHING, { snapshot: snapshot(3), handedOut: 2 }],
     ['only what a snapshot covers is gone from the log', follower, NOTHING, { log: follower.log.compact(2) }],
     ['Leader Append-Only', leader, NOTHING, replaced(leader, 4)],
-    ['matchIndex < nextIndex <= lastIndex + 1', leader, NOTHING, knowing(ABC.slice(1), { matchIndex: 6 })],
-    ['matchIndex < nextIndex <= lastIndex + 1', leader, NOTHING, knowing(ABC.slice(1), { nextIndex: 7 })],
+    ['matchIndex < nextIndex <= lastIndex + 1', leader, NOTHING, withProgress(ABC.slice(1), { matchIndex: 6 })],
+    ['matchIndex < nextIndex <= lastIndex + 1', leader, NOTHING, withProgress(ABC.slice(1), { nextIndex: 7 })],
     ['a leader is durable in its term', leader, NOTHING, durable(leader, { term: 5 })],
-    ['a leader looks after every voter', leader, NOTHING, knowing(['B'])],
-  ] as const)('%s', (fact, node, before: Change, after: Change) => {
-    expect(() => checkStep({ ...node, ...before }, { ...node, ...after })).toThrow(fact)
+    ['a leader looks after every voter', leader, NOTHING, withProgress(['B'])],
+  ] as const)('checkStep throws on a violation of "%s"', (message, node, before: Change, after: Change) => {
+    expect(() => checkStep({ ...node, ...before }, { ...node, ...after })).toThrow(message)
     expect(() => checkStep(node, node)).not.toThrow()
   })
 
   test.each<[string, RaftNode, Change, Change]>([
-    ['a vote, once', follower, NOTHING, { votedFor: 'B' }],
-    ['another vote in another term', follower, { currentTerm: 5, votedFor: 'B' }, { votedFor: 'C' }],
-    ['another entry where nothing was committed', follower, NOTHING, replaced(follower, 3)],
+    ['the first vote of a term', follower, NOTHING, { votedFor: 'B' }],
+    ['a different vote in a new term', follower, { currentTerm: 5, votedFor: 'B' }, { votedFor: 'C' }],
+    ['replacing uncommitted entries', follower, NOTHING, replaced(follower, 3)],
     [
-      'a log that goes up to what a snapshot covers',
+      'compacting the log up to the snapshot',
       follower,
       NOTHING,
       { log: follower.log.compact(2), snapshot: snapshot(2), handedOut: 2 },
     ],
-    ['another log of who begins to lead', leader, { role: follower.role }, replaced(leader, 4)],
-    ['another log of who leads again, after another did', leader, { currentTerm: 5 }, replaced(leader, 4)],
-  ])('there may be %s', (_, node, before, after) => {
+    ['replaced entries in the step in which a node becomes leader', leader, { role: follower.role }, replaced(leader, 4)],
+    ['replaced entries when a leader leads again in a later term', leader, { currentTerm: 5 }, replaced(leader, 4)],
+  ])('checkStep allows %s', (_, node, before, after) => {
     expect(() => checkStep({ ...node, ...before }, { ...node, ...after })).not.toThrow()
   })
 
-  test('R17: a node that is no longer the leader may cut its log, even if a copied profile leads in the same term', () => {
+  test('R17: a deposed leader may truncate its log, even if a cloned profile leads in the same term', () => {
     const append = appendEntries({ term: 6, prevLogIndex: 4, prevLogTerm: 4, entries: [drawnEntry(5, 5)] })
     const noted = step(leader, [{ type: 'message', message: append }], { now: 1, random: 0 }).node
     expect(noted).toMatchObject({ role: { name: 'follower', leader: 'L' }, isContradicted: true, log: { lastTerm: 6 } })
@@ -90,15 +90,15 @@ describe('Figure 3 from one step to the next', () => {
   })
 })
 
-describe('Figure 3 across nodes', () => {
+describe('Figure 3 invariants across nodes', () => {
   const other = draw('B leader t6  1 1 4 | 4 6', ABC)
 
-  test('Election Safety: one leader in a term', () => {
+  test('checkCluster throws on two leaders in one term (Election Safety)', () => {
     expect(() => checkCluster([leader, follower, other])).toThrow('Election Safety: one leader in term 6')
     expect(() => checkCluster([leader, follower, { ...other, currentTerm: 7 }])).not.toThrow()
   })
 
-  test('a leader was a member', () => {
+  test('checkCluster throws if a leader is not in its committed configuration', () => {
     const stranger = { ...leader, configurations: [{ index: 0, configuration: configuration(['B', 'C']) }] }
     expect(() => checkCluster([stranger])).toThrow('a leader was a member')
     expect(() => checkCluster([{ ...stranger, configurations: [{ index: 5, configuration: configuration(['B', 'C']) }] }])).not.toThrow()

@@ -20,7 +20,7 @@ function extend({ log, model }: Pair, rises: readonly number[]): Pair {
 const cut = ({ log, model }: Pair, at: Index): Pair => ({ log: log.truncate(at), model: model.slice(0, at) })
 
 const rises = fc.array(fc.integer({ min: 0, max: 2 }), { maxLength: 40 })
-/** Some are long enough for several segments. */
+/** Term increments for up to 2,200 entries, enough to span several segments. */
 const many = fc.integer({ min: 0, max: 2_200 }).map((count) => Array.from({ length: count }, (_, at) => (at % 97 === 0 ? 1 : 0)))
 const steps = fc.array(
   fc.oneof(
@@ -44,8 +44,8 @@ function familyOf(made: typeof steps extends fc.Arbitrary<infer T> ? T : never):
   return family
 }
 
-describe('R15 R3 the log against a plain array', () => {
-  test('R3: whatever is appended, cut and forked, every view still holds what it held', () => {
+describe('R15 R3 the log, compared with a plain array', () => {
+  test('R3: every log view keeps its entries through any appends, truncations and forks of other views', () => {
     fc.assert(
       fc.property(steps, (made) => {
         for (const { log, model } of familyOf(made)) {
@@ -60,7 +60,7 @@ describe('R15 R3 the log against a plain array', () => {
     )
   })
 
-  test('S1: two logs differ from the first index at which their entries are not the same', () => {
+  test('S1: divergence returns the first index at which two logs differ', () => {
     fc.assert(
       fc.property(steps, fc.nat(), fc.nat(), (made, one, two) => {
         const family = familyOf(made)
@@ -74,7 +74,7 @@ describe('R15 R3 the log against a plain array', () => {
     )
   })
 
-  test('R7: the newest index of a term at most, at or before an index', () => {
+  test('R7: lastIndexOfTermAtMost agrees with a linear search', () => {
     const modelled = (model: readonly Entry[], term: Term, index: Index): Index => {
       for (let at = Math.min(index, model.length); at > 0; at--) if (model[at - 1]!.term <= term) return at
       return 0
@@ -88,7 +88,7 @@ describe('R15 R3 the log against a plain array', () => {
     )
   })
 
-  test('R2: terms and entries beside the log', () => {
+  test('R2: at and termAt agree with the array, and return null outside the log', () => {
     fc.assert(
       fc.property(rises, fc.integer({ min: -2, max: 50 }), (made, index) => {
         const { log, model } = extend({ log: Log.empty, model: [] }, made)
@@ -98,7 +98,7 @@ describe('R15 R3 the log against a plain array', () => {
     )
   })
 
-  test('R10: a slice holds what fits, in order, and at least one entry', () => {
+  test('R10: slice returns as many entries as fit the size limit, in order, and at least one', () => {
     const sized = fc.record({ made: rises, from: fc.integer({ min: -1, max: 45 }), to: fc.integer({ min: 0, max: 45 }), max: fc.nat(100) })
     fc.assert(
       fc.property(sized, ({ made, from, to, max }) => {
@@ -115,7 +115,7 @@ describe('R15 R3 the log against a plain array', () => {
     )
   })
 
-  test('I1: a log that is compacted holds what it held after that, and goes on as if it had never been', () => {
+  test('I1: a compacted log behaves like the original for all entries after its base', () => {
     fc.assert(
       fc.property(many, fc.nat(2_300), fc.nat(2_300), rises, fc.nat(2_300), (made, first, second, more, keep) => {
         const whole = extend({ log: Log.empty, model: [] }, made)
@@ -142,7 +142,7 @@ describe('R15 R3 the log against a plain array', () => {
     )
   })
 
-  test('I2: a log after a snapshot takes what follows, whatever its place in a segment', () => {
+  test('I2: a log that follows a snapshot accepts entries at any offset in a segment', () => {
     fc.assert(
       fc.property(fc.nat(3_000), many, (index, made) => {
         const base = { index, term: 1, time: 9 }
@@ -155,14 +155,14 @@ describe('R15 R3 the log against a plain array', () => {
     )
   })
 
-  test('R2: a gap is refused', () => {
+  test('R2: the log throws on an append with a gap, and on truncation or compaction out of range', () => {
     expect(() => Log.empty.append([drawnEntry(2, 1)])).toThrow('without gaps')
     expect(() => Log.of([drawnEntry(1, 1)]).append([drawnEntry(1, 1)])).toThrow('without gaps')
     expect(() => Log.empty.truncate(-1)).toThrow('not cut off')
     expect(() => Log.of([drawnEntry(1, 1)]).compact(2)).toThrow('only what is in the log is compacted')
   })
 
-  test('S1: if nothing is appended or cut off, the log stays the same object, and needs no save', () => {
+  test('S1: an empty append or truncation returns the same log object, so no save is needed', () => {
     const log = Log.of([drawnEntry(1, 1)])
     expect(log.append([])).toBe(log)
     expect(log.truncate(1)).toBe(log)
@@ -170,12 +170,12 @@ describe('R15 R3 the log against a plain array', () => {
 
   const filled = Array.from({ length: 1_024 }, (_, at) => drawnEntry(at + 1, 1))
 
-  test.each([1_022, 1_023])('S1: two logs of one segment that part after %i entries are told apart there', (same) => {
+  test.each([1_022, 1_023])('S1: divergence finds a difference after %i equal entries at the end of a segment', (same) => {
     const log = Log.of(filled)
     expect(log.divergence(log.truncate(same).append([drawnEntry(same + 1, 2)]))).toBe(same + 1)
   })
 
-  test('I1: a log that is compacted or forked where a segment ends goes on', () => {
+  test('I1: a log compacted or forked at a segment boundary accepts further entries', () => {
     const log = Log.of(filled)
     const next = [drawnEntry(1_025, 1)]
     expect(log.compact(1_024).append(next).slice(1)).toEqual(next)
@@ -183,7 +183,7 @@ describe('R15 R3 the log against a plain array', () => {
     expect([one.lastTerm, other.lastTerm, other.divergence(one)]).toEqual([1, 2, 1_025])
   })
 
-  test('I2: a log after a snapshot is cut and goes on like any other, and knows no older term than its beginning', () => {
+  test('I2: a log that follows a snapshot supports truncation, appends and term searches down to its base', () => {
     const [six, seven, other] = [drawnEntry(6, 4), drawnEntry(7, 4), drawnEntry(7, 5)]
     const log = Log.of([six, seven], { index: 5, term: 4, time: 0 })
     expect(log.truncate(6).append([other]).slice(1)).toEqual([six, other])

@@ -1,4 +1,4 @@
-/** What shows only in clusters that have been running for long: large clocks, compacted logs, members that are far behind. */
+/** Cases that arise only in long-running clusters: large clock values, compacted logs, and members that are far behind. */
 import { describe, expect, test } from 'vitest'
 import type { TabSeen } from '../../shared/autopilot/member-health.ts'
 import { autopilot } from '../../shared/autopilot/autopilot.ts'
@@ -9,9 +9,9 @@ import { Cluster, draw, member } from '../support/cluster.ts'
 const ABC = ['A', 'B', 'C']
 const DAY = 24 * 60 * 60 * 1_000
 
-describe('pages that have been open for long', () => {
+describe('long page uptime', () => {
   // After 24.8 days the milliseconds of a clock need more than 31 bits, after 49.7 days more than 32.
-  test.each([24.9, 49.8, 400])('A7: after %d days no healthy voter counts as silent', (days) => {
+  test.each([24.9, 49.8, 400])('A7: no healthy voter counts as silent after %d days of uptime', (days) => {
     const cluster = Cluster.of(...ABC)
     cluster.now = days * DAY
     cluster.timeout('A').settle().pass(2_000)
@@ -21,15 +21,15 @@ describe('pages that have been open for long', () => {
     const advice: unknown[] = []
     for (let second = 0; second < 400; second++) {
       cluster.pass(1_000)
-      const around = { now: cluster.now, tabs, farewells: new Map(), votersMax: 5, membersMax: 64, level: 1 }
-      advice.push(...ABC.map((id) => autopilot(cluster.node(id), around)).filter((one) => one !== null))
+      const context = { now: cluster.now, tabs, farewells: new Map(), votersMax: 5, membersMax: 64, level: 1 }
+      advice.push(...ABC.map((id) => autopilot(cluster.node(id), context)).filter((one) => one !== null))
     }
     expect(advice).toEqual([])
     expect([cluster.leader, cluster.node('A').currentTerm]).toEqual([leader, currentTerm])
   })
 })
 
-test('A7: a leader of two that wakes from an hour of sleep does not remove the other before it has asked', () => {
+test('A7: a leader of two voters that slept for an hour contacts the other before removing it as silent', () => {
   const cluster = Cluster.of('A', 'B').timeout('A').settle().pass(2_000).advance(3_600_000)
   const tabs = ['A', 'B'].map((id): TabSeen => ({ main: member(id), hosted: [id], since: 0, late: false }))
   const advice = (): unknown =>
@@ -42,7 +42,7 @@ test('A7: a leader of two that wakes from an hour of sleep does not remove the o
 })
 
 describe('votes after compaction', () => {
-  /** The log of A and B is empty: all of it is in their snapshots. */
+  /** A cluster in which the logs of A and B are fully compacted. */
   function compacted(): Cluster {
     const cluster = Cluster.with(ABC, { settings: { logTail: 0, preVote: false } }).cut(['A', 'B'], ['C'])
     cluster.timeout('A').settle().propose('A', 'milk', 'bread').settle().heartbeat('A').settle()
@@ -51,7 +51,7 @@ describe('votes after compaction', () => {
     return cluster
   }
 
-  test('E5: a log that is all in a snapshot is as up to date as it was', () => {
+  test('E5: a voter with a fully compacted log compares candidates against the end of its snapshot', () => {
     const behind = requestVote({ from: 'C', to: 'B', term: 9, lastLogIndex: 2, lastLogTerm: 1 })
     const level = { ...behind, lastLogIndex: 3 }
     const answers = [behind, level].map((message) => {
@@ -61,7 +61,7 @@ describe('votes after compaction', () => {
     expect(answers).toEqual([[false], [true]])
   })
 
-  test('E3: a candidate whose log is all in its snapshot sends the snapshot’s end', () => {
+  test('E3: a candidate with a fully compacted log sends the last index and term of its snapshot', () => {
     const cluster = compacted().crash('A').heal().timeout('B')
     expect(cluster.messages({ from: 'B', to: 'C' })).toMatchObject([{ lastLogIndex: 3, lastLogTerm: 1 }])
     cluster.settle()
@@ -69,7 +69,7 @@ describe('votes after compaction', () => {
   })
 })
 
-test('R7: a new leader finds out with two probes that a member lacks a thousand entries, and sends them all', () => {
+test('R7: a new leader needs two probes to find that a member is missing a thousand entries, and sends them all', () => {
   const cluster = Cluster.with(ABC, { settings: { preVote: false } }).cut(['A', 'B'], ['C'])
   cluster.timeout('A').settle()
   const texts = Array.from({ length: 1_000 }, (_, k) => `item ${k}`)
@@ -85,7 +85,7 @@ test('R7: a new leader finds out with two probes that a member lacks a thousand 
   expect(cluster.applied('C')).toEqual(texts)
 })
 
-test('R7: logs that differ in many terms agree after two probes, as drawn in replication.ts', () => {
+test('R7: logs that differ in many terms find their common entry in two probes, as in the example in replication.ts', () => {
   const cluster = Cluster.draw('L leader t6  1 | 3 3 3 5 5 5 5 5 6', 'F follower t5  1 | 1 1 1 2 2', 'X follower t5  1 |')
   cluster.heartbeat('L')
   const asked = (): unknown => cluster.messages({ to: 'F' })
@@ -96,7 +96,7 @@ test('R7: logs that differ in many terms agree after two probes, as drawn in rep
   expect(asked()).toMatchObject([{ prevLogIndex: 1, prevLogTerm: 1 }])
 })
 
-test('E2: a proposal, own or passed on, restarts no election timer', () => {
+test("E2: a local or forwarded proposal does not reset a follower's election timer", () => {
   const follower = draw('A follower t5  1 | 1', ABC)
   const command = { header: { session: 's', seq: 1, settled: 0 }, bytes: Uint8Array.of(1) }
   const passedOn = { type: 'Propose', from: 'B', to: 'A', term: 5, commands: [command] } as const

@@ -1,9 +1,9 @@
-/** A leader with many members, of whom few vote. */
+/** Timing in large clusters with few voters. */
 import { expect, test } from 'vitest'
 import { Cluster } from '../support/cluster.ts'
 import { Roads } from '../support/cluster-latency.ts'
 
-/** A leads, and B and C vote, too. */
+/** A leads, B and C also vote, and the rest are learners. */
 function clusterOf(members: number): Cluster {
   const learners = Array.from({ length: members - 3 }, (_, k) => `L${k}`)
   return Cluster.with(['A', 'B', 'C'], { learners }).timeout('A').settle()
@@ -21,24 +21,24 @@ test.each([
   [8, 150, 50],
   [10, 450, 150],
   [40, 1_950, 650],
-])('E31: %i members have a pace of %i ms and a heartbeat every %i, and entries wait for none', (members, pace, heartbeat) => {
+])('E31: %i members use a timeout of %i ms and a %i ms heartbeat, and entries are still sent immediately', (members, pace, heartbeat) => {
   const cluster = clusterOf(members)
-  const roads = new Roads(cluster, () => 5).pass(4_000)
+  const links = new Roads(cluster, () => 5).pass(4_000)
   for (const member of ['B', 'L0']) expect(intervals(cluster, member)).toEqual(new Set([heartbeat]))
   expect(new Set(cluster.ids.map((id) => cluster.node(id).pace))).toEqual(new Set([pace]))
   cluster.propose('A', 'x')
-  roads.pass(50)
+  links.pass(50)
   expect(cluster.ids.map((id) => cluster.applied(id))).toEqual(cluster.ids.map(() => ['x']))
 })
 
 test('E31: forty members keep their leader when every message suddenly takes three seconds', () => {
   const cluster = clusterOf(40)
   let delay = 5
-  const roads = new Roads(cluster, () => delay).pass(2_000)
+  const links = new Roads(cluster, () => delay).pass(2_000)
   const { currentTerm } = cluster.node('A')
   delay = 3_000
   cluster.propose('A', 'x')
-  roads.pass(15_000)
+  links.pass(15_000)
   expect(cluster.node('A')).toMatchObject({ currentTerm, role: { name: 'leader' } })
   expect(cluster.ids.map((id) => cluster.applied(id))).toEqual(cluster.ids.map(() => ['x']))
 })

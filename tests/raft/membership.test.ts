@@ -1,18 +1,22 @@
 import { describe, expect, test } from 'vitest'
+import { isRemoved } from '../../shared/raft/membership.ts'
 import type { AppendEntries } from '../../shared/raft/messages.ts'
-import type { Progress } from '../../shared/raft/node.ts'
-import { configurationIndex, configurationOf, isChangeInFlight } from '../../shared/raft/node.ts'
-import type { Configuration } from '../../shared/raft/types.ts'
-import { Cluster, configuration, lines, member } from '../support/cluster.ts'
+import type { Progress, RaftNode } from '../../shared/raft/node.ts'
+import { configurationIndex, configurationOf, isChangeInFlight, start } from '../../shared/raft/node.ts'
+import { step } from '../../shared/raft/step.ts'
+import type { Configuration, Entry } from '../../shared/raft/types.ts'
+import { appendEntries } from '../support/cluster-messages.ts'
+import { Cluster, configuration, draw, lines, member, SETTINGS } from '../support/cluster.ts'
 
 const ABC = ['A', 'B', 'C']
+const NOW = { now: 1, random: 0 }
 const voters = (cluster: Cluster, id: string): string[] => configurationOf(cluster.node(id)).voters.map(({ node }) => node)
 const started = (learners: readonly string[] = []): Cluster => Cluster.with(ABC, { learners }).timeout('A').settle().heartbeat('A').settle()
 const progress = (cluster: Cluster, id: string): ReadonlyMap<string, Progress> =>
   (cluster.node(id).role as { progress: ReadonlyMap<string, Progress> }).progress
 
 describe('thesis 4.1 single-server changes', () => {
-  test('M1: a configuration is in force at the leader and at a follower from the moment they append it', () => {
+  test('M1: a configuration takes effect on the leader and on a follower as soon as they append it', () => {
     const cluster = started(['L']).change('A', [...ABC, 'L'])
     expect(voters(cluster, 'A')).toEqual([...ABC, 'L'])
     expect(isChangeInFlight(cluster.node('A'))).toBe(true)
@@ -22,7 +26,7 @@ describe('thesis 4.1 single-server changes', () => {
     expect(cluster.node('B').commitIndex).toBe(1)
   })
 
-  test('M1: votes and acks are counted by the configuration appended, not the one committed', () => {
+  test('M1: acks are counted against the latest configuration, even if it is uncommitted', () => {
     const cluster = started(['L'])
       .change('A', [...ABC, 'L'])
       .settle('A', 'B')
@@ -31,7 +35,7 @@ describe('thesis 4.1 single-server changes', () => {
     expect(cluster.node('A').commitIndex, 'three of four').toBe(2)
   })
 
-  test('M1: a candidate needs a majority of the configuration that it appended', () => {
+  test('M1: a candidate needs a majority of its latest configuration, even if it is uncommitted', () => {
     const cluster = started(['L'])
       .change('A', [...ABC, 'L'])
       .deliver({ to: 'B' })
@@ -43,7 +47,7 @@ describe('thesis 4.1 single-server changes', () => {
     expect(cluster.node('B').role.name).toBe('leader')
   })
 
-  test('M2: it is rolled back with its entry', () => {
+  test('M2: a configuration is rolled back when its entry is overwritten', () => {
     const cluster = started(['L'])
       .change('A', [...ABC, 'L'])
       .drop()
@@ -57,7 +61,7 @@ describe('thesis 4.1 single-server changes', () => {
     expect(cluster.picture.split('\n')[0]).toBe('A follower  t2  1 2 |')
   })
 
-  test('M2: also past a committed change, to exactly that one', () => {
+  test('M2: overwriting an uncommitted configuration restores the last committed one', () => {
     const cluster = started(['L', 'M'])
       .change('A', [...ABC, 'L'], ['M'])
       .settle()
@@ -75,7 +79,7 @@ describe('thesis 4.1 single-server changes', () => {
     expect(voters(cluster, 'A')).toEqual([...ABC, 'L'])
   })
 
-  test('M2: a restart reads the configuration out of the log', () => {
+  test('M2: a restarted node restores the configuration from its log', () => {
     const cluster = started(['L'])
       .change('A', [...ABC, 'L'])
       .settle()
@@ -88,23 +92,23 @@ describe('thesis 4.1 single-server changes', () => {
   })
 
   test.each([
-    ['M3: two voters more', { voters: [...ABC, 'L', 'M'], learners: [] }],
-    ['M3: two voters less', { voters: ['A'], learners: ['L', 'M'] }],
-    ['M3: one for another', { voters: ['A', 'B', 'L'], learners: ['M'] }],
-    ['M7: a voter that was no learner', { voters: [...ABC, 'X'], learners: ['L', 'M'] }],
-    ['M8: nobody', { voters: [], learners: ABC }],
-  ])('%s: such a change does nothing', (_, { voters: next, learners }) => {
+    ['M3: a change that adds two voters', { voters: [...ABC, 'L', 'M'], learners: [] }],
+    ['M3: a change that removes two voters', { voters: ['A'], learners: ['L', 'M'] }],
+    ['M3: a change that swaps one voter for another', { voters: ['A', 'B', 'L'], learners: ['M'] }],
+    ['M7: a change that adds a voter that was not a learner', { voters: [...ABC, 'X'], learners: ['L', 'M'] }],
+    ['M8: a change that leaves no voters', { voters: [], learners: ABC }],
+  ])('%s is ignored', (_, { voters: next, learners }) => {
     const cluster = started(['L', 'M']).change('A', next, learners)
     expect(configurationIndex(cluster.node('A'))).toBe(0)
     expect(cluster.messages()).toEqual([])
   })
 
-  test('M8: a sole voter cannot vote itself out', () => {
+  test('M8: a sole voter cannot remove itself', () => {
     const cluster = Cluster.of('A').timeout('A').change('A', [])
     expect(voters(cluster, 'A')).toEqual(['A'])
   })
 
-  test('M7: a guest never becomes a voter', () => {
+  test('M7: a change that makes a guest a voter is ignored', () => {
     const cluster = started()
     const guest = member('G', { votes: false })
     const change = (next: Configuration): Cluster =>
@@ -115,7 +119,7 @@ describe('thesis 4.1 single-server changes', () => {
     expect(voters(cluster, 'A')).toEqual(ABC)
   })
 
-  test('M4: one change is in flight at a time, and the next may follow its commit', () => {
+  test('M4: a second configuration change is ignored until the first is committed', () => {
     const cluster = started(['L', 'M'])
       .change('A', [...ABC, 'L'], ['M'])
       .change('A', [...ABC, 'L', 'M'])
@@ -127,7 +131,7 @@ describe('thesis 4.1 single-server changes', () => {
     expect(voters(cluster, 'C')).toEqual([...ABC, 'L', 'M'])
   })
 
-  test('M4 M5: a change that a predecessor left uncommitted counts as in flight', () => {
+  test("M4 M5: a new leader makes no change while its predecessor's change is uncommitted", () => {
     const cluster = started(['L', 'M'])
       .change('A', [...ABC, 'L'], ['M'])
       .settle('A', 'B')
@@ -139,7 +143,7 @@ describe('thesis 4.1 single-server changes', () => {
     expect(voters(cluster, 'B')).toEqual([...ABC, 'L'])
   })
 
-  test('M5: before it committed in its own term a leader changes nothing, though an ack of this term has come', () => {
+  test('M5: a leader makes no change before it has committed an entry of its term, even after an ack in that term', () => {
     const cluster = Cluster.draw('A follower t4  1 1 |', 'B follower t4  1 |', 'C follower t4  1 |').timeout('A')
     for (const type of ['RequestVote', 'RequestVoteReply', 'RequestVote', 'RequestVoteReply'] as const) cluster.deliver({ type })
     const [append] = cluster.messages({ to: 'B' }) as readonly AppendEntries[]
@@ -155,7 +159,7 @@ describe('thesis 4.1 single-server changes', () => {
     expect(voters(cluster, 'A')).toEqual(['A', 'B'])
   })
 
-  test('M6: a change that another overtook does nothing', () => {
+  test('M6: a change based on an outdated configuration index is ignored', () => {
     const cluster = started(['L'])
       .change('A', [...ABC, 'L'])
       .settle()
@@ -163,17 +167,17 @@ describe('thesis 4.1 single-server changes', () => {
     expect(voters(cluster, 'A')).toEqual([...ABC, 'L'])
   })
 
-  test('M6: only a leader changes anything', () => {
+  test('M6: a follower ignores a configuration change input', () => {
     const cluster = started().change('B', ['A', 'B'])
     expect(configurationIndex(cluster.node('B'))).toBe(0)
   })
 
-  test('M12: nothing changes during a transfer', () => {
+  test('M12: a configuration change is ignored during a leadership transfer', () => {
     const cluster = started().transfer('A', 'B').change('A', ['A', 'B'])
     expect(voters(cluster, 'A')).toEqual(ABC)
   })
 
-  test('M11: removing a server can commit an entry that then has a majority', () => {
+  test('M11: removing a voter commits a pending entry that has a majority of the remaining voters', () => {
     const cluster = Cluster.of('A', 'B', 'C', 'D').timeout('A').settle().heartbeat('A').settle().crash('C').crash('D')
     cluster.propose('A', 'milk').settle()
     expect(cluster.applied('A'), 'two of four').toEqual([])
@@ -181,12 +185,12 @@ describe('thesis 4.1 single-server changes', () => {
     expect(cluster.applied('A'), 'two of three').toEqual(['milk'])
   })
 
-  test('M9: a leader that removes itself leads on, without counting itself, and steps down once that is committed', () => {
+  test('M9: a leader that removes itself keeps leading without counting itself, and steps down once the change commits', () => {
     const cluster = started().change('A', ['B', 'C']).deliver({ to: 'B' }).deliver({ from: 'B' })
     expect(cluster.node('A')).toMatchObject({ role: { name: 'leader' }, commitIndex: 1 })
     cluster.deliver({ to: 'C' }).deliver({ from: 'C' })
     expect(cluster.node('A')).toMatchObject({ role: { name: 'follower' }, commitIndex: 2 })
-    expect(cluster.messages({ from: 'A' }), 'and its last words tell the commit').toMatchObject([
+    expect(cluster.messages({ from: 'A' }), 'its last messages carry the commit index').toMatchObject([
       { to: 'B', leaderCommit: 2 },
       { to: 'C', leaderCommit: 2 },
     ])
@@ -195,14 +199,14 @@ describe('thesis 4.1 single-server changes', () => {
     expect(cluster.node('A').role.name).toBe('follower')
   })
 
-  test('M9: the leader of two voters can remove itself, and the other goes on alone', () => {
+  test('M9: the leader of two voters can remove itself, and the other continues alone', () => {
     const cluster = Cluster.of('A', 'B').timeout('A').settle().heartbeat('A').settle().change('A', ['B']).settle().pass(2_000)
     expect(cluster.leader).toBe('B')
     cluster.propose('B', 'milk')
     expect(cluster.applied('B')).toEqual(['milk'])
   })
 
-  test('M10: a removed node is told until it knows that committed', () => {
+  test('M10: the leader replicates to a removed node until the node knows that its removal is committed', () => {
     const cluster = started().change('A', ['A', 'B']).settle('A', 'B')
     expect(progress(cluster, 'A').get('C')?.departing).toMatchObject({ index: 2 })
     cluster.heartbeat('A').settle()
@@ -212,20 +216,20 @@ describe('thesis 4.1 single-server changes', () => {
     expect(cluster.node('C')).toMatchObject({ role: { name: 'follower' }, currentTerm: 1 })
   })
 
-  test('M10: or for five seconds', () => {
+  test('M10: the leader stops replicating to an unresponsive removed node after five seconds', () => {
     const cluster = started().crash('C').change('A', ['A', 'B']).pass(4_900)
     expect(progress(cluster, 'A').has('C')).toBe(true)
     cluster.pass(200)
     expect(progress(cluster, 'A').has('C')).toBe(false)
   })
 
-  test('M10 E12: a removed node that never heard of it disturbs nobody', () => {
+  test('M10 E12: a removed node that never learned of its removal causes no election', () => {
     const cluster = started().cut(['A', 'B'], ['C']).change('A', ['A', 'B']).pass(10_000).heal().pass(10_000)
     expect(cluster.leader).toBe('A')
     expect(cluster.node('A').currentTerm).toBe(1)
   })
 
-  test('M1 E14: a learner gets the log, and campaigns once it votes', () => {
+  test('M1 E14: a learner receives the log, and can be elected once it is promoted', () => {
     const cluster = started(['L']).propose('A', 'milk').settle().heartbeat('A').settle()
     expect(cluster.applied('L')).toEqual(['milk'])
     cluster
@@ -239,7 +243,7 @@ describe('thesis 4.1 single-server changes', () => {
     expect(cluster.leader).toBe('L')
   })
 
-  test('M7: a stranger that joins is told everything from the first entry', () => {
+  test('M7: a new member receives the log from the first entry', () => {
     const cluster = Cluster.with(['A'], { strangers: ['X'] })
       .timeout('A')
       .propose('A', 'one', 'two')
@@ -248,5 +252,96 @@ describe('thesis 4.1 single-server changes', () => {
     expect(cluster.picture).toBe(lines('A leader    t1  1 1 1 1 |', 'X follower  t1  1 1 1 1 |'))
     cluster.change('A', ['A', 'X']).settle()
     expect(voters(cluster, 'X')).toEqual(['A', 'X'])
+  })
+})
+
+describe('removed nodes', () => {
+  const isTracked = (cluster: Cluster, id: string): boolean => {
+    const { role } = cluster.node('A')
+    return role.name === 'leader' && role.progress.has(id)
+  }
+
+  test('M10: the leader keeps replicating to a removed node that has the removal entry but not its commit', () => {
+    const cluster = Cluster.of(...ABC)
+      .timeout('A')
+      .settle()
+      .heartbeat('A')
+      .settle()
+      .change('A', ['A', 'C'])
+    cluster.deliver({ to: 'B' }).deliver({ from: 'B' })
+    expect(cluster.node('B').log.lastIndex).toBe(2)
+    expect(isTracked(cluster, 'B')).toBe(true)
+    cluster.settle().heartbeat('A').settle()
+    expect(cluster.node('B').commitIndex).toBe(2)
+    expect(isTracked(cluster, 'B')).toBe(false)
+  })
+
+  test('M10: a removed node that is added again is not dropped when its removal timeout expires', () => {
+    const cluster = Cluster.of(...ABC)
+      .timeout('A')
+      .settle()
+      .heartbeat('A')
+      .settle()
+      .crash('C')
+      .change('A', ['A', 'B'])
+      .settle()
+      .advance(100)
+      .change('A', ['A', 'B'], ['C'])
+      .settle()
+    const { role } = cluster.node('A')
+    expect(role.name === 'leader' && role.progress.get('C')!.since, 'it is not silent yet').toBe(cluster.now)
+    cluster.pass(6_000)
+    expect(isTracked(cluster, 'C')).toBe(true)
+    cluster.restart('C').pass(1_000)
+    expect(cluster.node('C').log.lastIndex).toBe(cluster.node('A').log.lastIndex)
+  })
+
+  test('M10: the leader drops an unresponsive removed node after exactly five seconds', () => {
+    const isTracked = [4_999, 5_000].map((ms) => {
+      const cluster = Cluster.of(...ABC)
+        .timeout('A')
+        .settle()
+        .crash('C')
+        .change('A', ['A', 'B'])
+        .advance(ms)
+        .act('A', { type: 'wake' })
+      const { role } = cluster.node('A')
+      return role.name === 'leader' && role.progress.has('C')
+    })
+    expect(isTracked).toEqual([true, false])
+  })
+
+  test('M2: isRemoved is true only when a committed configuration excludes the node and no change is in flight', () => {
+    const of = (next: Configuration, index: number): RaftNode => ({
+      ...draw('A follower t1  1 1 | 1', ABC),
+      configurations: [{ index, configuration: next }],
+    })
+    const committed = of(configuration(ABC, ['L']), 2)
+    expect(['A', 'L', 'X'].map((id) => isRemoved(committed, id))).toEqual([false, false, true])
+    expect(isRemoved(of(configuration(ABC), 3), 'X'), 'a change is in flight').toBe(false)
+    expect(isRemoved(of(configuration([]), 0), 'X'), 'nothing is known yet').toBe(false)
+  })
+})
+
+describe('uncommitted configurations at a learner', () => {
+  const configurationEntry = (index: number, ...voters: readonly string[]): Entry => {
+    return { index, term: 5, time: 0, body: { type: 'configuration', configuration: configuration(voters, ['A']) } }
+  }
+  const stranger = start('A', { currentTerm: 0, votedFor: null, entries: [], commitIndex: 0 }, SETTINGS, NOW)
+  const withCommitIndex = (leaderCommit: number): RaftNode => {
+    const message = appendEntries({ entries: [configurationEntry(1, 'B'), configurationEntry(2, 'B', 'C')], leaderCommit })
+    return step(stranger, [{ type: 'message', message }], NOW).node
+  }
+
+  test('M2: a node retains all uncommitted configurations and the latest committed one', () => {
+    expect([0, 1, 2].map((leaderCommit) => withCommitIndex(leaderCommit).configurations.map(({ index }) => index))).toEqual([[1, 2], [1, 2], [2]])
+  })
+
+  test('E14: a learner does not campaign while a change is in flight, with or without a previous configuration', () => {
+    const first = step(stranger, [{ type: 'message', message: appendEntries({ entries: [configurationEntry(1, 'B')] }) }], NOW).node
+    for (const node of [first, withCommitIndex(0), withCommitIndex(1)]) {
+      const woken = step(node, [{ type: 'wake' }], { now: node.role.deadline, random: 0 }).node
+      expect(woken).toMatchObject({ currentTerm: 5, role: { name: 'follower' } })
+    }
   })
 })

@@ -7,17 +7,18 @@ import { Cluster, draw, lines } from '../support/cluster.ts'
 import { drawnEntry } from '../support/cluster-diagram.ts'
 
 const ABC = ['A', 'B', 'C']
+const NOW = { now: 1, random: 0 }
 const append = (more: Partial<AppendEntries>): Input => ({ type: 'message', message: appendEntries(more) })
 const ask = (more: Partial<RequestVote> = {}): Input => ({ type: 'message', message: requestVote(more) })
-const run = (from: ReturnType<typeof draw>, ...turns: readonly (readonly Input[])[]): Step[] => {
+const run = (from: ReturnType<typeof draw>, ...batches: readonly (readonly Input[])[]): Step[] => {
   const steps: Step[] = []
-  for (const inputs of turns) steps.push(step(steps.at(-1)?.node ?? from, inputs, { now: 1, random: 0 }))
+  for (const inputs of batches) steps.push(step(steps.at(-1)?.node ?? from, inputs, { now: 1, random: 0 }))
   return steps
 }
 const waits = ({ output }: Step): (number | null)[] => output.send.map(({ after }) => after)
 
 describe('saves', () => {
-  test('S1: a save holds the difference: term and vote, or the log from the first entry that differs', () => {
+  test('S1: a save holds the term, the vote, and the log from the first changed entry', () => {
     const node = draw('A follower t4  1 | 2 2 3', ABC)
     const [voted] = run(node, [ask({ lastLogTerm: 4 })])
     expect(voted?.output.save).toEqual({ compaction: null, number: 1, term: 5, votedFor: 'B', commitIndex: 1, from: 5, entries: [] })
@@ -30,7 +31,7 @@ describe('saves', () => {
     expect(nothing?.output.save, 'a commit index alone is nothing to wait for').toBe(null)
   })
 
-  test('S2 S6: one save is in flight, the next gathers what comes meanwhile, under the next number', () => {
+  test('S2 S6: changes made while a save is in flight are batched into the next save', () => {
     const at = (index: number): Input =>
       append({ prevLogIndex: index - 1, prevLogTerm: index === 1 ? 0 : 5, entries: [drawnEntry(index, 5)] })
     const steps = run(
@@ -49,13 +50,13 @@ describe('saves', () => {
     expect(steps.map(waits)).toEqual([[1], [2], [2], []])
   })
 
-  test('S2: a save that was not asked for, or not next, stops the node', () => {
+  test('S2: a `saved` input for an unissued or out-of-order save throws', () => {
     const [first] = run(draw('A follower t4 |', ABC), [ask()])
     expect(() => run(first!.node, [{ type: 'saved', number: 2 }])).toThrow('saves finish in order')
     expect(() => run(draw('A follower t4 |', ABC), [{ type: 'saved', number: 1 }])).toThrow('saves finish in order')
   })
 
-  test('S3: a repeated AppendEntries, a heartbeat and a repeated request change nothing, yet wait for what is being saved', () => {
+  test('S3: replies to duplicate requests and heartbeats wait for the save in flight, though they change nothing', () => {
     const entries = [drawnEntry(1, 5)]
     const steps = run(
       draw('A follower t5 |', ABC),
@@ -71,7 +72,7 @@ describe('saves', () => {
     expect(votes.map(waits)).toEqual([[1], [1], [], [null]])
   })
 
-  test('S3: with one save in flight and one owed, an ack waits for the one owed, also when its own step adds nothing', () => {
+  test('S3: with one save in flight and another pending, an ack waits for the pending one even if its step changed nothing', () => {
     const steps = run(
       draw('A follower t5 |', ABC),
       [append({ entries: [drawnEntry(1, 5)] })],
@@ -81,7 +82,7 @@ describe('saves', () => {
     expect(steps.map(waits)).toEqual([[1], [2], [2]])
   })
 
-  test('S12: refusals and pre-votes wait for nothing', () => {
+  test('S12: rejections and pre-vote replies do not wait for a save', () => {
     const steps = run(
       draw('A follower t5 |', ABC),
       [append({ entries: [drawnEntry(1, 5)] })],
@@ -92,7 +93,7 @@ describe('saves', () => {
     expect(steps.map(waits)).toEqual([[1], [null], [null], [null]])
   })
 
-  test('S4: a candidate with every other vote still waits for its own', () => {
+  test('S4: a sole voter becomes leader only once its own vote is durable', () => {
     const cluster = Cluster.with(['A'], { learners: ['B'] })
       .slow('A')
       .timeout('A')
@@ -101,7 +102,7 @@ describe('saves', () => {
     expect(cluster.node('A').role.name).toBe('leader')
   })
 
-  test('S5: requests leave when term and vote are durable', () => {
+  test('S5: a candidate sends RequestVote only once its term and vote are durable', () => {
     const cluster = Cluster.of(...ABC)
       .slow('A')
       .timeout('A')
@@ -115,7 +116,7 @@ describe('saves', () => {
     ])
   })
 
-  test('S5: and when the log that they claim is', () => {
+  test('S5: a candidate sends RequestVote only once the log that it claims is durable', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -132,7 +133,7 @@ describe('saves', () => {
     expect(cluster.messages({ to: 'C' })).toMatchObject([{ type: 'RequestVote', lastLogIndex: 2 }])
   })
 
-  test("S7: AppendEntries leave beside the leader's own save, which it counts only when done", () => {
+  test('S7: a leader sends entries in parallel with its own save, and counts itself only once that completes', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -146,7 +147,7 @@ describe('saves', () => {
     expect(cluster.node('A').commitIndex).toBe(2)
   })
 
-  test('S8: a leader commits on the acks of others before its own save ends', () => {
+  test('S8: a leader commits on a majority of follower acks before its own save completes', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -159,14 +160,14 @@ describe('saves', () => {
     expect(cluster.applied('B'), 'and nothing is lost when it crashes').toEqual(['milk'])
   })
 
-  test('S9: a sole voter commits only what is durable', () => {
+  test('S9: a sole voter commits only durable entries', () => {
     const cluster = Cluster.of('A').timeout('A').slow('A').propose('A', 'milk')
     expect(cluster.applied('A')).toEqual([])
     cluster.saved('A')
     expect(cluster.applied('A')).toEqual(['milk'])
   })
 
-  test('S9: a sole voter whose learner has the entry already commits nothing that it could lose', () => {
+  test('S9: a sole voter does not commit an unsaved entry even if a learner has it', () => {
     const cluster = Cluster.with(['A'], { learners: ['B'] })
       .timeout('A')
       .settle()
@@ -179,7 +180,7 @@ describe('saves', () => {
     expect(cluster.applied('B')).toEqual(['kept'])
   })
 
-  test('S10: entries that were cut off are no longer durable, whatever the save in flight will report', () => {
+  test('S10: truncated entries do not become durable when the save in flight completes', () => {
     const entries = [drawnEntry(2, 3), drawnEntry(3, 3)]
     const [taken, cut, saved] = run(
       draw('A follower t3  1 |', ABC),
@@ -193,7 +194,7 @@ describe('saves', () => {
     expect(saved!.output.save).toMatchObject({ number: 2, from: 2, entries: [{ index: 2, term: 4 }] })
   })
 
-  test('S10: at once, also of what was durable before a save that is in flight', () => {
+  test('S10: truncating durable entries lowers the durable index immediately, even with a save in flight', () => {
     const [, cut] = run(
       draw('A follower t3  1 | 3 3', ABC),
       [append({ term: 3, prevLogIndex: 3, prevLogTerm: 3, entries: [drawnEntry(4, 3)] })],
@@ -202,7 +203,7 @@ describe('saves', () => {
     expect(cut!.node.saves.durable).toMatchObject({ lastIndex: 1 })
   })
 
-  test('S11: a node returns with exactly what was saved', () => {
+  test('S11: a restarted node has exactly the state that was saved', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -219,7 +220,7 @@ describe('saves', () => {
     expect(cluster.applied('C')).toEqual(['one', 'two'])
   })
 
-  test('S11: a save that landed though nobody was told is there after a restart', () => {
+  test('S11: a save that completed unreported before a crash is present after the restart', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -230,7 +231,7 @@ describe('saves', () => {
     expect(cluster.node('C').log.lastIndex).toBe(2)
   })
 
-  test('S11 R14: the stored commit index is enough to apply before any leader is heard', () => {
+  test('S11 R14: a restarted node applies entries up to its stored commit index without a leader', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -242,7 +243,7 @@ describe('saves', () => {
     expect(cluster.applied('B')).toEqual(['one'])
   })
 
-  test('S3: acks for many messages leave together once the save they share is done', () => {
+  test('S3: acks that wait for the same save are sent together when it completes', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -258,5 +259,23 @@ describe('saves', () => {
     expect(acked()).toEqual([2])
     cluster.saved('B')
     expect(acked()).toEqual([2, 3, 4])
+  })
+
+  test('S1 E4: a vote in an already known term is saved before the reply, and granted only once', () => {
+    const { node, output } = step(draw('A follower t5 |', ABC), [{ type: 'message', message: requestVote({ reason: 'transfer' }) }], NOW)
+    expect(output.save).toMatchObject({ term: 5, votedFor: 'B' })
+    expect(output.send).toMatchObject([{ after: 1, message: { granted: true } }])
+    const other = step(node, [{ type: 'message', message: requestVote({ from: 'C', reason: 'transfer' }) }], NOW)
+    expect(other.output.send).toMatchObject([{ message: { to: 'C', granted: false } }])
+  })
+
+  test('S2 S4: completing a save from an older term does not make a newer vote durable', () => {
+    const cluster = Cluster.with(['A'], { learners: ['L'], settings: { preVote: false } }).slow('A')
+    cluster
+      .receive(requestVote({ from: 'L', term: 3 }))
+      .timeout('A')
+      .saved('A')
+    expect(cluster.node('A')).toMatchObject({ currentTerm: 4, role: { name: 'candidate' } })
+    expect(cluster.saved('A').node('A').role.name).toBe('leader')
   })
 })

@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { Cluster, lines } from '../support/cluster.ts'
+import { step } from '../../shared/raft/step.ts'
+import { appendEntries } from '../support/cluster-messages.ts'
+import { Cluster, draw, lines } from '../support/cluster.ts'
 
 const ABC = ['A', 'B', 'C']
+const NOW = { now: 1, random: 0 }
 
 const CHECKSUM = { type: 'mark', mark: { type: 'checksum', index: 1, hash: Uint8Array.of(7) } } as const
 
-test('C10: notes of the state machine are appended by the leader, with its term and log time, and dropped by all others', () => {
+test('C10: the leader appends a state machine mark with its term and log time, and followers drop theirs', () => {
   const cluster = Cluster.of('A', 'B', 'C').timeout('A').settle().act('B', CHECKSUM).advance(5).act('A', CHECKSUM)
   expect(cluster.node('A').log.at(2)).toEqual({ index: 2, term: 1, time: 5, body: CHECKSUM.mark })
   cluster.settle().heartbeat('A').settle()
@@ -14,7 +17,7 @@ test('C10: notes of the state machine are appended by the leader, with its term 
 })
 
 describe('proposals', () => {
-  test('P3: without a known leader each proposal is refused at once, and only once', () => {
+  test('P3: without a known leader, each proposal is refused immediately and exactly once', () => {
     const cluster = Cluster.of(...ABC).propose('B', 'one', 'two')
     expect(cluster.refused('B')).toEqual([
       { session: 'B', seq: 1, reason: 'not-leader', expected: 0 },
@@ -24,7 +27,7 @@ describe('proposals', () => {
     expect(cluster.timeout('B').propose('B', 'three').refused('B').at(-1), 'nor does one that campaigns know').toMatchObject({ seq: 3 })
   })
 
-  test('P2 P4: a node that is no longer the leader refuses the proposals sent to it, once, and forwards none', () => {
+  test('P2 P4: a former leader refuses each forwarded proposal once and does not forward it again', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -42,7 +45,7 @@ describe('proposals', () => {
     expect(cluster.applied('C')).toEqual([])
   })
 
-  test('P5 P4: above the limit a leader is busy; those that still fit are appended in order, the others refused', () => {
+  test('P5 P4: a leader appends proposals in order up to its uncommitted limit, and refuses the rest as busy', () => {
     const cluster = Cluster.with(ABC, { settings: { uncommittedMax: 3 } })
       .timeout('A')
       .settle()
@@ -57,7 +60,7 @@ describe('proposals', () => {
     expect(cluster.refused('A').length).toBe(3)
   })
 
-  test('P5: so is a leader towards others, and it is not busy for ever', () => {
+  test('P5: a leader at its uncommitted limit refuses forwarded proposals as busy until entries commit', () => {
     const cluster = Cluster.with(ABC, { settings: { uncommittedMax: 1 } })
       .timeout('A')
       .settle()
@@ -67,7 +70,7 @@ describe('proposals', () => {
     expect(cluster.settle().refused('A')).toEqual([])
   })
 
-  test('P4: whatever happens, nothing is both appended and refused by one node, and nothing is appended twice', () => {
+  test('P4: across leadership transfers, each proposal is either appended once or refused once', () => {
     const cluster = Cluster.with(ABC, { settings: { uncommittedMax: 4 } })
       .timeout('A')
       .settle()
@@ -84,7 +87,7 @@ describe('proposals', () => {
     expect(texts.length + refusals.length, 'every one ended, in one way').toBe(30 * 6)
   })
 
-  test("P1: a session's commands arrive in the order proposed", () => {
+  test("P1: a session's commands are applied in the order in which they were proposed", () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -93,7 +96,7 @@ describe('proposals', () => {
     expect(cluster.applied('C')).toEqual(Array.from({ length: 20 }, (_, at) => `${at}`))
   })
 
-  test('P6: a leader without its majority appends and commits nothing', () => {
+  test('P6: a leader cut off from the majority appends a proposal but does not commit it', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -107,5 +110,10 @@ describe('proposals', () => {
     cluster.heal().pass(2_000)
     expect(cluster.picture.split('\n').length).toBe(3)
     expect(lines(...new Set(ABC.map((id) => cluster.applied(id).join())))).toMatch(/^(one)?$/)
+  })
+
+  test('P1: a follower does not forward an empty proposal', () => {
+    const follower = step(draw('A follower t5  1 |', ABC), [{ type: 'message', message: appendEntries({ matches: [['B', 7]] }) }], NOW).node
+    expect(step(follower, [{ type: 'proposal', commands: [] }], NOW).output.send).toEqual([])
   })
 })

@@ -7,11 +7,11 @@ import { configuration } from '../support/cluster.ts'
 const ids = fc.uniqueArray(fc.constantFrom<NodeId[]>('A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I'), { maxLength: 9 })
 
 describe('quorums', () => {
-  test('E6: majorities of 0 to 7 voters', () => {
+  test('E6: majorityOf returns more than half for 0 to 7 voters', () => {
     expect([0, 1, 2, 3, 4, 5, 6, 7].map(majorityOf)).toEqual([1, 1, 2, 2, 3, 3, 4, 4])
   })
 
-  test('E6: any two majorities meet', () => {
+  test('E6: any two majorities of a configuration overlap', () => {
     fc.assert(
       fc.property(ids, fc.infiniteStream(fc.boolean()), (voters, coins) => {
         const sides = voters.map((id) => [id, coins.next().value] as const)
@@ -23,7 +23,7 @@ describe('quorums', () => {
     )
   })
 
-  test('M3: majorities of configurations that differ by one voter meet', () => {
+  test('M3: majorities of configurations that differ by one voter overlap', () => {
     fc.assert(
       fc.property(
         ids.filter((all) => all.length > 1),
@@ -39,7 +39,7 @@ describe('quorums', () => {
     )
   })
 
-  test('R9 E6: learners and strangers do not count, and without voters there is no majority', () => {
+  test('R9 E6: learners do not count towards a quorum, and an empty configuration has none', () => {
     fc.assert(
       fc.property(ids, ids, (voters, others) => {
         const strangers = others.filter((id) => !voters.includes(id))
@@ -51,7 +51,7 @@ describe('quorums', () => {
     expect(quorumIndex(NO_CONFIGURATION, () => 9)).toBe(0)
   })
 
-  test('R5: the index reached is the highest that a majority has', () => {
+  test('R5: quorumIndex is the highest index that a majority has reached', () => {
     fc.assert(
       fc.property(
         ids.filter((all) => all.length > 0),
@@ -66,7 +66,7 @@ describe('quorums', () => {
     )
   })
 
-  test('M1: members, voters, and nodes that are neither', () => {
+  test('M1: the configuration helpers distinguish voters, learners and non-members', () => {
     const all = configuration(['A', 'B'], ['L'])
     expect(membersOf(all).map(({ node }) => node)).toEqual(['A', 'B', 'L'])
     expect([isVoter(all, 'A'), isVoter(all, 'L'), isMember(all, 'L'), isMember(all, 'X')]).toEqual([true, false, true, false])

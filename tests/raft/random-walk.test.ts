@@ -1,4 +1,4 @@
-/** Random walks, for cases that nobody thought of. The seed of a failure reproduces it. */
+/** Random walks over the core, to find unforeseen cases. A failure can be reproduced from its seed. */
 import { describe, expect, test } from 'vitest'
 import type { Walk } from '../support/cluster-walk.ts'
 import { calm, walk } from '../support/cluster-walk.ts'
@@ -11,13 +11,13 @@ const WALKS: Readonly<Record<string, Walk>> = {
   'three voters without pre-vote': { voters: ABC, steps: 400, preVote: false },
   'five voters': { voters: [...ABC, 'D', 'E'], steps: 500 },
   'one voter and a learner': { voters: ['A'], learners: ['B'], steps: 200 },
-  'members that change': { voters: ABC, learners: ['D', 'E'], steps: 600, changes: true },
-  'two voters that say farewell': { voters: ['A', 'B'], steps: 300, farewells: true },
-  'members that change and say farewell': { voters: ABC, learners: ['D'], steps: 600, changes: true, farewells: true },
+  'membership changes': { voters: ABC, learners: ['D', 'E'], steps: 600, changes: true },
+  'two voters and farewells': { voters: ['A', 'B'], steps: 300, farewells: true },
+  'membership changes and farewells': { voters: ABC, learners: ['D'], steps: 600, changes: true, farewells: true },
 }
 
-describe.each(Object.entries(WALKS))('Figure 3 on a walk with %s', (_, options) => {
-  test.each(Array.from({ length: SEEDS }, (_, seed) => seed + 1))('seed %i breaks no law, and goes on once all are back', (seed) => {
+describe.each(Object.entries(WALKS))('Figure 3 invariants on a random walk with %s', (_, options) => {
+  test.each(Array.from({ length: SEEDS }, (_, seed) => seed + 1))('the random walk with seed %i violates no invariant, and commits again once all nodes are back', (seed) => {
     const cluster = calm(walk(seed, options))
     const leader = cluster.leader
     expect(leader).not.toBe(null)

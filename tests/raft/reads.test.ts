@@ -10,18 +10,18 @@ const ABC = ['A', 'B', 'C']
 const read = (id: number): Input => ({ type: 'read', id })
 
 /** A leads, all nodes know what is committed, and the clock has moved on. */
-const led = (voters: readonly string[] = ABC, options = {}): Cluster =>
+const withLeader = (voters: readonly string[] = ABC, options = {}): Cluster =>
   Cluster.with(voters, options).timeout('A').settle().heartbeat('A').settle().advance(1)
 
-/** The others' answers to everything that A has sent so far. */
+/** Delivers A's pending AppendEntries and returns the replies. */
 const acks = (cluster: Cluster): readonly Message[] => {
   cluster.deliver({ from: 'A', type: 'AppendEntries' })
   return cluster.messages({ to: 'A', type: 'AppendEntriesReply' })
 }
 
 describe('linearizable reads', () => {
-  test('Q1: the leader asks all at once, and answers with what it knows committed once a majority answered', () => {
-    const cluster = led().propose('A', 'one').settle().advance(1).act('A', read(7))
+  test('Q1: the leader starts a heartbeat round for a read, and answers with its commit index once a majority replies', () => {
+    const cluster = withLeader().propose('A', 'one').settle().advance(1).act('A', read(7))
     expect(cluster.messages().map(({ type, to }) => [type, to])).toEqual([
       ['AppendEntries', 'B'],
       ['AppendEntries', 'C'],
@@ -32,30 +32,30 @@ describe('linearizable reads', () => {
     expect(cluster.node('A').log.lastIndex, 'and writes nothing').toBe(2)
   })
 
-  test('Q1: a leader that was replaced answers nothing, though it has heard of nobody else', () => {
-    const cluster = led().cut(['A'], ['B', 'C']).timeout('B').settle('B', 'C').propose('B', 'newer').settle('B', 'C').act('A', read(1))
+  test('Q1: a replaced leader answers no read, even before it learns of the new leader', () => {
+    const cluster = withLeader().cut(['A'], ['B', 'C']).timeout('B').settle('B', 'C').propose('B', 'newer').settle('B', 'C').act('A', read(1))
     expect(cluster.node('A').role.name).toBe('leader')
     expect(cluster.settle().pass(20).reads('A')).toEqual(new Map())
     expect(cluster.heal().heartbeat('A').settle().reads('A'), 'and refuses when it hears').toEqual(new Map([[1, null]]))
   })
 
-  test('Q1: one of four others is no majority, and learners do not count', () => {
-    const cluster = led(['A', 'B', 'C', 'D', 'E'], { learners: ['L'] }).act('A', read(1))
+  test('Q1: a read needs confirmation from a majority of voters, and learners do not count', () => {
+    const cluster = withLeader(['A', 'B', 'C', 'D', 'E'], { learners: ['L'] }).act('A', read(1))
     cluster.settle('A', 'B', 'L')
     expect(cluster.reads('A').size).toBe(0)
     expect(cluster.heartbeat('A').settle('A', 'C').reads('A')).toEqual(new Map([[1, 1]]))
   })
 
-  test('Q2: an answer to a message from before the read does not confirm it', () => {
-    const cluster = led().heartbeat('A')
+  test('Q2: a reply to a message sent before a read does not confirm it', () => {
+    const cluster = withLeader().heartbeat('A')
     const [early] = acks(cluster)
     cluster.drop().advance(1).act('A', read(1)).drop().receive(early!)
     expect(cluster.reads('A').size).toBe(0)
     expect(cluster.heartbeat('A').settle().reads('A'), 'a later heartbeat does').toEqual(new Map([[1, 1]]))
   })
 
-  test('Q2: nor does what was sent at the very same reading of a coarse clock: the round waits for the next', () => {
-    const cluster = led().heartbeat('A')
+  test('Q2: a read round waits for the next clock tick if a heartbeat was sent in the current one', () => {
+    const cluster = withLeader().heartbeat('A')
     const [early] = acks(cluster)
     cluster.drop().act('A', read(1))
     expect(cluster.messages()).toEqual([])
@@ -63,8 +63,8 @@ describe('linearizable reads', () => {
     expect(cluster.pass(1).reads('A')).toEqual(new Map([[1, 1]]))
   })
 
-  test('Q2: a refusal may be of an older term, so it confirms nothing', () => {
-    const cluster = led().act('A', read(1))
+  test('Q2: a rejection does not confirm a read, since it may be from an older term', () => {
+    const cluster = withLeader().act('A', read(1))
     const refused = { success: false, prevLogIndex: 1, hintIndex: 0, hintTerm: 0 } as const
     const [ack] = acks(cluster)
     if (ack?.type !== 'AppendEntriesReply') throw new Error('nobody answered')
@@ -73,14 +73,14 @@ describe('linearizable reads', () => {
     expect(cluster.receive(ack).reads('A').size).toBe(1)
   })
 
-  test('Q3: a leader answers nothing before it committed an entry of its own term', () => {
+  test('Q3: a leader answers no read before it has committed an entry of its own term', () => {
     const cluster = Cluster.draw('A leader t2  1 | 1', 'B follower t2  1 1 |', 'C follower t2  1 1 |').advance(1).act('A', read(1))
     expect(cluster.settle().pass(100).node('A').commitIndex).toBe(1)
     expect(cluster.reads('A').size, 'the second entry may have been committed in term 1').toBe(0)
     expect(cluster.propose('A', 'own').settle().reads('A')).toEqual(new Map([[1, 3]]))
   })
 
-  test('Q3 S9: so with a sole voter, which asks nobody: after a restart it first saves an entry', () => {
+  test('Q3 S9: a restarted sole voter answers a read only after saving an entry of its new term', () => {
     const cluster = Cluster.of('A').timeout('A').propose('A', 'one').advance(1).act('A', read(1)).act('A', { type: 'wake' })
     expect(cluster.reads('A')).toEqual(new Map([[1, 2]]))
     cluster.crash('A').restart('A').timeout('A').slow('A')
@@ -90,8 +90,8 @@ describe('linearizable reads', () => {
     expect(cluster.saved('A').act('A', { type: 'wake' }).reads('A').get(2)).toBe(cluster.node('A').log.lastIndex)
   })
 
-  test('Q4: during a transfer it refuses, what waits too', () => {
-    const cluster = led().act('A', read(1)).drop().transfer('A', 'B')
+  test('Q4: a leader refuses pending and new reads during a leadership transfer', () => {
+    const cluster = withLeader().act('A', read(1)).drop().transfer('A', 'B')
     expect(cluster.reads('A')).toEqual(new Map([[1, null]]))
     expect(cluster.act('A', read(2)).reads('A').get(2)).toBe(null)
     cluster.advance(1).act('C', read(3)).deliver({ type: 'ReadIndex' })
@@ -101,8 +101,8 @@ describe('linearizable reads', () => {
     expect(cluster.advance(1).act('C', read(4)).settle().reads('C').get(4)).toBe(2)
   })
 
-  test('Q4: a leader that steps down refuses waiting reads, those of others too; a follower refuses at once', () => {
-    const cluster = led().act('C', read(5)).deliver({ type: 'ReadIndex' }).act('A', read(1)).drop()
+  test('Q4: a leader that steps down refuses pending local and remote reads, and then refuses new ones immediately', () => {
+    const cluster = withLeader().act('C', read(5)).deliver({ type: 'ReadIndex' }).act('A', read(1)).drop()
     cluster.crash('B').restart('B')
     cluster.receive({ type: 'TimeoutNow', from: 'A', to: 'B', term: 1 }).deliver({ type: 'RequestVote', to: 'A' })
     expect(cluster.node('A').role.name).toBe('follower')
@@ -113,8 +113,8 @@ describe('linearizable reads', () => {
     expect(cluster.receive({ type: 'ReadIndex', from: 'C', to: 'A', term: 1, id: 6 }).settle().reads('C').get(6)).toBe(null)
   })
 
-  test('Q5: a read is answered once this node has applied what the leader knew committed', () => {
-    const cluster = led().propose('A', 'one').deliver().deliver({ to: 'A' }).drop().advance(1).act('C', read(1))
+  test("Q5: a follower answers a read only once it has applied the leader's read index", () => {
+    const cluster = withLeader().propose('A', 'one').deliver().deliver({ to: 'A' }).drop().advance(1).act('C', read(1))
     cluster.deliver().deliver({ to: 'B' }).deliver({ from: 'B' }).deliver({ type: 'ReadIndexReply' })
     expect([cluster.node('A').commitIndex, cluster.node('C').commitIndex]).toEqual([2, 1])
     expect(cluster.reads('C').size, 'it does not know that more is committed').toBe(0)
@@ -124,8 +124,8 @@ describe('linearizable reads', () => {
     expect(cluster.deliver({ to: 'C' }).reads('C')).toEqual(new Map([[1, 2]]))
   })
 
-  test('Q5: so are reads of learners; who knows of no leader is refused at once', () => {
-    const cluster = led(ABC, { learners: ['L'] })
+  test('Q5: a learner can serve a read, and a node without a leader refuses one immediately', () => {
+    const cluster = withLeader(ABC, { learners: ['L'] })
       .act('L', read(1))
       .settle()
     expect(cluster.reads('L')).toEqual(new Map([[1, 1]]))
@@ -136,8 +136,8 @@ describe('linearizable reads', () => {
     ).toEqual(new Map([[1, null]]))
   })
 
-  test('Q6: one round is out at a time; what is asked meanwhile goes together into the next', () => {
-    const cluster = led().act('A', read(1)).advance(1).act('A', read(2)).advance(1).act('B', read(1)).deliver({ type: 'ReadIndex' })
+  test('Q6: reads that arrive during a confirmation round are batched into the next round', () => {
+    const cluster = withLeader().act('A', read(1)).advance(1).act('A', read(2)).advance(1).act('B', read(1)).deliver({ type: 'ReadIndex' })
     expect(cluster.messages({ type: 'AppendEntries' }).length).toBe(2)
     cluster.deliver({ to: 'B' }).deliver({ from: 'B' })
     expect([...cluster.reads('A').keys()], 'the first only').toEqual([1])
@@ -148,55 +148,55 @@ describe('linearizable reads', () => {
     expect(cluster.receive(sent[0]!).reads('B'), 'a late answer is no other').toEqual(new Map([[1, 1]]))
   })
 
-  test('Q6: asked again while it waits, a read is answered once', () => {
-    const cluster = led().act('B', read(9)).repeat({ type: 'ReadIndex' }).advance(1).act('B', read(9)).settle()
+  test('Q6: a read that is requested again while pending is answered once', () => {
+    const cluster = withLeader().act('B', read(9)).repeat({ type: 'ReadIndex' }).advance(1).act('B', read(9)).settle()
     expect(cluster.network.sent.filter(({ type }) => type === 'ReadIndexReply').length).toBe(1)
   })
 
-  test('Q6: more than a thousand that wait are refused', () => {
-    const cluster = led().act('A', ...Array.from({ length: 1_001 }, (_, id) => read(id)))
+  test('Q6: the leader refuses reads beyond a thousand pending ones', () => {
+    const cluster = withLeader().act('A', ...Array.from({ length: 1_001 }, (_, id) => read(id)))
     expect(cluster.reads('A')).toEqual(new Map([[1_000, null]]))
     expect(cluster.settle().reads('A').get(999)).toBe(1)
   })
 
-  test('Q1 M9: a leader that removed itself does not count itself', () => {
-    const cluster = led(ABC).change('A', ['B', 'C']).drop().advance(1).act('A', read(1)).deliver({ to: 'B' })
+  test('Q1 M9: a leader that removed itself does not count itself when confirming a read', () => {
+    const cluster = withLeader(ABC).change('A', ['B', 'C']).drop().advance(1).act('A', read(1)).deliver({ to: 'B' })
     cluster.deliver({ from: 'B' })
     expect(cluster.reads('A').size).toBe(0)
   })
 
-  test('Q1: a sole voter asks no other node, not even learners', () => {
-    const cluster = led(['A'], { learners: ['L'] })
+  test('Q1: a sole voter answers a read without sending any message', () => {
+    const cluster = withLeader(['A'], { learners: ['L'] })
       .act('A', read(1))
       .act('A')
     expect(cluster.reads('A')).toEqual(new Map([[1, 1]]))
     expect(cluster.messages()).toEqual([])
   })
 
-  test('Q5: a read is answered once', () => {
-    const cluster = led().act('A', read(1)).settle().act('A')
+  test('Q5: an answered read is not reported again in later steps', () => {
+    const cluster = withLeader().act('A', read(1)).settle().act('A')
     expect(cluster.reads('A')).toEqual(new Map([[1, 1]]))
     const { node, output } = step(cluster.node('A'), [], { now: cluster.now, random: 0 })
     expect([node.confirmedReads, output.answer]).toEqual([[], []])
   })
 
-  test('Q6 T5: while a round is out nothing is due for those that wait for the next', () => {
+  test('Q6 T5: no timer is set for the next read round while one is in flight', () => {
     const asked = { node: 'B', id: 1 }
     const round = { sentAt: 5, confirmedBy: new Set<string>(), reads: [asked] }
     expect(nextRoundAt({ gathering: [asked], round, sentAt: 5 })).toBe(Infinity)
     expect(nextRoundAt({ gathering: [asked], round: null, sentAt: 5 })).toBe(6)
   })
 
-  test('Q2: only AppendEntries sent at the very same reading of the clock make a round wait', () => {
-    const cluster = led()
+  test('Q2: only AppendEntries, not other messages sent in the same clock tick, delay a read round', () => {
+    const cluster = withLeader()
       .receive(requestVote({ from: 'B', term: 1, preVote: true }))
       .drop()
     cluster.act('A', read(1))
     expect(cluster.messages({ type: 'AppendEntries' }).length).toBe(2)
   })
 
-  test('Q6: asked again while it is out with others, a read is answered once', () => {
-    const cluster = led().act('B', read(2))
+  test('Q6: a read that is requested again during its shared round is answered once', () => {
+    const cluster = withLeader().act('B', read(2))
     const [asked] = cluster.messages({ type: 'ReadIndex' })
     cluster.drop().act('A', read(1), { type: 'message', message: asked! }).receive(asked!)
     expect(cluster.node('A').role).toMatchObject({ reads: { gathering: [], round: { reads: { length: 2 } } } })

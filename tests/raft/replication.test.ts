@@ -1,14 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Progress, RaftNode } from '../../shared/raft/node.ts'
+import { matchesOf } from '../../shared/raft/replication.ts'
 import { step } from '../../shared/raft/step.ts'
 import { appendEntries, appendReply } from '../support/cluster-messages.ts'
 import { Cluster, draw, lines, SETTINGS } from '../support/cluster.ts'
 import { drawnEntry } from '../support/cluster-diagram.ts'
 
 const ABC = ['A', 'B', 'C']
+const NOW = { now: 1, random: 0 }
 
-const hear = (node: RaftNode, ...messages: readonly Message[]): RaftNode =>
+const receive = (node: RaftNode, ...messages: readonly Message[]): RaftNode =>
   step(
     node,
     messages.map((message) => ({ type: 'message', message })),
@@ -19,10 +21,10 @@ const progress = (node: RaftNode, id: string): Progress => (node.role as { progr
 
 describe('§5.3 log replication, receiver', () => {
   test.each([
-    ['beyond the log', 4, 4],
-    ['of another term', 3, 4],
-    ['of an older term than there', 2, 0],
-  ])('R2: nothing is taken behind an entry %s', (_, prevLogIndex, prevLogTerm) => {
+    ['beyond its log', 4, 4],
+    ['from a newer term than its own entry', 3, 4],
+    ['from an older term than its own entry', 2, 0],
+  ])('R2: a follower rejects AppendEntries whose previous entry is %s', (_, prevLogIndex, prevLogTerm) => {
     const { node, output } = step(
       draw('A follower t4  1 | 1 3', ABC),
       [
@@ -38,7 +40,7 @@ describe('§5.3 log replication, receiver', () => {
     expect(output.send).toMatchObject([{ after: null, message: { term: 5, result: { success: false, prevLogIndex } } }])
   })
 
-  test('R3: a late or repeated message shortens nothing', () => {
+  test('R3: a late or duplicate AppendEntries does not truncate the log', () => {
     const node = draw('A follower t5  1 | 1 5 5', ABC)
     for (const [prevLogIndex, prevLogTerm, entries] of [
       [0, 0, [drawnEntry(1, 1)]],
@@ -46,23 +48,23 @@ describe('§5.3 log replication, receiver', () => {
       [1, 1, [drawnEntry(2, 1)]],
       [2, 1, [drawnEntry(3, 5)]],
     ] as const) {
-      const after = hear(node, appendEntries({ prevLogIndex, prevLogTerm, entries }))
+      const after = receive(node, appendEntries({ prevLogIndex, prevLogTerm, entries }))
       expect(after.log, 'the very same log').toBe(node.log)
     }
   })
 
-  test('R3: a conflict drops the entry and all after it, however many', () => {
-    const node = hear(
+  test('R3: a conflicting entry is deleted together with all that follow it', () => {
+    const node = receive(
       draw('A follower t4  1 | 2 2 3 3 3 3', ABC),
       appendEntries({ prevLogIndex: 1, prevLogTerm: 1, entries: [drawnEntry(2, 4)] }),
     )
     expect(terms(node)).toEqual([1, 4])
   })
 
-  test('R3: entries that already agree are kept as they are, only the rest is replaced', () => {
+  test('R3: a follower keeps matching entries and replaces only those from the first conflict on', () => {
     const before = draw('A follower t4  1 | 2 3 3', ABC)
     const entries = [drawnEntry(2, 2), drawnEntry(3, 4), drawnEntry(4, 4), drawnEntry(5, 4)]
-    const node = hear(before, appendEntries({ prevLogIndex: 1, prevLogTerm: 1, entries }))
+    const node = receive(before, appendEntries({ prevLogIndex: 1, prevLogTerm: 1, entries }))
     expect(terms(node)).toEqual([1, 2, 4, 4, 4])
     expect(node.log.at(2)).toBe(before.log.at(2))
   })
@@ -72,19 +74,19 @@ describe('§5.3 log replication, receiver', () => {
     [1, [5], 9, 2],
     [1, [5, 5], 2, 2],
     [2, [5], 1, 1],
-  ])('R4: after %i matching entries and %j more, a leader at %i commits %i', (prevLogIndex, more, leaderCommit, commitIndex) => {
+  ])('R4: with %i matching entries plus new ones %j and leaderCommit %i, a follower commits up to %i', (prevLogIndex, more, leaderCommit, commitIndex) => {
     const entries = more.map((term, at) => drawnEntry(prevLogIndex + 1 + at, term))
-    const node = hear(draw('A follower t5 | 5 5 5 5', ABC), appendEntries({ prevLogIndex, prevLogTerm: 5, entries, leaderCommit }))
+    const node = receive(draw('A follower t5 | 5 5 5 5', ABC), appendEntries({ prevLogIndex, prevLogTerm: 5, entries, leaderCommit }))
     expect(node.commitIndex).toBe(commitIndex)
     expect(node.log.lastIndex, 'an unverified suffix stays, uncommitted').toBe(4)
   })
 
-  test('R4: the commit index never goes back', () => {
-    const node = hear(draw('A follower t5  5 5 5 |', ABC), appendEntries({ prevLogIndex: 1, prevLogTerm: 5, leaderCommit: 1 }))
+  test("R4: a lower leaderCommit does not decrease a follower's commit index", () => {
+    const node = receive(draw('A follower t5  5 5 5 |', ABC), appendEntries({ prevLogIndex: 1, prevLogTerm: 5, leaderCommit: 1 }))
     expect(node.commitIndex).toBe(3)
   })
 
-  test('R14: committed entries are handed out once, in order, without gaps, and after a restart again from the start', () => {
+  test('R14: committed entries are applied once, in order and without gaps, and replayed from the start after a restart', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -99,10 +101,22 @@ describe('§5.3 log replication, receiver', () => {
     cluster.pass(1_000).crash('C').restart('C').pass(1_000)
     expect(cluster.appliedEntries('C').map(({ index }) => index)).toEqual(Array.from({ length: 11 }, (_, at) => at + 1))
   })
+
+  test('R13: a follower reports the match indexes from its leader, and a pre-candidate reports none', () => {
+    const follower = step(draw('A follower t5  1 |', ABC), [{ type: 'message', message: appendEntries({ matches: [['B', 7]] }) }], NOW).node
+    expect(matchesOf(follower)).toEqual([['B', 7]])
+    expect(
+      matchesOf(
+        Cluster.of(...ABC)
+          .timeout('B')
+          .node('B'),
+      ),
+    ).toEqual([])
+  })
 })
 
 describe('§5.3 log replication, leader', () => {
-  test('R2: a new entry is sent with the index and term of the one before', () => {
+  test('R2: a new entry is sent with the index and term of the preceding entry', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -110,10 +124,10 @@ describe('§5.3 log replication, leader', () => {
     expect(cluster.messages({ to: 'B' })).toMatchObject([{ prevLogIndex: 1, prevLogTerm: 1, entries: [{ index: 2, term: 1 }] }])
   })
 
-  test('R5: the committed index is what a majority has, whatever the order of the numbers', () => {
+  test('R5: the leader commits the highest index that a majority has, comparing indexes numerically', () => {
     const five = ['A', 'B', 'C', 'D', 'E']
     const log = Array.from({ length: 12 }, () => 4).join(' ')
-    const node = hear(
+    const node = receive(
       draw(`A leader t4 | ${log}`, five),
       appendReply('B', { matchIndex: 11 }),
       appendReply('C', { matchIndex: 10 }),
@@ -123,13 +137,13 @@ describe('§5.3 log replication, leader', () => {
     expect(node.commitIndex).toBe(10)
   })
 
-  test('R5: an entry of the own term commits all before it', () => {
+  test("R5: committing an entry of the leader's own term commits all earlier entries", () => {
     const node = draw('A leader t4  1 | 2 2 4', ABC)
-    expect(hear(node, appendReply('B', { matchIndex: 3 })).commitIndex).toBe(1)
-    expect(hear(node, appendReply('B', { matchIndex: 4 })).commitIndex).toBe(4)
+    expect(receive(node, appendReply('B', { matchIndex: 3 })).commitIndex).toBe(1)
+    expect(receive(node, appendReply('B', { matchIndex: 4 })).commitIndex).toBe(4)
   })
 
-  test('R9: learners, removed nodes and strangers do not count', () => {
+  test('R9: acks from learners and non-members do not commit an entry', () => {
     const cluster = Cluster.with(ABC, { learners: ['L'] })
       .timeout('A')
       .settle()
@@ -141,12 +155,12 @@ describe('§5.3 log replication, leader', () => {
     expect(cluster.node('A').commitIndex).toBe(1)
   })
 
-  test('R6: a leader overwrites nothing of its own when it hears of older logs', () => {
+  test('R6: a leader keeps its own log and overwrites the divergent logs of followers', () => {
     const cluster = Cluster.draw('A leader t4  1 | 2 4', 'B follower t4  1 | 3 3 3 3', 'C follower t4  1 |').heartbeat('A').settle()
     expect(cluster.picture).toBe(lines('A leader    t4  1 2 4 |', 'B follower  t4  1 2 4 |', 'C follower  t4  1 2 4 |'))
   })
 
-  test('R8: a repeated or late ack moves nothing back', () => {
+  test('R8: a duplicate or late ack does not lower matchIndex or nextIndex', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -157,7 +171,7 @@ describe('§5.3 log replication, leader', () => {
     expect(progress(cluster.node('A'), 'B')).toMatchObject({ matchIndex: before.matchIndex, nextIndex: before.nextIndex })
   })
 
-  test('R8: a late refusal is told apart', () => {
+  test("R8: a stale rejection does not change a follower's progress", () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -170,7 +184,7 @@ describe('§5.3 log replication, leader', () => {
     expect(progress(cluster.node('A'), 'B')).toMatchObject({ matchIndex: before.matchIndex, nextIndex: before.nextIndex, state: 'stream' })
   })
 
-  test('R8: a refusal that an ack overtook takes the search back to where both surely match, not further', () => {
+  test('R8: a reordered rejection does not move nextIndex back beyond matchIndex', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -186,7 +200,7 @@ describe('§5.3 log replication, leader', () => {
     expect(cluster.applied('B')).toEqual(['one', 'two', 'three'])
   })
 
-  test('R8: lost entries are found missing and sent again', () => {
+  test('R8: the leader resends entries whose message was lost', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -200,7 +214,7 @@ describe('§5.3 log replication, leader', () => {
     expect(cluster.applied('C')).toEqual(['one', 'two', 'three'])
   })
 
-  test('R20: a message counts as lost only after the shortest time of an ack and a heartbeat', () => {
+  test('R20: a message counts as lost only after the shortest ack time plus one heartbeat interval', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -209,14 +223,14 @@ describe('§5.3 log replication, leader', () => {
       .advance(20)
       .settle()
     expect(progress(cluster.node('A'), 'B').flow.leastTook).toBe(0)
-    const lacks = appendReply('C', { term: 1, result: { success: false, prevLogIndex: 2, hintIndex: 1, hintTerm: 1 } })
-    cluster.advance(SETTINGS.heartbeat - 21).receive(lacks)
+    const rejection = appendReply('C', { term: 1, result: { success: false, prevLogIndex: 2, hintIndex: 1, hintTerm: 1 } })
+    cluster.advance(SETTINGS.heartbeat - 21).receive(rejection)
     expect(progress(cluster.node('A'), 'C')).toMatchObject({ state: 'stream', nextIndex: 3 })
-    cluster.advance(1).receive(lacks).settle()
+    cluster.advance(1).receive(rejection).settle()
     expect(cluster.applied('C')).toEqual(['one'])
   })
 
-  test('R13: everybody can say in how many tabs an entry is stored', () => {
+  test('R13: followers learn the match index of every voter from the leader', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -234,7 +248,7 @@ describe('§5.3 log replication, leader', () => {
     })
   })
 
-  test('R16 S6: one turn takes all inputs that wait', () => {
+  test('R16 S6: proposals passed to one step share one message per follower and one save', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -245,7 +259,7 @@ describe('§5.3 log replication, leader', () => {
     expect(cluster.saves.slice(saves)).toMatchObject([{ id: 'A', save: { entries: { length: 20 } } }])
   })
 
-  test('R1: a member that is only behind is streamed to again after one heartbeat', () => {
+  test('R1: a reconnected member that is only behind returns to streaming after one heartbeat', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -256,5 +270,37 @@ describe('§5.3 log replication, leader', () => {
     expect(progress(cluster.node('A'), 'C').state).toBe('probe')
     cluster.heal().heartbeat('A').settle()
     expect(progress(cluster.node('A'), 'C')).toMatchObject({ state: 'stream', matchIndex: 2, nextIndex: 3 })
+  })
+
+  test('R13: the match index that a leader reports for itself covers only durable entries', () => {
+    const cluster = Cluster.of(...ABC)
+      .timeout('A')
+      .settle()
+      .slow('A')
+      .propose('A', 'milk')
+    expect(cluster.messages({ to: 'B' })).toMatchObject([
+      {
+        entries: [{ index: 2 }],
+        matches: [
+          ['A', 1],
+          ['B', 1],
+          ['C', 1],
+        ],
+      },
+    ])
+  })
+
+  test("A10: an ack's freshness is the send time of the message it answers, not its arrival time", () => {
+    const ack = appendReply('B', { sentAt: 10, matchIndex: 1 })
+    const { node } = step(draw('A leader t4  1 |', ABC), [{ type: 'message', message: ack }], { now: 40, random: 0 })
+    expect(node.role.name === 'leader' && node.role.progress.get('B')).toMatchObject({ ackedSentAt: 10 })
+  })
+
+  test('R17: a rejection whose hint is not before the rejected index still moves the probe back', () => {
+    const leader = Cluster.draw('A leader t4  1 | 2 4', 'B follower t4 |', 'C follower t4 |').heartbeat('A')
+    const refused = { success: false, prevLogIndex: 2, hintIndex: 3, hintTerm: 4 } as const
+    leader.drop().receive(appendReply('B', { result: { ...refused, prevLogIndex: 3 } }))
+    const { role } = leader.node('A')
+    expect(role.name === 'leader' && role.progress.get('B')).toMatchObject({ state: 'probe', nextIndex: 3 })
   })
 })

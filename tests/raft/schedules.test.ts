@@ -1,6 +1,6 @@
 /**
- * The shortest schedules that do harm if one rule is switched off, most of them found by a model checker. Here all rules are on. The laws are
- * checked after every step, and each scene says what happens instead.
+ * The shortest schedules that cause a violation if one rule is disabled, most of them found by a model checker. Here all rules are enabled:
+ * the invariants are checked after every step, and each test asserts the correct outcome.
  */
 import { describe, expect, test } from 'vitest'
 import type { AppendEntries } from '../../shared/raft/messages.ts'
@@ -15,7 +15,7 @@ const removals = (cluster: Cluster): readonly unknown[] =>
     .filter((sent) => sent.type === 'Farewell' && sent.append?.entries.some(({ body }) => body.type === 'configuration'))
 
 describe('votes and saves', () => {
-  test('S3: a repeated request is not granted while the first grant is being saved, so nobody can vote twice', () => {
+  test('S3: a duplicate vote request gets no reply while the vote is being saved, so a crash cannot cause a double vote', () => {
     const cluster = Cluster.with(['n1', 'n2', 'n3'], PAPER).slow('n2').timeout('n1').drop({ to: 'n3' })
     cluster.repeat({ to: 'n2' }).deliver({ to: 'n2' })
     expect(cluster.messages({ from: 'n2' })).toEqual([])
@@ -27,7 +27,7 @@ describe('votes and saves', () => {
     expect(cluster.node('n1').role.name).toBe('follower')
   })
 
-  test('S3: a repeated AppendEntries is not acked while its entries are being saved, so a crash loses nothing committed', () => {
+  test('S3: a duplicate AppendEntries is not acked while its entries are being saved, so a crash loses nothing committed', () => {
     const cluster = Cluster.of('n1', 'n2', 'n3').timeout('n1').settle().slow('n2').propose('n1', 'milk').drop({ to: 'n3' })
     cluster.repeat({ to: 'n2' }).deliver({ to: 'n2' }).settle()
     expect(cluster.node('n1').commitIndex).toBe(1)
@@ -46,7 +46,7 @@ describe('votes and saves', () => {
     expect(cluster.picture).toBe(lines('n1 leader    t2  2 |', 'n2 follower  t2  2 |'))
   })
 
-  test('S5: old grants cannot elect who forgot that it asked', () => {
+  test('S5: a candidate that crashes before saving its term has sent no requests, so stale votes cannot elect it', () => {
     const cluster = Cluster.with(['n1', 'n2', 'n3'], PAPER).slow('n1').timeout('n1').settle()
     expect(cluster.network.sent).toEqual([])
     cluster.crash('n1').restart('n1').timeout('n1').saved('n1').settle('n1', 'n2')
@@ -69,7 +69,7 @@ describe('votes and saves', () => {
 })
 
 describe('changes of membership', () => {
-  test('E15: a leader that removes a crashed voter and crashes before its save does not wedge the two', () => {
+  test('E15: two voters recover if the leader removes the other and crashes before saving the change', () => {
     const cluster = Cluster.of('n1', 'n2').timeout('n1').settle().slow('n1').crash('n2').change('n1', ['n1'])
     cluster.crash('n1').fast('n1').restart('n2').settle()
     expect(cluster.node('n2').log.lastIndex, 'n2 has its own removal').toBe(2)
@@ -79,7 +79,7 @@ describe('changes of membership', () => {
     expect(cluster.applied('n1')).toEqual(['on it goes'])
   })
 
-  test('E15 L9: nor does the frame of a farewell that was lost, even if its removal was saved', () => {
+  test("E15 L9: two voters recover if a farewell carrying the leader's removal is lost and the leader restarts", () => {
     const cluster = Cluster.of('n1', 'n2').timeout('n1').settle().heartbeat('n1').settle().leave('n1')
     expect(removals(cluster).length).toBe(1)
     cluster.drop().restart('n1').pass(3_000)
@@ -87,7 +87,7 @@ describe('changes of membership', () => {
     expect(cluster.leader).not.toBe(null)
   })
 
-  test('E15: a node that returns after its removal was committed does not count itself, and no agreed entry is lost', () => {
+  test('E15: a node that restarts after its removal was committed cannot elect itself, and no agreed entry is lost', () => {
     const cluster = Cluster.of('n1', 'n2').timeout('n1').settle().propose('n1', 'one').settle().heartbeat('n1').settle()
     cluster.leave('n1').settle().propose('n2', 'two')
     expect(voters(cluster, 'n2')).toEqual(['n2'])
@@ -107,7 +107,7 @@ describe('changes of membership', () => {
     expect(cluster.applied('n1')).toEqual(['one', 'two'])
   })
 
-  test('L8: a sole voter that leaves says so and hands nothing over: its learner never leads', () => {
+  test("L8: a sole voter's farewell carries no removal, and its learner never becomes leader", () => {
     const cluster = Cluster.with(['n1'], { learners: ['n2'] })
       .timeout('n1')
       .settle()
@@ -123,7 +123,7 @@ describe('changes of membership', () => {
     expect(cluster.applied('n1')).toEqual(['one'])
   })
 
-  test('L7: no removal goes with a farewell while a change is in flight', () => {
+  test('L7: a farewell adds no removal while a configuration change is in flight', () => {
     const cluster = Cluster.of('n1', 'n2', 'n3').timeout('n1').settle().heartbeat('n1').settle().change('n1', ['n1', 'n3']).drop()
     cluster.leave('n1')
     expect(removals(cluster).length, 'the unacked change itself goes').toBe(1)
@@ -133,7 +133,7 @@ describe('changes of membership', () => {
     expect(cluster.leader).not.toBe(null)
   })
 
-  test('M4: a second change waits for the first', () => {
+  test('M4: a leader cannot become sole voter by starting a second removal before the first commits', () => {
     const cluster = Cluster.of('n1', 'n2', 'n3').timeout('n1').settle().change('n1', ['n1', 'n3']).change('n1', ['n1'])
     expect(voters(cluster, 'n1')).toEqual(['n1', 'n3'])
     cluster.cut(['n1'], ['n2', 'n3']).settle().pass(1_000)
@@ -141,7 +141,7 @@ describe('changes of membership', () => {
     cluster.heal().pass(3_000)
   })
 
-  test('M5: two leaders in a row cannot each change what the other did not commit (2015)', () => {
+  test('M5: a new leader makes no change before committing in its term, which prevents the 2015 membership bug', () => {
     const cluster = Cluster.with(['n1', 'n2', 'n3', 'n4'], { learners: ['n5'] })
       .timeout('n1')
       .settle()
@@ -162,7 +162,7 @@ describe('changes of membership', () => {
     expect(cluster.node('n1').log.slice(1, 3)).toEqual(cluster.node('n2').log.slice(1, 3))
   })
 
-  test('L7: no removal goes with the farewell of one of three, since two are a majority with it and without it', () => {
+  test('L7: the farewell of a leader of three voters carries no removal, since the other two are a majority either way', () => {
     const cluster = Cluster.of('n1', 'n2', 'n3').timeout('n1').settle().heartbeat('n1').settle().leave('n1')
     expect(removals(cluster)).toEqual([])
     cluster.settle()
@@ -170,7 +170,7 @@ describe('changes of membership', () => {
     expect(voters(cluster, 'n2')).toEqual(['n1', 'n2', 'n3'])
   })
 
-  test('L7: before it committed in its term no leader of four hands over a removal, though two of the others acked in it', () => {
+  test('L7: a leader of four voters sends no removal before committing in its term, even after two acks in that term', () => {
     const cluster = Cluster.draw('n1 follower t1  1 1 |', 'n2 follower t1  1 |', 'n3 follower t1  1 |', 'n4 follower t1  1 |').timeout('n1')
     for (const type of ['RequestVote', 'RequestVoteReply', 'RequestVote', 'RequestVoteReply'] as const) cluster.deliver({ type })
     // A batch that ends before the entry of the new term.
@@ -190,8 +190,8 @@ describe('changes of membership', () => {
   })
 })
 
-describe('a weakness that remains: changes that wait for a node that is gone (liveness only)', () => {
-  test('U1: a removal whose third tab vanished waits for that tab, and goes on when it is back', () => {
+describe('known liveness limitation: membership changes that wait for a lost node', () => {
+  test('U1: a removal stalls while another of the three voters is down, and commits when it returns', () => {
     const cluster = Cluster.of('n1', 'n2', 'n3').timeout('n1').settle().leave('n2').settle().crash('n3').change('n1', ['n1', 'n3'])
     cluster.restart('n2').pass(3_000)
     expect(cluster.node('n1').commitIndex).toBe(1)
@@ -200,7 +200,7 @@ describe('a weakness that remains: changes that wait for a node that is gone (li
     expect(cluster.node('n1').commitIndex).toBeGreaterThan(1)
   })
 
-  test('U2: 1 -> 2 waits for the new voter if that goes before it stored its addition', () => {
+  test('U2: adding a second voter that crashes before storing the change blocks commits until it returns', () => {
     const cluster = Cluster.with(['n1'], { learners: ['n2'] })
       .timeout('n1')
       .settle()
@@ -212,7 +212,7 @@ describe('a weakness that remains: changes that wait for a node that is gone (li
     expect(cluster.applied('n1')).toEqual(['waits'])
   })
 
-  test('U3: the removal of a living node whose leader goes waits for that leader', () => {
+  test('U3: no leader is elected if the leader crashes while removing a live voter, until it returns', () => {
     const cluster = Cluster.of('n1', 'n2', 'n3').timeout('n1').settle().change('n1', ['n1', 'n2']).deliver({ to: 'n2' }).drop().crash('n1')
     cluster.pass(3_000)
     expect(cluster.leader).toBe(null)

@@ -19,7 +19,7 @@ function install(more: Partial<InstallSnapshot> = {}): InstallSnapshot {
   return { type: 'InstallSnapshot', from: 'L', to: 'A', term: 5, ...covered, offset: 0, bytes: STATE, sentAt: 9, ...more }
 }
 
-function hear(node: RaftNode, ...messages: readonly (InstallSnapshot | AppendEntries)[]): Step {
+function receive(node: RaftNode, ...messages: readonly (InstallSnapshot | AppendEntries)[]): Step {
   return step(
     node,
     messages.map((message) => ({ type: 'message', message })),
@@ -27,10 +27,10 @@ function hear(node: RaftNode, ...messages: readonly (InstallSnapshot | AppendEnt
   )
 }
 
-const said = ({ output }: Step): readonly unknown[] => output.send.map(({ message }) => message)
+const sentBy = ({ output }: Step): readonly unknown[] => output.send.map(({ message }) => message)
 
 /** A leads, C is disconnected, and A and B have committed everything. */
-function apart(texts: readonly string[], settings: Partial<typeof SETTINGS> = {}): Cluster {
+function withCPartitioned(texts: readonly string[], settings: Partial<typeof SETTINGS> = {}): Cluster {
   const cluster = Cluster.with(ABC, { settings: { logTail: 0, ...settings } }).cut(['A', 'B'], ['C'])
   return cluster
     .timeout('A')
@@ -39,9 +39,9 @@ function apart(texts: readonly string[], settings: Partial<typeof SETTINGS> = {}
     .settle()
 }
 
-describe('taking one', () => {
-  test('I1: it holds what was applied, with its term, log time and configuration, and the log goes up to there but for a tail', () => {
-    const cluster = apart(['a', 'b', 'c', 'd', 'e'], { logTail: 2 })
+describe('taking a snapshot', () => {
+  test('I1: a snapshot holds the applied state, term, log time and configuration, and compacts the log except for a tail', () => {
+    const cluster = withCPartitioned(['a', 'b', 'c', 'd', 'e'], { logTail: 2 })
     cluster.snapshot('B')
     const { snapshot, log } = cluster.node('B')
     expect(snapshot).toMatchObject({ index: 6, term: 1, time: log.lastTime, configuration: { index: 0 } })
@@ -50,8 +50,8 @@ describe('taking one', () => {
     expect(cluster.saves.at(-1)).toMatchObject({ id: 'B', save: { from: 5, compaction: { base: { index: 4, term: 1 } } } })
   })
 
-  test('I1: none is taken beyond the applied entries, again at the same place, or before the log begins', () => {
-    const cluster = apart(['a', 'b'])
+  test('I1: no snapshot is taken beyond the applied entries, or at or before the last snapshot', () => {
+    const cluster = withCPartitioned(['a', 'b'])
     const take = (index: number): number => {
       cluster.act('B', { type: 'snapshot', index, bytes: STATE })
       return cluster.node('B').snapshot?.index ?? 0
@@ -65,8 +65,8 @@ describe('taking one', () => {
     expect(step(applied, [{ type: 'snapshot', index: 8, bytes: STATE }], { now: 0, random: 0 }).node.snapshot).toBe(null)
   })
 
-  test('I1: the configuration in it is the one in force at its end, not a later one', () => {
-    const cluster = apart(['a'])
+  test('I1: a snapshot holds the configuration in effect at its index, not a later one', () => {
+    const cluster = withCPartitioned(['a'])
     cluster.change('A', ABC, ['D']).settle()
     const at = configurationIndex(cluster.node('A'))
     cluster.change('A', ABC, ['D', 'E'])
@@ -75,8 +75,8 @@ describe('taking one', () => {
     expect(configurationOf(cluster.node('A')).learners.length).toBe(2)
   })
 
-  test('I1: a leader keeps more for a member that answers and lags, but no more than four tails', () => {
-    const lagging = apart(['a'], { logTail: 2, appendBytes: 1, appendsInFlight: 1 }).heal().heartbeat('A').settle()
+  test('I1: a leader retains extra entries for a responsive member that is behind, up to four times logTail', () => {
+    const lagging = withCPartitioned(['a'], { logTail: 2, appendBytes: 1, appendsInFlight: 1 }).heal().heartbeat('A').settle()
     lagging.propose('A', ...'b c d e f g h i j k l m n'.split(' ')).deliver({ to: 'B' })
     for (let count = 0; count < 13; count++) lagging.deliver({ from: 'B' }).deliver({ to: 'B' })
     lagging.snapshot('A')
@@ -85,11 +85,11 @@ describe('taking one', () => {
   })
 })
 
-describe('installing one', () => {
+describe('installing a snapshot', () => {
   const behind = draw('A follower t4  1 1 | 2 2', ABC)
 
-  test('I2: a member that lacks what is gone is brought up to date while edits go on, and applies all of it', () => {
-    const cluster = apart(['a', 'b', 'c', 'd'], { chunkBytes: 3 }).snapshot('A').heal().heartbeat('A')
+  test('I2: a member that needs compacted entries catches up by snapshot while edits continue', () => {
+    const cluster = withCPartitioned(['a', 'b', 'c', 'd'], { chunkBytes: 3 }).snapshot('A').heal().heartbeat('A')
     for (let count = 0; count < 12; count++) cluster.propose('A', `${count}`).deliver({ from: 'A' }).deliver({ to: 'A' })
     cluster.heartbeat('A').settle()
     expect(cluster.applied('C')).toEqual(cluster.applied('A'))
@@ -101,8 +101,8 @@ describe('installing one', () => {
     expect(cluster.applied('C')).toEqual(cluster.applied('A'))
   })
 
-  test('I2: all of it is there: term, log time, configuration and state; the log begins after it', () => {
-    const { node, output } = hear(behind, install())
+  test('I2: installing a snapshot restores its term, log time, configuration and state, and the log starts after it', () => {
+    const { node, output } = receive(behind, install())
     expect(node.log.base).toEqual({ index: 6, term: 4, time: 77 })
     expect([node.log.lastIndex, node.log.lastTerm, node.log.lastTime, node.commitIndex, node.handedOut]).toEqual([6, 4, 77, 6, 6])
     expect(configurationOf(node)).toEqual(configuration(['A', 'L', 'C']))
@@ -111,14 +111,14 @@ describe('installing one', () => {
     expect(output.save).toMatchObject({ term: 5, from: 7, entries: [], compaction: { base: { index: 6 }, snapshot: { index: 6 } } })
   })
 
-  test('I4: the ack waits until the snapshot is durable, and is one of AppendEntries', () => {
-    const { output } = hear(behind, install())
+  test('I4: an installed snapshot is acked with an AppendEntriesReply once it is durable', () => {
+    const { output } = receive(behind, install())
     expect(output.send).toEqual([{ message: expect.objectContaining({ type: 'AppendEntriesReply', sentAt: 9 }) as unknown, after: 1 }])
     expect(output.send[0]?.message).toMatchObject({ result: { success: true, matchIndex: 6 }, commitIndex: 6 })
   })
 
-  test('I4: a save that was under way before it vouches for nothing of the new log', () => {
-    const cluster = apart(['a', 'b', 'c', 'd']).snapshot('A').slow('C').heal().heartbeat('A')
+  test('I4: a save issued before a snapshot was installed does not make the new log durable', () => {
+    const cluster = withCPartitioned(['a', 'b', 'c', 'd']).snapshot('A').slow('C').heal().heartbeat('A')
     for (let count = 0; count < 5; count++) cluster.deliver()
     expect(cluster.node('C').commitIndex).toBe(5)
     expect(cluster.node('C').saves.durable.lastIndex).toBe(0)
@@ -131,32 +131,32 @@ describe('installing one', () => {
     expect(cluster.node('C').saves.durable.lastIndex).toBe(5)
   })
 
-  test('I5: a node that has its last entry keeps the log after it, and learns that the entry is committed', () => {
+  test("I5: a follower that has the snapshot's last entry keeps its log and commits up to that entry", () => {
     const longer = draw('A follower t5  1 1 | 2 2 4 4 5', ABC)
-    const { node, output } = hear(longer, install({ lastTime: longer.log.timeAt(6)! }))
+    const { node, output } = receive(longer, install({ lastTime: longer.log.timeAt(6)! }))
     expect(node.log).toBe(longer.log)
     expect(node.commitIndex).toBe(6)
     expect(output.restore).toBe(null)
     expect(output.apply.map(({ index }) => index)).toEqual([1, 2, 3, 4, 5, 6])
   })
 
-  test('I5: one of what is committed here already rolls nothing back, and says so', () => {
+  test('I5: a snapshot of already committed entries is acknowledged and rolls nothing back', () => {
     const ahead = draw('A follower t5  1 1 2 2 4 4 4 |', ABC)
-    const { node, output } = hear(ahead, install({ lastTime: ahead.log.timeAt(6)! }))
+    const { node, output } = receive(ahead, install({ lastTime: ahead.log.timeAt(6)! }))
     expect([node.log, node.commitIndex, output.restore]).toEqual([ahead.log, 7, null])
-    expect(said(hear(ahead, install({ index: 3, lastTerm: 2, lastTime: ahead.log.timeAt(3)! })))).toMatchObject([
+    expect(sentBy(receive(ahead, install({ index: 3, lastTerm: 2, lastTime: ahead.log.timeAt(3)! })))).toMatchObject([
       { result: { success: true, matchIndex: 3 } },
     ])
   })
 
-  test('I5: a log that differs at its last entry goes, all of it', () => {
+  test("I5: a log that conflicts with the snapshot's last entry is discarded entirely", () => {
     const other = draw('A follower t5  1 1 | 2 2 3 3 3 3', ABC)
-    const { node } = hear(other, install())
+    const { node } = receive(other, install())
     expect([node.log.base.index, node.log.lastIndex]).toEqual([6, 6])
     expect(node.saves.durable.lastIndex, 'until the snapshot is').toBe(2)
   })
 
-  test('I5: a configuration that was not committed goes with the log', () => {
+  test('I5: installing a snapshot discards an uncommitted configuration together with the log', () => {
     const cluster = Cluster.with(ABC, { settings: { logTail: 0 } })
     cluster.timeout('C').settle().cut(['A', 'B'], ['C']).change('C', ['A', 'C'])
     expect(configurationOf(cluster.node('C')).voters.length).toBe(2)
@@ -165,8 +165,8 @@ describe('installing one', () => {
     expect(cluster.applied('C')).toEqual(['a'])
   })
 
-  test('I2: entries and configurations after it count from there', () => {
-    const { node } = hear(
+  test('I2: entries and configurations appended after an installed snapshot take effect and survive a restart', () => {
+    const { node } = receive(
       behind,
       install(),
       appendEntries({
@@ -188,57 +188,57 @@ describe('installing one', () => {
   })
 })
 
-describe('chunks', () => {
+describe('snapshot chunks', () => {
   const blank = draw('A follower t4 |', ABC)
   const chunk = (offset: number, to: number, more: Partial<InstallSnapshot> = {}): InstallSnapshot =>
     install({ offset, bytes: STATE.slice(offset, to), ...more })
 
-  test('I3: they are put together in order; a lost, a repeated and an early one change nothing, and each is answered with what is there', () => {
-    const first = hear(blank, chunk(0, 2))
-    expect(said(first)).toMatchObject([{ type: 'InstallSnapshotReply', index: 6, offset: 2, sentAt: 9 }])
-    expect(said(hear(first.node, chunk(4, 6)))).toMatchObject([{ offset: 2 }])
-    expect(said(hear(first.node, chunk(0, 2)))).toMatchObject([{ offset: 2 }])
-    expect(said(hear(first.node, chunk(0, 0)))).toMatchObject([{ offset: 2 }])
-    const whole = hear(first.node, chunk(2, 5), chunk(5, 6))
+  test('I3: chunks are assembled in order, and an early, duplicate or empty chunk is answered with the current offset', () => {
+    const first = receive(blank, chunk(0, 2))
+    expect(sentBy(first)).toMatchObject([{ type: 'InstallSnapshotReply', index: 6, offset: 2, sentAt: 9 }])
+    expect(sentBy(receive(first.node, chunk(4, 6)))).toMatchObject([{ offset: 2 }])
+    expect(sentBy(receive(first.node, chunk(0, 2)))).toMatchObject([{ offset: 2 }])
+    expect(sentBy(receive(first.node, chunk(0, 0)))).toMatchObject([{ offset: 2 }])
+    const whole = receive(first.node, chunk(2, 5), chunk(5, 6))
     expect(whole.output.restore?.bytes).toEqual(STATE)
     expect(whole.node.gathering).toBe(null)
   })
 
-  test('I3: a leader of a later term goes on with the same one; another one begins anew', () => {
-    const { node } = hear(blank, chunk(0, 2))
-    expect(said(hear(node, chunk(2, 4, { from: 'C', term: 6 })))).toMatchObject([{ offset: 4, term: 6 }])
+  test('I3: a new leader can resume the same snapshot, and a different snapshot starts over', () => {
+    const { node } = receive(blank, chunk(0, 2))
+    expect(sentBy(receive(node, chunk(2, 4, { from: 'C', term: 6 })))).toMatchObject([{ offset: 4, term: 6 }])
     const bytes = Uint8Array.from([9, 9])
-    const newer = hear(node, install({ index: 8, bytes, size: 4, hash: 1 }))
-    expect(said(newer)).toMatchObject([{ index: 8, offset: 2 }])
+    const newer = receive(node, install({ index: 8, bytes, size: 4, hash: 1 }))
+    expect(sentBy(newer)).toMatchObject([{ index: 8, offset: 2 }])
     const older = install({ from: 'C', term: 6, index: 3, lastTerm: 2, offset: 0, bytes: STATE.slice(0, 1) })
-    expect(said(hear(node, older))).toMatchObject([{ index: 3, offset: 1 }])
-    expect(said(hear(node, chunk(2, 6, { hash: 1 }))), 'of another hash').toMatchObject([{ offset: 0 }])
+    expect(sentBy(receive(node, older))).toMatchObject([{ index: 3, offset: 1 }])
+    expect(sentBy(receive(node, chunk(2, 6, { hash: 1 }))), 'of another hash').toMatchObject([{ offset: 0 }])
   })
 
-  test('I3: a late chunk of one that its leader has gone past does not throw away the newer', () => {
-    const { node } = hear(blank, install({ index: 8, size: 4, bytes: STATE.slice(0, 2) }))
-    const late = hear(node, chunk(0, 2))
+  test('I3: a late chunk of an older snapshot does not discard the newer one being received', () => {
+    const { node } = receive(blank, install({ index: 8, size: 4, bytes: STATE.slice(0, 2) }))
+    const late = receive(node, chunk(0, 2))
     expect(late.node.gathering).toMatchObject({ index: 8, offset: 2 })
-    expect(said(late)).toMatchObject([{ index: 6, offset: 0 }])
+    expect(sentBy(late)).toMatchObject([{ index: 6, offset: 0 }])
   })
 
-  test('I3: a snapshot without the right hash is thrown away and asked for anew', () => {
-    const broken = hear(blank, install({ bytes: Uint8Array.from([1, 2, 3, 4, 5, 7]) }))
+  test('I3: a snapshot with a wrong hash is discarded and requested again from offset 0', () => {
+    const broken = receive(blank, install({ bytes: Uint8Array.from([1, 2, 3, 4, 5, 7]) }))
     expect(broken.output.restore).toBe(null)
     expect([broken.node.commitIndex, broken.node.gathering]).toEqual([0, null])
-    expect(said(broken)).toMatchObject([{ type: 'InstallSnapshotReply', offset: 0 }])
+    expect(sentBy(broken)).toMatchObject([{ type: 'InstallSnapshotReply', offset: 0 }])
   })
 
-  test('I3: a chunk of an older term is refused with the higher one, and one of a higher term makes a follower', () => {
-    expect(said(hear(blank, install({ term: 3 })))).toMatchObject([{ type: 'InstallSnapshotReply', term: 4, offset: 0 }])
-    expect(hear(blank, install({ term: 3 })).node.gathering).toBe(null)
-    expect(hear(draw('A leader t4 |', ABC), chunk(0, 2)).node).toMatchObject({ currentTerm: 5, role: { name: 'follower', leader: 'L' } })
+  test('I3: a chunk from an older term is rejected, and one from a newer term makes a leader step down', () => {
+    expect(sentBy(receive(blank, install({ term: 3 })))).toMatchObject([{ type: 'InstallSnapshotReply', term: 4, offset: 0 }])
+    expect(receive(blank, install({ term: 3 })).node.gathering).toBe(null)
+    expect(receive(draw('A leader t4 |', ABC), chunk(0, 2)).node).toMatchObject({ currentTerm: 5, role: { name: 'follower', leader: 'L' } })
   })
 })
 
-describe('sending one', () => {
-  test('I3: one chunk is under way at a time; an answer that is lost is asked for after a second, from what is there', () => {
-    const cluster = apart(['a', 'b', 'c', 'd'], { chunkBytes: 3 }).snapshot('A').heal().heartbeat('A').deliver().deliver().deliver()
+describe('sending a snapshot', () => {
+  test('I3: one chunk is in flight at a time, and the transfer resumes a second after a lost reply', () => {
+    const cluster = withCPartitioned(['a', 'b', 'c', 'd'], { chunkBytes: 3 }).snapshot('A').heal().heartbeat('A').deliver().deliver().deliver()
     const sent = (): readonly InstallSnapshot[] => cluster.messages({ type: 'InstallSnapshot' }) as readonly InstallSnapshot[]
     cluster.deliver({ type: 'InstallSnapshotReply' })
     expect(sent()).toMatchObject([{ offset: 0, bytes: { length: 3 } }])
@@ -249,8 +249,8 @@ describe('sending one', () => {
     expect(cluster.applied('C')).toEqual(['a', 'b', 'c', 'd'])
   })
 
-  test('I6: heartbeats go on while it is sent, so the receiver does not campaign', () => {
-    const cluster = apart(['a', 'b', 'c', 'd'], { chunkBytes: 1 }).snapshot('A').heal().heartbeat('A').settle('A', 'B')
+  test('I6: heartbeats continue during a snapshot transfer, so the receiver does not campaign', () => {
+    const cluster = withCPartitioned(['a', 'b', 'c', 'd'], { chunkBytes: 1 }).snapshot('A').heal().heartbeat('A').settle('A', 'B')
     const { currentTerm } = cluster.node('A')
     for (let beat = 0; beat < 40; beat++) cluster.heartbeat('A').deliver({ type: 'AppendEntries' }).deliver({ type: 'AppendEntriesReply' })
     expect(cluster.node('C')).toMatchObject({ currentTerm, role: { leader: 'A' }, commitIndex: 0 })
@@ -258,39 +258,39 @@ describe('sending one', () => {
     expect(cluster.applied('C')).toEqual(['a', 'b', 'c', 'd'])
   })
 
-  test('I6: a silent member gets heartbeats only, and is asked how much it has at once when it answers', () => {
-    const cluster = apart(['a', 'b']).snapshot('A')
+  test('I6: a silent member is sent no snapshot chunks until it replies to a heartbeat', () => {
+    const cluster = withCPartitioned(['a', 'b']).snapshot('A')
     for (let beat = 0; beat < 50; beat++) cluster.heartbeat('A').settle('A', 'B')
     expect(cluster.network.sent.filter(({ type }) => type === 'InstallSnapshot').length).toBe(0)
     cluster.heal().heartbeat('A').settle()
     expect(cluster.applied('C')).toEqual(['a', 'b'])
   })
 
-  test('I6: a removed member is sent none', () => {
-    const cluster = apart(['a']).change('A', ['A', 'B']).settle().snapshot('A').heal()
+  test('I6: a removed member is not sent a snapshot', () => {
+    const cluster = withCPartitioned(['a']).change('A', ['A', 'B']).settle().snapshot('A').heal()
     cluster.heartbeat('A').settle().heartbeat('A').settle()
     expect(cluster.network.sent.filter(({ type }) => type === 'InstallSnapshot').length).toBe(0)
   })
 
-  test('I7: AppendEntries from before what a snapshot covers are taken for what follows it', () => {
+  test('I7: from an AppendEntries that starts inside the snapshot, a follower appends the entries after it', () => {
     const { log } = draw('A follower t4  1 1 2 2 4 4 4 |', ABC)
-    const { node } = hear(draw('A follower t4 |', ABC), install({ lastTime: log.timeAt(6)! }))
-    const late = hear(node, appendEntries({ prevLogIndex: 3, prevLogTerm: 2, entries: log.slice(4), leaderCommit: 7 }))
+    const { node } = receive(draw('A follower t4 |', ABC), install({ lastTime: log.timeAt(6)! }))
+    const late = receive(node, appendEntries({ prevLogIndex: 3, prevLogTerm: 2, entries: log.slice(4), leaderCommit: 7 }))
     expect([late.node.log.lastIndex, late.node.commitIndex]).toEqual([7, 7])
     expect(late.output.send.map(({ message }) => message)).toContainEqual(
       expect.objectContaining({ result: { success: true, matchIndex: 7 } }),
     )
-    const early = hear(node, appendEntries({ prevLogIndex: 1, prevLogTerm: 1, entries: log.slice(2, 3) }))
+    const early = receive(node, appendEntries({ prevLogIndex: 1, prevLogTerm: 1, entries: log.slice(2, 3) }))
     expect(early.node.log).toBe(node.log)
-    expect(said(early).at(-1)).toMatchObject({ result: { success: true, matchIndex: 3 } })
+    expect(sentBy(early).at(-1)).toMatchObject({ result: { success: true, matchIndex: 3 } })
   })
 
-  test('I7: a compacted log refuses like any other where it differs, and a leader never looks before its own beginning', () => {
-    const { node } = hear(draw('A follower t4 |', ABC), install())
-    expect(said(hear(node, appendEntries({ prevLogIndex: 8, prevLogTerm: 4 }))).at(-1)).toMatchObject({
+  test('I7: a compacted log gives correct rejection hints, and a new leader with one brings all members up to date', () => {
+    const { node } = receive(draw('A follower t4 |', ABC), install())
+    expect(sentBy(receive(node, appendEntries({ prevLogIndex: 8, prevLogTerm: 4 }))).at(-1)).toMatchObject({
       result: { success: false, hintIndex: 6, hintTerm: 4 },
     })
-    const cluster = apart(['a', 'b', 'c']).snapshot('A').snapshot('B').crash('A').heal().timeout('B').settle()
+    const cluster = withCPartitioned(['a', 'b', 'c']).snapshot('A').snapshot('B').crash('A').heal().timeout('B').settle()
     expect(cluster.applied('C')).toEqual(['a', 'b', 'c'])
     cluster.restart('A').heartbeat('B').settle().heartbeat('B').settle()
     expect(new Set(ABC.map((id) => cluster.node(id).log.lastIndex)).size).toBe(1)

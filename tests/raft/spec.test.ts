@@ -1,4 +1,4 @@
-/** SPEC.md and the tests of the core have the same rules. */
+/** Checks that SPEC.md and the titles of the core and autopilot tests cite the same rule ids. */
 import { readFileSync, readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
@@ -11,18 +11,19 @@ const distinct = (ids: readonly string[]): string[] => [...new Set(ids)].toSorte
 const TITLE = new RegExp(`['"\`]((?:[${SECTIONS}]\\d+ )*[${SECTIONS}]\\d+)(?: U\\d)?:`, 'g')
 
 const rules = [...readFileSync(new URL('../../SPEC.md', here), 'utf8').matchAll(/^\| ([A-Z]\d+) \| (.+) \| (.+) \|$/gm)]
-const quoted = readdirSync(here)
-  .filter((file) => file.endsWith('.test.ts'))
-  .flatMap((file) => [...readFileSync(new URL(file, here), 'utf8').matchAll(TITLE)].flatMap(([, ids]) => idsIn(ids!)))
+const quoted = [here, new URL('../autopilot/', here)]
+  .flatMap((folder) => readdirSync(folder).map((file) => new URL(file, folder)))
+  .filter(({ pathname }) => pathname.endsWith('.test.ts'))
+  .flatMap((file) => [...readFileSync(file, 'utf8').matchAll(TITLE)].flatMap(([, ids]) => idsIn(ids!)))
 
-test('every rule of the core has one id, one sentence and a source', () => {
+test('every core rule in SPEC.md has a unique id, a sentence and a source', () => {
   const ids = rules.map(([, id]) => id!).filter((id) => SECTIONS.includes(id[0]!))
   expect(ids.length).toBeGreaterThan(80)
   expect(distinct(ids)).toEqual(ids.toSorted())
   for (const [, id, rule, source] of rules) expect(`${id} ${rule} ${source}`).toMatch(/^\w+ \S.*\. \S/)
 })
 
-test('every rule of the core stands in the title of a test, and every id in a title is a rule', () => {
+test('every core rule in SPEC.md leads a test title, and every id in a title is a rule', () => {
   const ids = rules.map(([, id]) => id!).filter((id) => SECTIONS.includes(id[0]!))
   expect(distinct(quoted)).toEqual(distinct(ids))
 })

@@ -1,4 +1,4 @@
-/** I9: what a node does with a state that another tab has applied. */
+/** I9: how a node handles a snapshot transferred from another tab while it has no leader. */
 import { expect, test } from 'vitest'
 import { hashOf } from '../../shared/raft/hash.ts'
 import { start } from '../../shared/raft/node.ts'
@@ -30,33 +30,33 @@ const node = (entries: readonly Entry[], currentTerm: Term, votedFor: string | n
 
 const after = (before: RaftNode, snapshot: Snapshot) => step(before, [{ type: 'lent', snapshot }], MOMENT)
 
-test('I9: a new node has it as if a leader had installed it, in the term of its last entry', () => {
+test('I9: a new node installs a transferred snapshot and adopts the term of its last entry', () => {
   const { node: now, output } = after(node([], 0), lent(6, 4))
   expect(now).toMatchObject({ currentTerm: 4, votedFor: null, commitIndex: 6, log: { lastIndex: 6, lastTerm: 4, lastTime: 7 } })
   expect([output.restore?.index, output.save?.compaction?.snapshot.index]).toEqual([6, 6])
 })
 
-test('I9: its vote stays unless its term rises', () => {
+test("I9: a transferred snapshot clears the node's vote only if it raises the term", () => {
   expect(after(node([], 4, 'A'), lent(6, 4)).node.votedFor).toBe('A')
   expect(after(node([], 5, 'A'), lent(6, 4)).node).toMatchObject({ currentTerm: 5, votedFor: 'A' })
   expect(after(node([], 3, 'A'), lent(6, 4)).node.votedFor).toBe(null)
 })
 
-test('I9, I5: a voter that only an uncommitted entry removes keeps what it has acknowledged', () => {
+test('I9, I5: a voter removed only by an uncommitted entry keeps its log when given a transferred snapshot', () => {
   const before = node([members(1, 1, 'A', 'B', 'D'), noop(2, 1), noop(3, 1), members(4, 1, 'A', 'B')], 1)
   const { node: now, output } = after(before, lent(2, 1))
   expect(now).toMatchObject({ commitIndex: 2, log: { lastIndex: 4 } })
   expect(output.restore).toBe(null)
 })
 
-test('I9: an older state changes nothing', () => {
+test("I9: a transferred snapshot older than the node's state is ignored", () => {
   const newer = after(node([], 0), lent(6, 4)).node
   expect(after(newer, lent(5, 4)).node).toMatchObject({ commitIndex: 6, log: { lastIndex: 6 } })
 })
 
-test('I9: members, and nodes that know a leader, leave it to the leader', () => {
+test('I9: members, and nodes that know a leader, ignore a transferred snapshot', () => {
   const member = node([members(1, 1, 'A', 'D')], 1)
   expect(after(member, lent(6, 4)).node).toMatchObject({ currentTerm: 1, log: { lastIndex: 1 } })
-  const led = step(node([], 0), [{ type: 'message', message: appendEntries({ to: 'D' }) }], MOMENT).node
-  expect(after(led, lent(6, 4)).node.log.lastIndex).toBe(0)
+  const withLeader = step(node([], 0), [{ type: 'message', message: appendEntries({ to: 'D' }) }], MOMENT).node
+  expect(after(withLeader, lent(6, 4)).node.log.lastIndex).toBe(0)
 })

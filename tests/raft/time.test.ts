@@ -9,13 +9,13 @@ const times = (cluster: Cluster, id: string): number[] =>
     .map(({ time }) => time)
 
 describe('log time', () => {
-  test("T1: it moves with the leader's clock, and all entries of one turn have one time", () => {
+  test("T1: log time advances with the leader's clock, and entries from one step share one time", () => {
     const cluster = Cluster.of('A').timeout('A')
     cluster.advance(120).propose('A', 'one', 'two').advance(30).propose('A', 'three')
     expect(times(cluster, 'A')).toEqual([0, 120, 120, 150])
   })
 
-  test('T1: it never goes back, though clocks of leaders differ by hours', () => {
+  test('T1: log time never decreases, even if the clocks of successive leaders differ by hours', () => {
     const cluster = Cluster.of('A', 'B', 'C')
     cluster.now = 10_000_000
     for (let round = 0; round < 12; round++) {
@@ -34,28 +34,37 @@ describe('log time', () => {
     expect(all).toEqual(all.toSorted((a, b) => a - b))
   })
 
-  test('T2: one entry moves it by ten seconds at most: what was slept through is cut out', () => {
+  test('T2: one entry advances log time by at most ten seconds, so a suspension is skipped', () => {
     const cluster = Cluster.of('A').timeout('A').advance(3_600_000).propose('A', 'late').advance(5).propose('A', 'soon after')
     expect(times(cluster, 'A')).toEqual([0, 10_000, 10_005])
   })
 
-  test("T3: a new leader goes on from the last entry's time", () => {
+  test('T3: a new leader continues log time from the last entry', () => {
     const cluster = Cluster.of('A', 'B').timeout('A').settle().advance(40).propose('A', 'one').settle()
     cluster.advance(90_000).transfer('A', 'B').settle().advance(3).propose('B', 'two')
     expect(times(cluster, 'B')).toEqual([0, 40, 40, 43])
   })
 
-  test('T4: fractions are not lost', () => {
+  test('T4: log time accumulates fractions of a millisecond', () => {
     const cluster = Cluster.of('A').timeout('A')
     for (let count = 0; count < 1_000; count++) cluster.advance(0.3).propose('A', 'tick').act('A', { type: 'wake' })
     const last = times(cluster, 'A').at(-1)!
     expect(last).toBeGreaterThanOrEqual(299)
     expect(last).toBeLessThanOrEqual(300)
   })
+
+  test("T4: a refused proposal does not advance the base of the leader's log time", () => {
+    const leader = draw('A leader t4  1 |', ['A', 'B', 'C'])
+    const full = { ...leader, settings: { ...leader.settings, uncommittedMax: 0 } }
+    const command = Cluster.of('A').command('A', 'milk')
+    const { node, output } = step(full, [{ type: 'proposal', commands: [command] }], { now: 700, random: 0 })
+    expect(output.refused).toMatchObject([{ reason: 'busy' }])
+    expect(node.role).toMatchObject({ name: 'leader', stampedAt: 0 })
+  })
 })
 
 describe('deadlines', () => {
-  test('T5: a step says when to wake it: the election deadline, the heartbeat, the end of a transfer', () => {
+  test("T5: a step's wake time is the next election deadline, heartbeat or transfer deadline", () => {
     const follower = step(draw('A follower t1  1 |', ['A', 'B']), [], { now: 0, random: 0 })
     expect(follower.output.wake).toBe(225)
 
@@ -68,9 +77,9 @@ describe('deadlines', () => {
     expect(late.output.wake, 'the transfer ends before the next heartbeat').toBe(310)
   })
 
-  test('T5: a step changes nothing in the node it was given', () => {
+  test('T5: a step does not modify the node that it was given', () => {
     const before = draw('A leader t1  1 |', ['A', 'B'])
-    const picture = JSON.stringify([
+    const serialized = JSON.stringify([
       before.currentTerm,
       before.log.lastIndex,
       [...(before.role as { progress: ReadonlyMap<string, unknown> }).progress],
@@ -81,7 +90,7 @@ describe('deadlines', () => {
     })
     expect(
       JSON.stringify([before.currentTerm, before.log.lastIndex, [...(before.role as { progress: ReadonlyMap<string, unknown> }).progress]]),
-    ).toBe(picture)
+    ).toBe(serialized)
     expect(before.log.at(2)).toBe(null)
   })
 })

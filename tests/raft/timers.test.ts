@@ -1,13 +1,15 @@
 /** Late timers and suspensions. */
 import { describe, expect, test } from 'vitest'
-import { Cluster } from '../support/cluster.ts'
+import { step } from '../../shared/raft/step.ts'
+import { Cluster, draw } from '../support/cluster.ts'
 import { requestVote } from '../support/cluster-messages.ts'
 
 const ABC = ['A', 'B', 'C']
+const NOW = { now: 1, random: 0 }
 const deadline = (cluster: Cluster, id: string): number => (cluster.node(id).role as { deadline: number }).deadline
 
-describe('timers of a browser', () => {
-  test('E17: a late wake grants one fresh timeout, and the next silence is enough, however late', () => {
+describe('late browser timers', () => {
+  test('E17: a late timer extends the election deadline once, and the next expiry starts an election however late', () => {
     const cluster = Cluster.of(...ABC)
     cluster.now = 1_000
     cluster.act('A', { type: 'wake' })
@@ -19,7 +21,7 @@ describe('timers of a browser', () => {
     expect(cluster.node('A').role.name).toBe('pre-candidate')
   })
 
-  test('E17: tabs that are woken once a second still elect', () => {
+  test('E17: nodes whose timers fire only once per second still elect a leader', () => {
     const cluster = Cluster.of(...ABC)
     for (let second = 1; second <= 12 && cluster.leader === null; second++) {
       cluster.now = second * 1_000
@@ -28,7 +30,7 @@ describe('timers of a browser', () => {
     expect(cluster.leader).not.toBe(null)
   })
 
-  test('E17: a heartbeat ends the grace', () => {
+  test("E17: a heartbeat renews a follower's one extension for a late timer", () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -39,7 +41,7 @@ describe('timers of a browser', () => {
     expect(cluster.node('B').role).toMatchObject({ graced: false, leader: 'A' })
   })
 
-  test('E2: a leader that meets a later term waits one election timeout, as every follower does', () => {
+  test('E2: a leader deposed by a higher term waits a normal election timeout', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -50,7 +52,7 @@ describe('timers of a browser', () => {
     expect(deadline(cluster, 'A')).toBeLessThan(cluster.now + 300)
   })
 
-  test('E18: an expired timer does not beat the heartbeat that waits in the queue', () => {
+  test('E18: a queued heartbeat takes precedence over an expired election timer in the same step', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -62,7 +64,7 @@ describe('timers of a browser', () => {
     expect(cluster.messages({ from: 'B', type: 'RequestVote' })).toEqual([])
   })
 
-  test('T6: after a suspension whoever waits gets one fresh timeout', () => {
+  test('T6: after a suspension a follower gets a fresh timeout, and a pre-candidate becomes a follower', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -77,7 +79,7 @@ describe('timers of a browser', () => {
     expect(cluster.node('B').role).toMatchObject({ name: 'follower', leader: null })
   })
 
-  test('T5 T6: a suspended leader still leads until it hears otherwise', () => {
+  test('T5 T6: a leader stays leader after a suspension', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
@@ -87,5 +89,34 @@ describe('timers of a browser', () => {
       .restart('A')
     cluster.heartbeat('B').settle().act('B', { type: 'suspended' })
     expect(cluster.node('B').role.name).toBe('leader')
+  })
+
+  test('E17: an election timer counts as late only beyond 50 ms', () => {
+    const [onTime, late] = [50, 51].map((ms) => {
+      const cluster = Cluster.of(...ABC)
+      cluster.now = deadline(cluster, 'A') + ms
+      return cluster.act('A', { type: 'wake' }).node('A').role.name
+    })
+    expect([onTime, late]).toEqual(['pre-candidate', 'follower'])
+  })
+
+  test("E17: campaigning or voting renews a node's one extension for a late timer", () => {
+    const late = { ...NOW, now: 9_000 }
+    const asking = Cluster.of(...ABC)
+      .timeout('A')
+      .node('A')
+    const standing = Cluster.with(ABC, { settings: { preVote: false } }).timeout('A').node('A')
+    const graced = step(draw('A follower t5 |', ABC), [{ type: 'wake' }], { ...NOW, now: 1_000 }).node
+    const voted = step(graced, [{ type: 'message', message: requestVote() }], { ...NOW, now: 1_001 }).node
+    expect([asking, standing, voted].map(({ role }) => role)).toMatchObject([{ graced: false }, { graced: false }, { graced: false }])
+    for (const node of [asking, standing, voted]) {
+      const woken = step(node, [{ type: 'wake' }], late).node
+      expect(woken).toMatchObject({ currentTerm: node.currentTerm, role: { name: node.role.name, graced: true } })
+    }
+  })
+
+  test('T6: a late timer gets no second extension after the fresh timeout of a suspension', () => {
+    const slept = step(draw('A follower t5 |', ABC), [{ type: 'suspended' }], { now: 1_000, random: 0 }).node
+    expect(step(slept, [{ type: 'wake' }], { now: 9_000, random: 0 }).node.role.name).toBe('pre-candidate')
   })
 })

@@ -20,7 +20,7 @@ function replica() {
 
 const atLevel1 = anyCommand.filter(({ type }) => COMMANDS[type].since === 1).map((command) => forLevel(1, command))
 
-/** The commands of three clients, and the order in which they, their repetitions and late copies are in the log. */
+/** The commands of three clients, and the order in which they appear in the log, with duplicates and gaps. */
 const clients = fc.record({
   commands: fc.tuple(...SESSIONS.map(() => fc.array(atLevel1, { minLength: 1, maxLength: 15 }))),
   sendings: fc.array(
@@ -47,7 +47,7 @@ function entries(commands: readonly (readonly Command[])[], sendings: readonly S
   })
 }
 
-/** Exactly once in the simplest way: takes the first command with each number that follows the last one. */
+/** Reference model of exactly-once delivery: applies a command only if its seq directly follows the session's last one. */
 function applyOnce(commands: readonly (readonly Command[])[], sendings: readonly Sending[]) {
   const list = new List()
   const results = new Map<string, CommandResult>()
@@ -63,7 +63,7 @@ function applyOnce(commands: readonly (readonly Command[])[], sendings: readonly
 }
 
 describe('two replicas of one log', () => {
-  test('agree on every outcome and on the list, repeats, strays and snapshots notwithstanding; each command counts once', () => {
+  test('two replicas apply each command once and agree on all outcomes and state, despite duplicates, gaps and snapshots', () => {
     const outcomes = new Set<string>()
     fc.assert(
       fc.property(clients, ({ commands, sendings, snapshots }) => {

@@ -6,7 +6,7 @@ import { Adder, command, ENDLESS } from './log.ts'
 const hash = (snapshot: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(snapshot))
 
 /** A replica whose state is hashed after every third entry. */
-class Scene {
+class Fixture {
   readonly machine = new Adder()
   readonly replica: Replica<number>
 
@@ -22,7 +22,7 @@ class Scene {
     return this
   }
 
-  /** Applies entries in one go, with the checksum directly after those in `before`. */
+  /** Applies one batch: the commands `before`, then the checksum entry, then the commands `after`. */
   catchUp(before: readonly number[], checksum: Checksum, after: readonly number[]): readonly unknown[] {
     const first = this.replica.lastApplied + 1
     const seq = this.replica.lastSeq('a')
@@ -43,71 +43,71 @@ class Scene {
 }
 
 describe('checksums', () => {
-  test('C10: after every so many entries there is one to note, the same wherever the log is, until it was compared', () => {
-    const [leader, other] = [new Scene().add(1, 2), new Scene().add(1, 2)]
+  test('C10: replicas produce the same checksum at each checksum interval, and offer it until it has been compared', () => {
+    const [leader, other] = [new Fixture().add(1, 2), new Fixture().add(1, 2)]
     expect(leader.checksum).toBeNull()
-    const noted = leader.add(3).checksum
-    expect(noted?.index).toBe(3)
-    expect(other.add(3, 4).checksum, 'of the state at that index, not of now').toEqual(noted)
-    expect(leader.compare(noted!)).toEqual({ type: 'none' })
+    const logged = leader.add(3).checksum
+    expect(logged?.index).toBe(3)
+    expect(other.add(3, 4).checksum, 'of the state at that index, not of now').toEqual(logged)
+    expect(leader.compare(logged!)).toEqual({ type: 'none' })
     expect(leader.checksum).toBeNull()
     expect(leader.add(1, 1).checksum?.index).toBe(6)
   })
 
-  test('C10: one that nobody noted gives way to the next, and both can be compared', () => {
-    const { replica: early } = new Scene().add(1, 1, 1)
-    const fixture = new Scene().add(1, 1, 1, 1, 1, 1)
+  test('C10: a newer checksum supersedes one that was never logged, and the older one can still be compared', () => {
+    const { replica: early } = new Fixture().add(1, 1, 1)
+    const fixture = new Fixture().add(1, 1, 1, 1, 1, 1)
     expect(fixture.checksum?.index).toBe(6)
     expect(fixture.compare(early.checksum!)).toEqual({ type: 'none' })
     expect(fixture.checksum?.index).toBe(6)
   })
 
-  test('C10: of several commands applied in one go, only the newest state is hashed', () => {
+  test('C10: only the newest checksum state of a batch is hashed, and only on demand', () => {
     const hashed: unknown[] = []
     const counting = (snapshot: unknown): Uint8Array => {
       hashed.push(snapshot)
       return hash(snapshot)
     }
-    const fixture = new Scene(counting)
+    const fixture = new Fixture(counting)
     fixture.catchUp([1, 2, 3], { index: 3, hash: Uint8Array.of(9) }, [4, 5, 6, 7])
     expect(hashed, 'and that when somebody asks').toEqual([])
     expect(fixture.checksum?.index).toBe(6)
     expect(hashed).toMatchObject([{ lastApplied: 6 }])
   })
 
-  test('C11: checksums in a long batch are compared before anything more is applied, and before a snapshot is stored', () => {
+  test('C11: a checksum in a long batch is compared before further entries are applied or a snapshot is stored', () => {
     const wrong = { index: 6, hash: Uint8Array.of(9) }
     const stop = { type: 'checksum', index: 6 }
-    const scenes = [new Scene(), new Scene()] as const
-    for (const fixture of scenes) {
+    const fixtures = [new Fixture(), new Fixture()] as const
+    for (const fixture of fixtures) {
       expect(fixture.catchUp([1, 2, 3, 4, 5, 6], wrong, [7]).at(-1)).toMatchObject({ type: 'applied' })
       expect(fixture.replica.stop).toBeNull()
     }
-    const [goes, stores] = scenes
+    const [goes, stores] = fixtures
     expect(goes.add(8).replica).toMatchObject({ stop, lastApplied: 8 })
     stores.replica.compare()
     expect(stores.replica.stop).toEqual(stop)
 
-    const right = new Scene()
-    right.catchUp([1, 2, 3, 4, 5, 6], { index: 6, hash: new Scene().add(1, 2, 3, 4, 5, 6).checksum!.hash }, [7])
+    const right = new Fixture()
+    right.catchUp([1, 2, 3, 4, 5, 6], { index: 6, hash: new Fixture().add(1, 2, 3, 4, 5, 6).checksum!.hash }, [7])
     expect(right.add(8).replica).toMatchObject({ stop: null, lastApplied: 9 })
 
-    const begun = new Scene()
+    const begun = new Fixture()
     begun.catchUp([1, 2, 3, 4, 5, 6], wrong, [7])
-    expect(begun.replica.restore(new Scene().add(...Array.from({ length: 9 }, () => 1)).replica.snapshot())).toBe(true)
+    expect(begun.replica.restore(new Fixture().add(...Array.from({ length: 9 }, () => 1)).replica.snapshot())).toBe(true)
     expect(begun.add(8).replica.stop, 'of a state that is no more').toBeNull()
   })
 
-  test('C11: in a short batch it is compared at once', () => {
-    const outcomes = new Scene().add(1, 2).catchUp([3], { index: 3, hash: Uint8Array.of(9) }, [4])
+  test('C11: a checksum in a short batch is compared immediately', () => {
+    const outcomes = new Fixture().add(1, 2).catchUp([3], { index: 3, hash: Uint8Array.of(9) }, [4])
     expect(outcomes.map((outcome) => (outcome as { type: string }).type)).toEqual(['applied', 'stopped', 'stopped'])
   })
 
-  test('C11: a replica that differs applies nothing from there on', () => {
-    const [leader, other] = [new Scene().add(1, 2, 3), new Scene().add(1, 2, 3)]
+  test('C11: a replica stops applying entries at the first checksum that differs from its own', () => {
+    const [leader, other] = [new Fixture().add(1, 2, 3), new Fixture().add(1, 2, 3)]
     other.machine.sum++
-    const noted = leader.checksum!
-    for (const one of [leader.add(4), other.add(4)]) expect(one.compare(noted), 'it went wrong after that').toEqual({ type: 'none' })
+    const logged = leader.checksum!
+    for (const one of [leader.add(4), other.add(4)]) expect(one.compare(logged), 'it went wrong after that').toEqual({ type: 'none' })
     leader.add(5)
     other.add(5)
     const stopped = { type: 'stopped', stop: { type: 'checksum', index: 6 } }
@@ -117,26 +117,26 @@ describe('checksums', () => {
   })
 
   test.each([
-    ['one byte of it is another', (own: Uint8Array) => own.with(0, 0)],
-    ['it goes on', (own: Uint8Array) => Uint8Array.of(...own, 0)],
-    ['it ends sooner', (own: Uint8Array) => own.slice(1)],
-  ])('C11: a hash is another where %s', (_, change) => {
-    const fixture = new Scene().add(1, 2, 3)
+    ['differs in one byte', (own: Uint8Array) => own.with(0, 0)],
+    ['is longer than its own', (own: Uint8Array) => Uint8Array.of(...own, 0)],
+    ['is shorter than its own', (own: Uint8Array) => own.slice(1)],
+  ])('C11: a replica stops if the logged hash %s', (_, change) => {
+    const fixture = new Fixture().add(1, 2, 3)
     const { index, hash: own } = fixture.checksum!
     expect(fixture.compare({ index, hash: change(own) })).toMatchObject({ type: 'stopped' })
   })
 
-  test('C11: with nothing to compare nobody disagrees: noted twice, of another rhythm, too long ago, or before a snapshot', () => {
+  test('C11: a logged checksum is ignored if it is a duplicate, off the interval, too old, or from before a restored snapshot', () => {
     const hash = Uint8Array.of(9)
-    const fixture = new Scene().add(1, 2, 3)
+    const fixture = new Fixture().add(1, 2, 3)
     fixture.compare(fixture.checksum!)
     for (const index of [3, 4]) expect(fixture.compare({ index, hash })).toEqual({ type: 'none' })
-    const late = new Scene().add(...Array.from({ length: 15 }, () => 1))
+    const late = new Fixture().add(...Array.from({ length: 15 }, () => 1))
     expect(late.compare({ index: 3, hash })).toEqual({ type: 'none' })
     expect(late.compare({ index: 6, hash }), 'four are kept').toMatchObject({ type: 'stopped' })
 
-    const begun = new Scene().add(1, 2, 3)
-    expect(begun.replica.restore(new Scene().add(4, 4, 4).replica.snapshot())).toBe(true)
+    const begun = new Fixture().add(1, 2, 3)
+    expect(begun.replica.restore(new Fixture().add(4, 4, 4).replica.snapshot())).toBe(true)
     expect(begun.checksum).toBeNull()
     expect(begun.compare({ index: 3, hash })).toEqual({ type: 'none' })
   })

@@ -16,7 +16,7 @@ function replica(levels: ReplicaLevels = { min: 1, max: 3 }, limits = ENDLESS) {
 }
 
 describe('dissertation 6.3: a command is applied exactly once', () => {
-  test('commands of a session are applied in their order, and every one has its result', () => {
+  test("a replica applies each session's commands in order and returns their results", () => {
     const { apply, machine } = replica()
     expect(apply(log(command('a', 1, [5]), command('b', 1, [2]), command('a', 2, [1])))).toEqual([
       { type: 'applied', session: 'a', seq: 1, result: 5 },
@@ -26,7 +26,7 @@ describe('dissertation 6.3: a command is applied exactly once', () => {
     expect(machine.seen.map(({ session, seq }) => `${session}.${seq}`)).toEqual(['a.1', 'b.1', 'a.2'])
   })
 
-  test('a repeat gets the result it had, whatever happened since and whatever it says now', () => {
+  test('a duplicate command returns its original result and is not applied again, even with different bytes', () => {
     const { apply, machine } = replica()
     expect(
       apply(log(command('a', 1, [5]), command('a', 2, [1]), command('b', 1, [2]), command('a', 1, [5]), command('a', 2, [99]))).slice(3),
@@ -37,7 +37,7 @@ describe('dissertation 6.3: a command is applied exactly once', () => {
     expect(machine.sum).toBe(8)
   })
 
-  test('what the client knows is forgotten, and a repeat of it is settled', () => {
+  test('a replica drops results that the client has confirmed, and reports their duplicates as settled', () => {
     const { apply, replica: one } = replica()
     apply(log(command('a', 1, [1]), command('a', 2, [1]), command('a', 3, [1], 1)))
     expect(one.snapshot()).toMatchObject({ sessions: [['a', 3, 1, 1_002, [2, 3]]] })
@@ -51,7 +51,7 @@ describe('dissertation 6.3: a command is applied exactly once', () => {
     expect(one.snapshot()).toMatchObject({ sessions: [['a', 3, 2, 1_002, [3]]] })
   })
 
-  test('a command that acknowledges a result before it was applied is not believed', () => {
+  test('a command cannot confirm its own result or later ones', () => {
     const { apply, replica: one } = replica()
     apply(log(command('a', 1, [1], 900), command('a', 2, [1], 900)))
     expect(one.snapshot()).toMatchObject({ sessions: [['a', 2, 1, 1_001, [2]]] })
@@ -59,7 +59,7 @@ describe('dissertation 6.3: a command is applied exactly once', () => {
     expect(one.snapshot()).toMatchObject({ sessions: [['a', 2, 1, 1_001, [2]]] })
   })
 
-  test('a gap is not applied and not remembered: the same number fits once it is closed', () => {
+  test('a command after a gap is not applied or recorded, and its seq is accepted once the gap is closed', () => {
     const { apply, replica: one } = replica()
     expect(apply(log(command('a', 2, [9]), command('a', 1, [1]), command('a', 3, [9]), command('a', 2, [1])))).toEqual([
       { type: 'gap', session: 'a', seq: 2, expected: 1 },
@@ -71,21 +71,21 @@ describe('dissertation 6.3: a command is applied exactly once', () => {
     expect(one.lastSeq('b')).toBe(0)
   })
 
-  test.each([0, -1, 1.5, Number.NaN, Number.POSITIVE_INFINITY])('%d is not a valid number of a command', (seq) => {
+  test.each([0, -1, 1.5, Number.NaN, Number.POSITIVE_INFINITY])('a command with seq %d is rejected as a gap', (seq) => {
     const { replica: one } = replica()
     expect(one.applyEntry({ index: 1, time: 0, body: command('a', seq, [1]) })).toEqual({ type: 'gap', session: 'a', seq, expected: 1 })
     expect(one.applyEntry({ index: 2, time: 0, body: command('a', 1, [1]) }).type).toBe('applied')
   })
 
-  test.each([0.5, Number.NaN, Number.POSITIVE_INFINITY])('nor can %d be settled', (settled) => {
+  test.each([0.5, Number.NaN, Number.POSITIVE_INFINITY])('a command with settled %d is rejected as a gap', (settled) => {
     const { replica: one } = replica()
     expect(one.applyEntry({ index: 1, time: 0, body: command('a', 1, [1], settled) })).toMatchObject({ type: 'gap' })
     expect(one.applyEntry({ index: 2, time: 0, body: command('a', 1, [1]) }).type).toBe('applied')
   })
 })
 
-describe('the log as a replica reads it', () => {
-  test('noops, configurations and checksums change nothing', () => {
+describe('applying log entries', () => {
+  test('no-op, configuration and unmatched checksum entries only advance lastApplied', () => {
     const { apply, replica: one } = replica()
     const hash = Uint8Array.of(1, 2)
     expect(apply(log({ type: 'noop' }, { type: 'configuration' }, { type: 'checksum', index: 2, hash }))).toEqual([
@@ -96,7 +96,7 @@ describe('the log as a replica reads it', () => {
     expect(one.lastApplied).toBe(3)
   })
 
-  test('entries out of order are a broken invariant', () => {
+  test('applying an entry out of order throws', () => {
     const { replica: one } = replica()
     one.applyEntry({ index: 1, time: 0, body: { type: 'noop' } })
     expect(() => one.applyEntry({ index: 1, time: 0, body: { type: 'noop' } })).toThrow('in the order of the log')
@@ -104,7 +104,7 @@ describe('the log as a replica reads it', () => {
     expect(one.applyEntry({ index: 2, time: 0, body: { type: 'noop' } })).toEqual({ type: 'none' })
   })
 
-  test('log time never goes back', () => {
+  test("a replica's log time never decreases, even for an entry with an earlier or invalid time", () => {
     const { replica: one, machine } = replica()
     const times = [50, 40, Number.NaN, 60]
     times.forEach((time, at) => one.applyEntry({ index: at + 1, time, body: command('a', at + 1, [1]) }))
@@ -112,7 +112,7 @@ describe('the log as a replica reads it', () => {
     expect(one.time).toBe(60)
   })
 
-  test('a level entry raises the level that commands obey, and nothing lowers it', () => {
+  test('a level entry can raise the level passed to commands but not lower it', () => {
     const { apply, machine } = replica()
     const outcomes = apply(
       log(command('a', 1, [1]), { type: 'level', level: 2 }, command('a', 2, [1]), { type: 'level', level: 1 }, command('a', 3, [1])),
@@ -122,7 +122,7 @@ describe('the log as a replica reads it', () => {
     expect(machine.seen.map((seen) => seen.level)).toEqual([1, 2, 2])
   })
 
-  test('C8: a level beyond this build stops it for good, before that entry', () => {
+  test("C8: a level entry beyond this build's maximum stops the replica permanently before that entry", () => {
     const { apply, replica: one } = replica()
     const stopped = { type: 'stopped', stop: { type: 'level', level: 4 } }
     expect(apply(log({ type: 'noop' }, { type: 'level', level: 4 }, command('a', 1, [1])))).toEqual([{ type: 'none' }, stopped, stopped])
@@ -130,12 +130,12 @@ describe('the log as a replica reads it', () => {
     expect(one.stop).toEqual(stopped.stop)
   })
 
-  test('a command below what this build still knows stops it too', () => {
+  test("a command at a level below this build's minimum stops the replica", () => {
     const { apply } = replica({ min: 2, max: 3 })
     expect(apply(log({ type: 'noop' }, command('a', 1, [1])))[1]).toEqual({ type: 'stopped', stop: { type: 'level', level: 1 } })
   })
 
-  test('C8: an unknown command is never refused: the replica stops, and has neither applied nor recorded it', () => {
+  test('C8: an unknown command stops the replica without being applied or recorded', () => {
     const { apply, replica: one, machine } = replica()
     expect(apply(log(command('a', 1, [1]), command('a', 2, [255]), command('a', 2, [1]))).slice(1)).toEqual([
       { type: 'stopped', stop: { type: 'unknown-command' } },
@@ -145,8 +145,8 @@ describe('the log as a replica reads it', () => {
   })
 })
 
-describe('snapshots', () => {
-  test('hold sessions, level, time and the machine, and come back as they were', () => {
+describe('replica snapshots', () => {
+  test('a snapshot round-trips the sessions, level, log time and state machine', () => {
     const { apply, replica: one } = replica()
     apply(log({ type: 'level', level: 2 }, command('b', 1, [5]), command('a', 1, [1]), command('b', 2, [1], 1)))
     const snapshot = {
@@ -173,7 +173,7 @@ describe('snapshots', () => {
     })
   })
 
-  test('what came of a command is told from them, until its client knew it', () => {
+  test('a restored replica returns the command results that their client has not confirmed', () => {
     const { apply, replica: one } = replica()
     apply(log(command('a', 1, [5]), command('a', 2, [1], 1)))
     const { replica: other } = replica()
@@ -182,7 +182,7 @@ describe('snapshots', () => {
     expect(other.resultOf('b', 1)).toBe(null)
   })
 
-  test('of a level beyond this build are taken, and stop it at once: it is too old to lead', () => {
+  test('a snapshot at a level beyond this build is restored and stops the replica immediately', () => {
     const { replica: one } = replica()
     expect(one.restore({ version: 1, lastApplied: 0, level: 4, time: 0, sessions: [], forgottenAt: null, machine: 0 })).toBe(true)
     expect(one.stop).toEqual({ type: 'level', level: 4 })
@@ -193,7 +193,7 @@ describe('snapshots', () => {
     expect(other.stop).toBe(null)
   })
 
-  test('start a stopped replica anew', () => {
+  test('restoring a snapshot restarts a stopped replica', () => {
     const { apply, replica: one } = replica()
     const before = one.snapshot()
     apply(log({ type: 'level', level: 4 }))
@@ -202,7 +202,7 @@ describe('snapshots', () => {
     expect(one.applyEntry({ index: 1, time: 0, body: { type: 'noop' } })).toEqual({ type: 'none' })
   })
 
-  test('a snapshot is not touched by what is applied after it', () => {
+  test('a snapshot is not modified by entries applied after it', () => {
     const { apply, replica: one } = replica()
     apply(log(command('a', 1, [1])))
     const snapshot = one.snapshot()
@@ -210,7 +210,7 @@ describe('snapshots', () => {
     expect(snapshot).toMatchObject({ lastApplied: 1, sessions: [['a', 1, 0, 1_000, [1]]] })
   })
 
-  test('bytes that are no snapshot are refused and change nothing', () => {
+  test('restoring an invalid snapshot fails and changes nothing', () => {
     const { apply, replica: one } = replica()
     apply(log(command('a', 1, [1]), command('a', 2, [1], 1)))
     const good = one.snapshot() as Record<string, unknown>
@@ -262,7 +262,7 @@ describe('snapshots', () => {
   })
 })
 
-test('raft’s entries and the list fit as they are', () => {
+test("Raft's Entry and ListMachine satisfy the replica's types", () => {
   expectTypeOf<Entry>().toExtend<ReplicaEntry>()
   expectTypeOf<ListMachine>().toExtend<StateMachine<CommandResult>>()
 })

@@ -1,4 +1,4 @@
-/** Plays one scene: a cluster, and lines that describe what each step changed. */
+/** Runs one `.scene` file: wraps a cluster and produces the lines that describe what each command changed. */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
 import type { Index, NodeId } from '../../shared/raft/types.ts'
@@ -11,7 +11,7 @@ const DELIVERIES_MAX = 2_000
 
 type Answers = ReadonlyMap<number, Index | null>
 
-interface Seen {
+interface Observed {
   readonly lines: ReadonlyMap<NodeId, string>
   readonly applied: ReadonlyMap<NodeId, number>
   readonly refused: ReadonlyMap<NodeId, number>
@@ -20,70 +20,70 @@ interface Seen {
   readonly saves: number
 }
 
-const NOTHING: Seen = { lines: new Map(), applied: new Map(), refused: new Map(), answered: new Map(), sent: 0, saves: 0 }
+const NOTHING: Observed = { lines: new Map(), applied: new Map(), refused: new Map(), answered: new Map(), sent: 0, saves: 0 }
 
 export class Stage {
   readonly cluster: Cluster
   readonly #slow = new Set<NodeId>()
-  #seen: Seen = NOTHING
-  #told: string[] = []
+  #observed: Observed = NOTHING
+  #output: string[] = []
   #reads = 0
-  /** While it settles, messages are described when they arrive. */
-  #settles = false
+  /** True during `settle`, when messages are printed on arrival and not when sent. */
+  #isSettling = false
 
   constructor(cluster: Cluster) {
     this.cluster = cluster
-    this.#look()
+    this.#printChanges()
   }
 
   /** The lines since the last call. */
   take(): readonly string[] {
-    this.#look()
-    const told = this.#told
-    this.#told = []
-    return told
+    this.#printChanges()
+    const output = this.#output
+    this.#output = []
+    return output
   }
 
   deliver(filter: Filter): void {
     const chosen = this.cluster.messages(filter)
-    if (chosen.length === 0) throw new Error('nothing like that is under way')
+    if (chosen.length === 0) throw new Error('no message in flight matches the filter')
     this.cluster.drop(filter)
-    for (const message of chosen) this.#arrives(message)
+    for (const message of chosen) this.#receive(message)
   }
 
   repeat(filter: Filter): void {
-    for (const message of this.cluster.messages(filter)) this.#arrives(message)
+    for (const message of this.cluster.messages(filter)) this.#receive(message)
   }
 
   drop(filter: Filter): void {
-    for (const message of this.cluster.messages(filter)) this.#told.push(`lost: ${messageLine(message)}`)
+    for (const message of this.cluster.messages(filter)) this.#output.push(`lost: ${messageLine(message)}`)
     this.cluster.drop(filter)
   }
 
   settle(among: readonly NodeId[]): void {
     const { network } = this.cluster
-    this.#settles = true
+    this.#isSettling = true
     let lost = 0
     for (let count = 0; network.queue.length > 0; count++) {
       if (count > DELIVERIES_MAX) throw new Error('the cluster never settles')
       const message = network.take(0)
-      if (among.length === 0 || (among.includes(message.from) && among.includes(message.to))) this.#arrives(message)
+      if (among.length === 0 || (among.includes(message.from) && among.includes(message.to))) this.#receive(message)
       else lost++
     }
-    this.#settles = false
-    if (lost > 0) this.#told.push(`lost: ${lost} to or from others`)
+    this.#isSettling = false
+    if (lost > 0) this.#output.push(`lost: ${lost} to or from others`)
   }
 
-  /** Makes the node the leader and tells all others, without describing it. */
+  /** Elects the node and lets all others learn of it. Prints only the resulting node states. */
   leads(id: NodeId): void {
-    this.#briefly(() => this.cluster.timeout(id).settle().heartbeat(id).settle())
+    this.#summarize(() => this.cluster.timeout(id).settle().heartbeat(id).settle())
   }
 
-  /** Lets time pass. Messages arrive at once, or after `way` milliseconds. */
-  pass(ms: number, way = 0): void {
+  /** Lets time pass. Messages arrive immediately, or after `latency` milliseconds. */
+  pass(ms: number, latency = 0): void {
     const terms = new Map(this.cluster.ids.map((id) => [id, this.cluster.node(id).currentTerm]))
-    this.#briefly(() => (way === 0 ? this.cluster.pass(ms) : new Roads(this.cluster, () => way).pass(ms)))
-    if (this.cluster.ids.every((id) => this.cluster.node(id).currentTerm === terms.get(id))) this.#told.push('  no term has changed')
+    this.#summarize(() => (latency === 0 ? this.cluster.pass(ms) : new Roads(this.cluster, () => latency).pass(ms)))
+    if (this.cluster.ids.every((id) => this.cluster.node(id).currentTerm === terms.get(id))) this.#output.push('  no term has changed')
   }
 
   reads(id: NodeId): void {
@@ -101,45 +101,45 @@ export class Stage {
   }
 
   all(): void {
-    for (const id of this.cluster.ids) this.#told.push(this.#line(id))
+    for (const id of this.cluster.ids) this.#output.push(this.#line(id))
   }
 
-  /** Describes only the final result. */
-  #briefly(deed: () => unknown): void {
-    deed()
-    const { lines } = this.#seen
-    this.#seen = this.#now()
-    for (const [id, line] of this.#seen.lines) if (line !== lines.get(id)) this.#tell(line)
+  /** Runs the action and prints only the resulting node states. */
+  #summarize(action: () => unknown): void {
+    action()
+    const { lines } = this.#observed
+    this.#observed = this.#observe()
+    for (const [id, line] of this.#observed.lines) if (line !== lines.get(id)) this.#print(line)
   }
 
-  #arrives(message: Message): void {
-    this.#look()
+  #receive(message: Message): void {
+    this.#printChanges()
     if (this.cluster.isDown(message.to)) {
-      this.#told.push(`lost: ${messageLine(message)}`)
+      this.#output.push(`lost: ${messageLine(message)}`)
       return
     }
-    this.#told.push(messageLine(message))
+    this.#output.push(messageLine(message))
     this.cluster.receive(message)
-    this.#look()
+    this.#printChanges()
   }
 
-  /** Describes what has changed. */
-  #look(): void {
+  /** Prints the changes since the last call. */
+  #printChanges(): void {
     const { cluster } = this
-    const now = this.#now()
-    const before = this.#seen
-    this.#seen = now
+    const now = this.#observe()
+    const before = this.#observed
+    this.#observed = now
     if (before === NOTHING) return
-    for (const [id, line] of now.lines) if (line !== before.lines.get(id)) this.#tell(line)
-    for (const { id, save } of cluster.saves.slice(before.saves)) if (this.#slow.has(id)) this.#tell(saveLine(id, save))
-    for (const id of cluster.ids) this.#tellClients(id, before)
+    for (const [id, line] of now.lines) if (line !== before.lines.get(id)) this.#print(line)
+    for (const { id, save } of cluster.saves.slice(before.saves)) if (this.#slow.has(id)) this.#print(saveLine(id, save))
+    for (const id of cluster.ids) this.#printClientEvents(id, before)
     for (const message of cluster.network.sent.slice(before.sent)) {
-      if (!cluster.network.queue.includes(message)) this.#tell(`cut off: ${messageLine(message)}`)
-      else if (!this.#settles) this.#tell(`sends ${messageLine(message)}`)
+      if (!cluster.network.queue.includes(message)) this.#print(`cut off: ${messageLine(message)}`)
+      else if (!this.#isSettling) this.#print(`sends ${messageLine(message)}`)
     }
   }
 
-  #now(): Seen {
+  #observe(): Observed {
     const { cluster } = this
     return {
       lines: new Map(cluster.ids.map((id) => [id, this.#line(id)])),
@@ -151,19 +151,19 @@ export class Stage {
     }
   }
 
-  #tellClients(id: NodeId, before: Seen): void {
+  #printClientEvents(id: NodeId, before: Observed): void {
     const applied = this.cluster.appliedEntries(id).slice(before.applied.get(id))
-    if (applied.length > 0) this.#tell(`${id} applies ${applied.map(entryText).join(', ')}`)
-    for (const { seq, reason } of this.cluster.refused(id).slice(before.refused.get(id))) this.#tell(`${id} refuses its ${seq}: ${reason}`)
+    if (applied.length > 0) this.#print(`${id} applies ${applied.map(entryText).join(', ')}`)
+    for (const { seq, reason } of this.cluster.refused(id).slice(before.refused.get(id))) this.#print(`${id} refuses its ${seq}: ${reason}`)
     const known = before.answered.get(id) ?? new Map<number, Index | null>()
     for (const [read, index] of this.cluster.reads(id)) {
       if (known.get(read) !== index)
-        this.#tell(index === null ? `${id} serves read ${read} not now` : `${id} answers read ${read} as of ${index}`)
+        this.#print(index === null ? `${id} serves read ${read} not now` : `${id} answers read ${read} as of ${index}`)
     }
   }
 
-  #tell(line: string): void {
-    this.#told.push(`  ${line}`)
+  #print(line: string): void {
+    this.#output.push(`  ${line}`)
   }
 
   #line(id: NodeId): string {

@@ -1,6 +1,6 @@
 /**
- * Scenes as text. A file has a title and remarks (`#`), and commands (`>`), each followed by what it changed. Only the commands are read.
- * Playing a scene writes the whole file again, and a difference shows that the behaviour has changed.
+ * The `.scene` file format: a title and comments (`#`), and commands (`>`), each followed by its output. Only the commands are interpreted.
+ * Playing a scene regenerates the whole file, so a diff shows a change in behaviour.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Settings } from '../../shared/raft/node.ts'
@@ -9,29 +9,29 @@ import { Cluster } from '../support/cluster.ts'
 import type { Filter } from '../support/cluster-network.ts'
 import { Stage } from './environment.ts'
 
-/** The complete file. Throws, with the command, if one cannot be read or carried out. */
+/** Plays a scene and returns the regenerated file. Throws, naming the command, if one cannot be parsed or executed. */
 export function play(scene: string): string {
   const played: string[] = []
   const lines = scene.split('\n').filter((line) => /^(#|>|$)/.test(line))
   const drawn: string[] = []
-  let stage: Stage | null = null
+  let environment: Stage | null = null
   for (const line of lines) {
     played.push(line)
     if (!line.startsWith('>')) continue
     const command = line.slice(1).trim()
     try {
-      if (stage === null && command.startsWith('draw ')) {
+      if (environment === null && command.startsWith('draw ')) {
         drawn.push(command.slice('draw '.length))
         continue
       }
-      stage ??= drawn.length > 0 ? new Stage(Cluster.draw(...drawn)) : null
-      if (stage === null) {
-        stage = new Stage(begun(command))
+      environment ??= drawn.length > 0 ? new Stage(Cluster.draw(...drawn)) : null
+      if (environment === null) {
+        environment = new Stage(createCluster(command))
         continue
       }
-      run(stage, command)
-      const told = stage.take()
-      played.push(...(told.length === 0 ? ['  nothing changes'] : told))
+      run(environment, command)
+      const output = environment.take()
+      played.push(...(output.length === 0 ? ['  nothing changes'] : output))
     } catch (error) {
       throw new Error(`> ${command}`, { cause: error })
     }
@@ -40,7 +40,7 @@ export function play(scene: string): string {
 }
 
 /** `voters n1 n2 n3[, learners n4][, strangers n5][, no pre-vote][, 2 in flight][, 64 bytes][, 3 uncommitted][, 9 bytes a chunk][, a tail of 2][, a window of 400]`. */
-function begun(command: string): Cluster {
+function createCluster(command: string): Cluster {
   const [head = '', ...more] = command.split(/,\s*/)
   const [word, ...voters] = names(head)
   if (word !== 'voters') throw new Error('a scene begins with voters, or draws them')
@@ -49,7 +49,7 @@ function begun(command: string): Cluster {
     const found = more.find((part) => part.endsWith(unit))
     return found === undefined ? null : Number.parseInt(found, 10)
   }
-  const after = (words: string): string | undefined => more.find((part) => part.startsWith(words))?.slice(words.length)
+  const after = (prefix: string): string | undefined => more.find((part) => part.startsWith(prefix))?.slice(prefix.length)
   const [chunk, tail, window] = [number('bytes a chunk'), after('a tail of '), after('a window of ')]
   const [inFlight, bytes, uncommitted] = [number('in flight'), number('bytes'), number('uncommitted')]
   const settings: Partial<Settings> = {
@@ -64,26 +64,26 @@ function begun(command: string): Cluster {
   return Cluster.with(voters, { learners: of('learners'), strangers: of('strangers'), settings })
 }
 
-type Deed = (stage: Stage, ...parts: readonly string[]) => unknown
+type Handler = (environment: Stage, ...parts: readonly string[]) => unknown
 
-/** Tried in this order. The function gets the parts in parentheses. */
-const DEEDS: readonly (readonly [RegExp, Deed])[] = [
-  [/^deliver(?: (.+))?$/, (stage, which) => stage.deliver(filter(which))],
-  [/^drop(?: (.+))?$/, (stage, which) => stage.drop(filter(which))],
-  [/^repeat(?: (.+))?$/, (stage, which) => stage.repeat(filter(which))],
-  [/^settle(?: among (.+))?$/, (stage, among) => stage.settle(names(among))],
+/** Command patterns, tried in order. Each handler receives the capture groups. */
+const COMMANDS: readonly (readonly [RegExp, Handler])[] = [
+  [/^deliver(?: (.+))?$/, (environment, which) => environment.deliver(filter(which))],
+  [/^drop(?: (.+))?$/, (environment, which) => environment.drop(filter(which))],
+  [/^repeat(?: (.+))?$/, (environment, which) => environment.repeat(filter(which))],
+  [/^settle(?: among (.+))?$/, (environment, among) => environment.settle(names(among))],
   [/^cut (.+)$/, ({ cluster }, groups) => cluster.cut(...groups.split('|').map(names))],
   [/^heal$/, ({ cluster }) => cluster.heal()],
-  [/^show$/, (stage) => stage.all()],
-  [/^(\S+) leads$/, (stage, id) => stage.leads(id)],
-  [/^(\d+) ms pass(?: at (\d+) ms a way)?$/, (stage, ms, way) => stage.pass(Number(ms), Number(way ?? 0))],
+  [/^show$/, (environment) => environment.all()],
+  [/^(\S+) leads$/, (environment, id) => environment.leads(id)],
+  [/^(\d+) ms pass(?: at (\d+) ms a way)?$/, (environment, ms, latency) => environment.pass(Number(ms), Number(latency ?? 0))],
   [/^(\d+) ms later$/, ({ cluster }, ms) => cluster.advance(Number(ms))],
   [/^(\S+) times out$/, ({ cluster }, id) => cluster.timeout(id)],
   [/^(\S+) beats$/, ({ cluster }, id) => cluster.heartbeat(id)],
   [/^(\S+) proposes (.+)$/, ({ cluster }, id, texts) => cluster.propose(id, ...names(texts))],
-  [/^(\S+) reads$/, (stage, id) => stage.reads(id)],
-  [/^(\S+) is slow$/, (stage, id) => stage.slow(id)],
-  [/^(\S+) is fast$/, (stage, id) => stage.fast(id)],
+  [/^(\S+) reads$/, (environment, id) => environment.reads(id)],
+  [/^(\S+) is slow$/, (environment, id) => environment.slow(id)],
+  [/^(\S+) is fast$/, (environment, id) => environment.fast(id)],
   [/^(\S+) saved$/, ({ cluster }, id) => cluster.saved(id)],
   [/^(\S+) crashes$/, ({ cluster }, id) => cluster.crash(id)],
   [/^(\S+) crashes, its save landed$/, ({ cluster }, id) => cluster.crash(id, { landed: true })],
@@ -94,12 +94,12 @@ const DEEDS: readonly (readonly [RegExp, Deed])[] = [
   [/^(\S+) sets voters ([^,]+)(?:, learners (.+))?$/, ({ cluster }, id, voters, more) => cluster.change(id, names(voters), names(more))],
 ]
 
-function run(stage: Stage, command: string): void {
-  for (const [form, deed] of DEEDS) {
-    const found = form.exec(command)
-    if (found !== null) return void deed(stage, ...found.slice(1))
+function run(environment: Stage, command: string): void {
+  for (const [pattern, handler] of COMMANDS) {
+    const found = pattern.exec(command)
+    if (found !== null) return void handler(environment, ...found.slice(1))
   }
-  throw new Error('nobody knows how to do that')
+  throw new Error('unknown command')
 }
 
 const names = (text: string | undefined): readonly string[] => text?.split(/\s+/).filter((name) => name !== '') ?? []
@@ -107,7 +107,7 @@ const names = (text: string | undefined): readonly string[] => text?.split(/\s+/
 /** `n1->n2 AppendEntries`, `->n2`, `n1-> PreVote`: each part is optional. */
 function filter(text: string | undefined): Filter {
   const found = /^(?:(\S*)->(\S*))?\s*(\w+)?$/.exec(text ?? '')
-  if (found === null) throw new Error(`no messages are like ${text}`)
+  if (found === null) throw new Error(`invalid message filter: ${text}`)
   const [, from, to, kind] = found
   return { ...(from ? { from } : {}), ...(to ? { to } : {}), ...(kind ? kindOf(kind) : {}) }
 }

@@ -1,4 +1,6 @@
-/** Every scene gives the same result as in its file. After an intended change, run `npm run scenes` and read the diff. */
+/**
+ * Replays every `.scene` file and compares the output with the file. After an intended change, run `npm run scenes` and review the diff.
+ */
 import { readFileSync, readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { play } from './language.ts'
@@ -17,12 +19,12 @@ describe('scenes', () => {
     await expect(play(text)).toMatchFileSnapshot(file)
   })
 
-  test('their ids are rules', () => {
+  test('every id in a scene title is a rule in SPEC.md', () => {
     const ids = titled.flatMap(({ title }) => title.slice(0, title.indexOf(':')).split(' '))
     expect(ids.filter((id) => !rules.has(id))).toEqual([])
   })
 
-  test('a command that nobody knows, or that cannot be done, is an error', () => {
+  test('playing a scene throws on an unknown or impossible command', () => {
     expect(() => play('# E1: x\n> voters n1 n2\n> n1 sings\n')).toThrow('n1 sings')
     expect(() => play('# E1: x\n> voters n1 n2\n> n1 beats\n')).toThrow('n1 beats')
     expect(() => play('# E1: x\n> voters n1 n2\n> deliver n1->n2\n')).toThrow('deliver')

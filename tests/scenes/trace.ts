@@ -1,4 +1,4 @@
-/** The lines of a scene: nodes, messages and saves. `3/t2` is the entry with index 3 and term 2. */
+/** Formats nodes, messages and saves for `.scene` files. `3/t2` is the entry with index 3 and term 2. */
 import type { AppendEntries, Message } from '../../shared/raft/messages.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
 import { unreachable } from '../../shared/assert.ts'
@@ -15,10 +15,10 @@ export function nodeLine({ id, role, currentTerm, votedFor, log, commitIndex }: 
 }
 
 export function messageLine(message: Message): string {
-  return `${message.from} -> ${message.to} ${saidIn(message)}`
+  return `${message.from} -> ${message.to} ${messageText(message)}`
 }
 
-function saidIn(message: Message): string {
+function messageText(message: Message): string {
   switch (message.type) {
     case 'RequestVote': {
       const { preVote, term, lastLogIndex, lastLogTerm, reason } = message
@@ -28,13 +28,13 @@ function saidIn(message: Message): string {
     case 'RequestVoteReply':
       return `${message.preVote ? 'PreVoteReply' : 'RequestVoteReply'} t${message.term} ${message.granted ? 'yes' : 'no'} to t${message.asked}`
     case 'AppendEntries':
-      return appendSaid(message)
+      return appendText(message)
     case 'AppendEntriesReply': {
       const { result } = message
-      const said = result.success
+      const text = result.success
         ? `matches ${result.matchIndex}`
         : `lacks ${result.prevLogIndex}, look at ${place(result.hintIndex, result.hintTerm)}`
-      return `AppendEntriesReply t${message.term} ${said}`
+      return `AppendEntriesReply t${message.term} ${text}`
     }
     case 'TimeoutNow':
       return `TimeoutNow t${message.term}`
@@ -56,15 +56,15 @@ function saidIn(message: Message): string {
     case 'Farewell': {
       const { nodes, successors, append } = message
       const next = successors.length === 0 ? '' : `, next ${successors.join(' ')}`
-      return `Farewell t${message.term} of ${nodes.map(({ node }) => node).join(' ')}${next}${append === null ? '' : ` with ${appendSaid(append)}`}`
+      return `Farewell t${message.term} of ${nodes.map(({ node }) => node).join(' ')}${next}${append === null ? '' : ` with ${appendText(append)}`}`
     }
     default:
       return unreachable(message)
   }
 }
 
-/** The pace is included unless it is that of a fast network. */
-function appendSaid({ term, prevLogIndex, prevLogTerm, entries, leaderCommit, pace, quiet }: AppendEntries): string {
+/** Includes the adaptive timeout only if it differs from the default. */
+function appendText({ term, prevLogIndex, prevLogTerm, entries, leaderCommit, pace, quiet }: AppendEntries): string {
   const waits = pace === SETTINGS.electionMin ? '' : `, wait ${pace} ms`
   return `AppendEntries t${term} after ${place(prevLogIndex, prevLogTerm)}${listed(entries)} commit ${leaderCommit}${quiet ? ', quiet' : ''}${waits}`
 }
@@ -99,7 +99,7 @@ function listed(entries: readonly Entry[]): string {
 }
 
 function commandText({ header, bytes }: Command): string {
-  // Drawn entries have no text.
+  // Entries created by `draw` have no text.
   return header.session === 'drawn' ? '-' : new TextDecoder().decode(bytes)
 }
 

@@ -1,4 +1,4 @@
-/** Guarded actions, as in TLA+. Each guard is described in words, so that a deviation names the one that failed. */
+/** Guarded actions, as in TLA+. Each guard has a description, so that a deviation can name the one that failed. */
 import type { Cluster, Id, Server } from './state.ts'
 
 /** The server that acts, in its cluster. */
@@ -9,9 +9,9 @@ export interface Place {
 
 export interface Action<P> {
   readonly name: string
-  readonly guards: Readonly<Record<string, (place: Place, given: P) => boolean>>
+  readonly guards: Readonly<Record<string, (context: Place, given: P) => boolean>>
   /** The changes at the acting server. Other changes in the cluster are made directly. */
-  readonly effect: (place: Place, given: P) => Partial<Server>
+  readonly effect: (context: Place, given: P) => Partial<Server>
 }
 
 /** All actions with their guards, in the order of definition. */
@@ -41,7 +41,7 @@ export class GuardFailed extends Error {
   }
 }
 
-/** A server that acts. Counts its actions. */
+/** Takes actions on behalf of one server, and counts them. */
 export class Actor {
   readonly cluster: Cluster
   readonly id: Id
@@ -59,11 +59,11 @@ export class Actor {
 
   /** Throws GuardFailed if the action is not enabled. */
   take<P>({ name, guards, effect }: Action<P>, given: P): void {
-    const place = { cluster: this.cluster, server: this.server }
+    const context = { cluster: this.cluster, server: this.server }
     for (const guard of Object.keys(guards)) {
-      if (!guards[guard]!(place, given)) throw new GuardFailed(this.server, name, guard, given)
+      if (!guards[guard]!(context, given)) throw new GuardFailed(this.server, name, guard, given)
     }
-    this.cluster.servers.set(this.id, { ...this.server, ...effect(place, given) })
+    this.cluster.servers.set(this.id, { ...this.server, ...effect(context, given) })
     this.#done.set(name, (this.#done.get(name) ?? 0) + 1)
   }
 
@@ -76,7 +76,7 @@ export class Actor {
 
   /** True if the action is enabled. */
   may<P>({ guards }: Action<P>, given: P): boolean {
-    const place = { cluster: this.cluster, server: this.server }
-    return Object.values(guards).every((holds) => holds(place, given))
+    const context = { cluster: this.cluster, server: this.server }
+    return Object.values(guards).every((holds) => holds(context, given))
   }
 }

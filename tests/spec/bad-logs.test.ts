@@ -1,4 +1,7 @@
-/** Tests the specification with histories that begin correctly and then break a rule. Each names the guard that must fail. */
+/**
+ * Self-test of the specification checker: histories that start correctly and then break a log or membership rule. Each names the guard that
+ * must fail.
+ */
 import { acks, answers, appends, asks, configuration, entry, refuses } from './history.ts'
 import { ackOf, campaign, change, EDIT, edited, elected, grant, guardOf, LOG, matches, propose, toOthers, trio } from './trio.ts'
 import { print } from './print.ts'
@@ -6,8 +9,8 @@ import { describe, expect, test } from 'vitest'
 import type { History, Told } from './history.ts'
 import type { Farewell } from './state.ts'
 
-describe('a log or a membership that goes wrong', () => {
-  test('an ack that leaves before its entries are saved', () => {
+describe('invalid replication and membership changes', () => {
+  test('the checker rejects an ack sent before its entries are saved', () => {
     const history = propose(trio())
     const [append] = toOthers('6@2', [EDIT], 6)
     history.hear('n2', append!, { entries: [EDIT], save: true, sent: [acks(append!, 6)] })
@@ -24,7 +27,7 @@ describe('a log or a membership that goes wrong', () => {
     `)
   })
 
-  test('a heartbeat acknowledged while the save that it vouches for is in flight', () => {
+  test('the checker rejects a heartbeat ack that covers entries still being saved', () => {
     const history = propose(trio())
     const [append] = toOthers('6@2', [EDIT], 6)
     history.hear('n2', append!, { entries: [EDIT], save: true, held: [acks(append!, 6)] })
@@ -33,7 +36,7 @@ describe('a log or a membership that goes wrong', () => {
     expect(guardOf(history)).toBe('Send: an ack leaves once all that it vouches for is durable')
   })
 
-  test('a repeated AppendEntries that shortens a log', () => {
+  test('the checker rejects a log truncated by a duplicate AppendEntries', () => {
     const history = edited(trio(), 'n2')
     const [again] = toOthers('5@2', [LOG[5]!], 5)
     history.hear('n2', again!, { keep: 6, save: true, held: [acks(again!, 6)] })
@@ -48,7 +51,7 @@ describe('a log or a membership that goes wrong', () => {
     `)
   })
 
-  test('entries taken where the log has none before them (5.3)', () => {
+  test('the checker rejects appending entries without a matching previous entry (5.3)', () => {
     const history = propose(trio())
     const more = appends('n1', 'n2', 2, '7@2', [entry(2, 'more')], 6)
     history.step('n1', { inputs: [{ type: 'proposal', commands: ['more'] }], entries: [entry(2, 'more')], sent: [more] })
@@ -56,7 +59,7 @@ describe('a log or a membership that goes wrong', () => {
     expect(guardOf(history)).toBe('AcceptEntries: the log has an entry of prevLogTerm at prevLogIndex')
   })
 
-  test('a follower that commits more than the message verified', () => {
+  test('the checker rejects a follower that commits beyond what the message verified', () => {
     const history = edited(trio(), 'n2')
     const [, append] = toOthers('6@2', [EDIT], 6)
     history.hear('n3', append!, { entries: [EDIT], save: true, held: [acks(append!, 6)] })
@@ -79,7 +82,7 @@ describe('a log or a membership that goes wrong', () => {
     expect(guardOf(quiet)).toBe('Conform: commitIndex goes as far as a message verified, or a majority has it')
   })
 
-  test('Figure 8: an entry of an older term, committed by counting', () => {
+  test('the checker rejects committing an older-term entry by counting replicas (Figure 8)', () => {
     const history = elected((history) => propose(history).saved('n1'), [EDIT])
     const append = appends('n1', 'n2', 3, '6@2', [EDIT], 6)
     history.step('n1', { sent: [append] })
@@ -104,13 +107,13 @@ describe('a log or a membership that goes wrong', () => {
     `)
   })
 
-  test('a second change while one is in flight', () => {
+  test('the checker rejects a second configuration change while one is in flight', () => {
     const history = change(trio(), 6, entry(2, configuration('n1 n2', 'n3')))
     change(history, 7, entry(2, configuration('n1', 'n3')))
     expect(guardOf(history)).toBe('ChangeConfiguration: no other change is in flight')
   })
 
-  test('a change before the leader committed in its term (2015)', () => {
+  test('the checker rejects a configuration change before the leader has committed in its term (2015 correction)', () => {
     const history = elected()
     history.step('n1', {
       inputs: [{ type: 'change', at: 6, entry: entry(3, configuration('n1 n2')) }],
@@ -119,7 +122,7 @@ describe('a log or a membership that goes wrong', () => {
     expect(guardOf(history)).toBe('ChangeConfiguration: it committed an entry of its own term before')
   })
 
-  test('a leader that removed itself and counts itself (dissertation 4.2.2)', () => {
+  test('the checker rejects a removed leader that counts itself in a quorum (dissertation 4.2.2)', () => {
     const removal = entry(2, configuration('n2 n3'))
     const appends = toOthers('6@2', [removal], 6)
     const history = change(trio(), 6, removal, appends)
@@ -137,7 +140,7 @@ describe('a log or a membership that goes wrong', () => {
     expect(guardOf(history)).toBe('AdvanceCommitIndex: a majority of the voters in force has it, itself only what is durable')
   })
 
-  test('a removed leader that leads on, and one that steps down', () => {
+  test('the checker requires a removed leader to step down once its removal commits', () => {
     const removal = entry(2, configuration('n2 n3'))
     const appends = toOthers('6@2', [removal], 6)
     const removed = (): History => {
@@ -153,7 +156,7 @@ describe('a log or a membership that goes wrong', () => {
     expect(print(removed().saved('n1', [], { ...told, after }).deviation)).toBe('a behaviour of the specification')
   })
 
-  test('a configuration that stays though its entry is cut off', () => {
+  test('the checker rejects a configuration that stays in effect after its entry is truncated', () => {
     const history = change(trio(), 6, entry(2, configuration('n1 n2', 'n3')))
     history.saved('n1')
     campaign(history, 'n3')
@@ -190,7 +193,7 @@ describe('a log or a membership that goes wrong', () => {
     expect(guardOf(history)).toBe('Conform: the configuration in force is the newest of the log')
   })
 
-  test('a farewell that removes its sender while a change is in flight', () => {
+  test('the checker rejects a farewell that removes its sender while a change is in flight', () => {
     const history = change(trio(), 6, entry(2, configuration('n1 n2', 'n3')))
     const removal = entry(2, configuration('n2', 'n3'))
     const append = appends('n1', 'n2', 2, '6@2', [entry(2, configuration('n1 n2', 'n3')), removal], 6)
@@ -199,13 +202,13 @@ describe('a log or a membership that goes wrong', () => {
     expect(guardOf(history)).toBe('Farewell: it adds its removal only with no change in flight')
   })
 
-  test('a message that nobody sent, and an entry that nobody asked for', () => {
+  test('the checker rejects a message that was never sent, and an entry that was never proposed', () => {
     const [append] = toOthers('6@2', [EDIT], 6)
     expect(guardOf(trio().hear('n2', append!, { entries: [EDIT] }))).toBe('Receive: it was sent')
     expect(guardOf(trio().step('n1', { entries: [EDIT], save: true }))).toBe('Conform: the log is what the actions make it')
   })
 
-  test('a refusal whose hint is of another log', () => {
+  test("the checker rejects a rejection hint that does not match the follower's log", () => {
     const history = propose(trio())
     const more = appends('n1', 'n2', 2, '7@2', [], 6)
     history.step('n1', { sent: [more] }).hear('n2', more, { sent: [refuses(more, 2, '6@1', 6)] })

@@ -1,4 +1,4 @@
-/** Reads that miss, or might miss, something that was agreed before. Each names the guard that must fail. */
+/** Self-test of the specification checker: reads that could miss an entry agreed earlier. Each names the guard that must fail. */
 import { describe, expect, test } from 'vitest'
 import { acks, appends, answers, asks, entry } from './history.ts'
 import type { History } from './history.ts'
@@ -12,70 +12,70 @@ const APPLIED = { type: 'applied', index: 6 } as const
 
 const beats = (sentAt: number): readonly AppendEntries[] => ['n2', 'n3'].map((to) => appends('n1', to, 2, '6@2', [], 6, sentAt))
 
-/** n1 is asked to read, and asks the others to confirm that it leads. */
+/** n1 receives a read and sends heartbeats to confirm its leadership. */
 function asked(): History {
   return trio().step('n1', { inputs: [READ, APPLIED], sent: beats(10) })
 }
 
-/** The answer of n2 to the first of these. */
-function vouched(history: History, [beat]: readonly AppendEntries[]): History {
+/** n2 acknowledges the first of these heartbeats. */
+function acknowledged(history: History, [beat]: readonly AppendEntries[]): History {
   return history.hear('n2', beat!, { sent: [acks(beat!, 6)] })
 }
 
-describe('a read', () => {
-  test('is answered once one of two others vouched', () => {
-    const history = vouched(asked(), beats(10))
+describe('reads in the specification', () => {
+  test('the checker accepts a read confirmed by one of two followers', () => {
+    const history = acknowledged(asked(), beats(10))
     history.hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
     expect(print(history.deviation)).toBe('a behaviour of the specification')
   })
 
-  test('of another node goes to the leader and comes back', () => {
+  test("the checker accepts a follower's read that is confirmed through the leader", () => {
     const question = { type: 'ReadIndex', from: 'n3', to: 'n1', term: 2, id: 1 } as const
     const reply: ReadIndexReply = { type: 'ReadIndexReply', from: 'n1', to: 'n3', term: 2, id: 1, index: 6 }
     const history = trio()
       .step('n3', { inputs: [READ, APPLIED], sent: [question] })
       .hear('n1', question, { sent: beats(10) })
-    vouched(history, beats(10))
+    acknowledged(history, beats(10))
       .hear('n1', acks(beats(10)[0]!, 6), { sent: [reply] })
       .hear('n3', reply, { answered: [ANSWER] })
     expect(print(history.deviation)).toBe('a behaviour of the specification')
   })
 
-  const vouch = 'ConfirmRead: a majority of the voters in force vouches for it, itself only if it votes'
+  const quorumGuard = 'ConfirmRead: a majority of the voters in force vouches for it, itself only if it votes'
 
-  test('is answered by a leader that asked nobody', () => {
+  test('the checker rejects a read that the leader answers without confirmation', () => {
     const history = trio().step('n1', { inputs: [READ, APPLIED], answered: [ANSWER] })
-    expect(guardOf(history)).toBe(vouch)
+    expect(guardOf(history)).toBe(quorumGuard)
   })
 
-  test('is answered though the heartbeat that was acknowledged left before it was asked', () => {
+  test('the checker rejects a read confirmed by a heartbeat sent before the read arrived', () => {
     const history = trio()
       .step('n1', { sent: beats(10) })
       .step('n1', { inputs: [READ, APPLIED], sent: beats(20) })
-    vouched(history, beats(10)).hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
-    expect(guardOf(history)).toBe(vouch)
+    acknowledged(history, beats(10)).hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
+    expect(guardOf(history)).toBe(quorumGuard)
   })
 
-  test('is answered though what was acknowledged may have left before it: the clock did not move', () => {
+  test('the checker rejects a read confirmed by an ack whose send time is also that of an earlier heartbeat', () => {
     const history = trio()
       .step('n1', { sent: beats(10) })
       .step('n1', { inputs: [READ, APPLIED], sent: beats(10) })
-    vouched(history, beats(10)).hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
-    expect(guardOf(history)).toBe(vouch)
+    acknowledged(history, beats(10)).hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
+    expect(guardOf(history)).toBe(quorumGuard)
   })
 
-  test('is answered before the state machine has what it must see', () => {
+  test('the checker rejects a read answered before its index is applied', () => {
     const history = trio().step('n1', { inputs: [READ], sent: beats(10) })
-    vouched(history, beats(10)).hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
+    acknowledged(history, beats(10)).hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
     expect(guardOf(history)).toBe('AnswerRead: it is applied here')
   })
 
-  test('is answered by a follower that asked nobody', () => {
+  test('the checker rejects a read that a follower answers without asking the leader', () => {
     const history = trio().step('n2', { inputs: [READ, APPLIED], answered: [ANSWER] })
     expect(guardOf(history)).toBe('ConfirmRead: it leads')
   })
 
-  test('is answered by a new leader that committed nothing of its own term', () => {
+  test('the checker rejects a read answered by a leader that has not committed in its term', () => {
     const history = grant(campaign(trio(), 'n2'), 'n3', 'n2')
     const noop = entry(3, 'noop')
     const after = { role: 'leader', votes: [], matchIndex: [], nextIndex: [] } as const
@@ -87,7 +87,7 @@ describe('a read', () => {
     expect(guardOf(history)).toBe('ConfirmRead: it committed an entry of its own term before')
   })
 
-  test('an acknowledgement that says it is of a later message', () => {
+  test('the checker rejects an ack that echoes a later send time than its request had', () => {
     const [beat] = beats(10)
     const history = asked().hear('n2', beat!, { sent: [{ ...acks(beat!, 6), sentAt: 11 }] })
     expect(guardOf(history)).toBe('AnswerAppend: it brings back when that was sent')

@@ -1,7 +1,7 @@
-/** Checks whether the recorded steps of a whole cluster fit the specification. */
+/** Checks that the recorded steps of a whole cluster conform to the specification. */
 import { Actor, GuardFailed } from './action.ts'
 import { explainStep } from './explain.ts'
-import * as lives from './incarnations.ts'
+import * as incarnations from './incarnations.ts'
 import * as membership from './membership.ts'
 import type { Observation, Started } from './observation.ts'
 import * as replication from './replication.ts'
@@ -52,23 +52,23 @@ export class Check {
       case 'stepped':
         return explainStep(actor, observation)
       case 'saved':
-        for (const message of observation.sent) actor.take(lives.letGo, { message, number: observation.number })
-        actor.take(lives.saveDone, observation)
-        for (const message of observation.sent) actor.take(lives.send, { message, wasHeld: true })
+        for (const message of observation.sent) actor.take(incarnations.letGo, { message, number: observation.number })
+        actor.take(incarnations.saveDone, observation)
+        for (const message of observation.sent) actor.take(incarnations.send, { message, wasHeld: true })
         return
       case 'left':
         return this.#leave(actor, observation.said)
       case 'stopped':
-        return actor.take(lives.stop, null)
+        return actor.take(incarnations.stop, null)
     }
   }
 
   #start(actor: Actor, { currentTerm, votedFor, log: left, compacted, ...start }: Started): void {
     const log = [...this.cluster.committed.slice(0, compacted), ...left]
     const given = { ...start, stored: { currentTerm, votedFor, log } }
-    if (this.cluster.servers.has(actor.id)) return actor.take(lives.restart, given)
-    this.cluster.servers.set(actor.id, lives.blank(actor.id))
-    actor.take(log.length > 0 ? lives.found : lives.mint, given)
+    if (this.cluster.servers.has(actor.id)) return actor.take(incarnations.restart, given)
+    this.cluster.servers.set(actor.id, incarnations.blank(actor.id))
+    actor.take(log.length > 0 ? incarnations.found : incarnations.mint, given)
   }
 
   #leave(actor: Actor, said: readonly Farewell[]): void {

@@ -16,7 +16,7 @@ export const giveUp = action<null>(
   () => FOLLOWING,
 )
 
-/** The state machine has stopped. The node may still campaign here, because this is not checked. */
+/** The state machine has stopped. The specification does not check that the node stops campaigning. */
 export const abstain = action<null>('Abstain', {}, ({ server }) => (server.role === 'follower' ? {} : FOLLOWING))
 
 export const preCampaign = action<null>(
@@ -25,7 +25,7 @@ export const preCampaign = action<null>(
   () => ({ ...FOLLOWING, role: 'pre-candidate' }),
 )
 
-/** `why`: the time is over, or the leader asked for it. */
+/** Starts an election. `why` is an expired timeout, or the leader's TimeoutNow or Farewell. */
 export const timeout = action<{ readonly why: 'time' | 'TimeoutNow' | 'Farewell' }>(
   'Timeout',
   {
@@ -39,7 +39,7 @@ export const timeout = action<{ readonly why: 'time' | 'TimeoutNow' | 'Farewell'
   ({ server }) => ({ ...FOLLOWING, role: 'candidate', currentTerm: server.currentTerm + 1, votedFor: server.id }),
 )
 
-/** What may be sent during a campaign or a pre-vote. */
+/** The values that RequestVote must carry in one election or pre-vote round. */
 export interface Candidacy {
   readonly term: number
   readonly preVote: boolean
@@ -83,7 +83,7 @@ export const grantVote = action<RequestVote>(
   ({ server }, { from }) => ({ votedFor: from, ...(server.role === 'pre-candidate' && FOLLOWING) }),
 )
 
-/** A pre-vote is no promise, so nothing changes. */
+/** A pre-vote is not binding, so the action changes nothing. */
 export const grantPreVote = action<RequestVote>('GrantPreVote', {
   'the term asked about is not over': ({ server }, { term }) => term >= server.currentTerm,
   'in the current term its vote is not given to another': ({ server }, { term, from }) =>
@@ -101,7 +101,7 @@ export const refuseVote = action<RequestVote>('RefuseVote', {
     (asked.preVote && isSticky(server, asked)),
 })
 
-/** A node that hears a leader does not help to replace it (dissertation 4.2.3). */
+/** Leader stickiness: a node in contact with a leader ignores the request (dissertation 4.2.3). */
 export const ignoreRequestVote = action<RequestVote>('IgnoreRequestVote', {
   'it hears a leader, and is asked because of a timeout': ({ server }, asked) => isSticky(server, asked),
 })
@@ -115,7 +115,7 @@ export const countVote = action<RequestVoteReply>(
   ({ server }, { from }) => ({ votes: new Set(server.votes).add(from) }),
 )
 
-/** `first`: the entry with which it begins. */
+/** `first` is the first entry that the new leader appends. */
 export const becomeLeader = action<{ readonly first: Entry | undefined }>(
   'BecomeLeader',
   {
@@ -149,7 +149,7 @@ function hasOwnVote({ id, currentTerm, disk }: Server): boolean {
   return disk.currentTerm === currentTerm && disk.votedFor === id
 }
 
-/** What a server knows of leadership when it begins to follow. */
+/** The leadership fields of a server that has just become a follower. */
 export const FOLLOWING = {
   role: 'follower',
   leader: null,

@@ -1,4 +1,4 @@
-/** Every guard of every action is seen to fail while all guards before it hold. */
+/** Checks that every guard of every action can fail while all earlier guards hold. */
 import { describe, expect, test } from 'vitest'
 import { ACTIONS } from './action.ts'
 import type { Action } from './action.ts'
@@ -15,7 +15,7 @@ import { configurationOf, emptyCluster } from './state.ts'
 import type { AppendEntries, AppendEntriesReply, Cluster, Entry, Farewell, InstallSnapshot, Message, RequestVote, Server } from './state.ts'
 import { EDIT, LOG, trio } from './trio.ts'
 
-/** n1 leads term 2, and n2 and n3 follow. All six entries are committed, and all know that. */
+/** n1 leads term 2, and n2 and n3 follow. All nodes know that all six entries are committed. */
 const { cluster } = trio().check
 cluster.commands.add('edit')
 
@@ -27,7 +27,7 @@ interface Row {
 
 const rows: Row[] = []
 
-/** The first guard that fails if this server is changed slightly. */
+/** Adds a test case: with `change` applied to the server, `guard` must be the first guard of the action to fail. */
 function row<P>(
   action: Action<P>,
   guard: string,
@@ -36,8 +36,8 @@ function row<P>(
   change: Partial<Server> = {},
   simulation: Cluster = cluster,
 ): void {
-  const place = { cluster: simulation, server: { ...cluster.servers.get(node)!, ...change } }
-  const failed = Object.keys(action.guards).find((name) => !action.guards[name]!(place, given)) ?? null
+  const context = { cluster: simulation, server: { ...cluster.servers.get(node)!, ...change } }
+  const failed = Object.keys(action.guards).find((name) => !action.guards[name]!(context, given)) ?? null
   rows.push({ action: action.name, guard, failed })
 }
 
@@ -188,7 +188,7 @@ function membership(): void {
   row(M.hearFarewell, 'the term is not over', { ...bye, term: 1 }, 'n2')
 }
 
-function lives(): void {
+function incarnations(): void {
   const blank = { currentTerm: 0, votedFor: null, log: [] }
   const start = { incarnation: 2, stored: blank, commitIndex: 0, applied: 0, asksFirst: false }
   row(L.found, 'no cluster was founded before', start)
@@ -288,12 +288,12 @@ function snapshots(): void {
   row(S.restore, 'the state machine goes on from the snapshot that was installed', { restored: null, installed: 6 }, 'n2')
 }
 
-for (const tell of [elections, replication, reads, membership, lives, outcomes, snapshots]) tell()
+for (const addRows of [elections, replication, reads, membership, incarnations, outcomes, snapshots]) addRows()
 
-describe('a guard fails', () => {
-  test.each(rows)('$action: $guard', ({ guard, failed }) => expect(failed).toBe(guard))
+describe('guards of the specification', () => {
+  test.each(rows)('$action can fail at the guard: $guard', ({ guard, failed }) => expect(failed).toBe(guard))
 
-  test('and there is no other', () => {
+  test('every guard of every action has a failing case', () => {
     const all = ACTIONS.flatMap(({ name, guards }) => Object.keys(guards).map((guard) => `${name}: ${guard}`))
     expect(rows.map(({ action, guard }) => `${action}: ${guard}`).toSorted()).toEqual(all.toSorted())
   })

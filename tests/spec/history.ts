@@ -1,4 +1,4 @@
-/** Helpers to write histories of a cluster by hand: what a correct cluster would do, and what it must not do. */
+/** Helpers for writing valid and invalid cluster histories step by step. */
 import { Check } from './check.ts'
 import type { Deviation } from './check.ts'
 import type { Observation, Started, Stepped, View } from './observation.ts'
@@ -32,18 +32,18 @@ interface Recorded {
   readonly saves: number
 }
 
-/** The given parts of a step. All others are as if nothing had happened. */
+/** The parts of a step that a test specifies. Everything else stays unchanged. */
 export interface Told {
   readonly inputs?: Stepped['inputs']
   readonly after?: Partial<View>
   /** Appended entries. */
   readonly entries?: Entries
-  /** How many entries of the log are kept first. */
+  /** The length to which the log is truncated before appending. */
   readonly keep?: number
-  /** Saves everything new, or only this. */
+  /** `true` saves all new state; an object overrides fields of that save. */
   readonly save?: true | Partial<NonNullable<Stepped['save']>>
   readonly sent?: readonly Message[]
-  /** Messages that wait for the save that is issued or owed. */
+  /** Messages that wait for the issued or pending save. */
   readonly held?: readonly Message[]
   readonly confirmed?: Stepped['confirmed']
   readonly answered?: Stepped['answered']
@@ -51,7 +51,7 @@ export interface Told {
   readonly but?: Partial<Stepped>
 }
 
-/** Remembers the state of each node, and fills in what a step does not say. */
+/** Tracks the state of each node, and fills in the parts of a step that a test leaves out. */
 export class History {
   readonly check = new Check()
   readonly #nodes = new Map<Id, Recorded>()
@@ -71,22 +71,22 @@ export class History {
     const nothing = { currentTerm: 0, votedFor: null, log: [], compacted: 0, applied: 0, commitIndex: 0, asksFirst: false }
     const started: Started = { type: 'started', node, incarnation, ...nothing, ...start }
     const { log, currentTerm, votedFor, commitIndex } = started
-    const view: View = { ...RESTING, currentTerm, votedFor, commitIndex, configuration: newest(log) }
+    const view: View = { ...INITIAL_VIEW, currentTerm, votedFor, commitIndex, configuration: newest(log) }
     this.#nodes.set(node, { view, log, incarnation, saves: 0 })
     this.#saved.set(node, log.length)
     this.#applied.delete(node)
     return this.see(started)
   }
 
-  step(node: Id, told: Told): this {
+  step(node: Id, spec: Told): this {
     const before = this.#nodes.get(node)!
-    const { entries = [], keep = before.log.length, sent = [], held = [] } = told
+    const { entries = [], keep = before.log.length, sent = [], held = [] } = spec
     const log = [...before.log.slice(0, keep), ...entries]
-    const view: View = { ...before.view, configuration: newest(log), ...told.after }
-    const saves = before.saves + (told.save === undefined ? 0 : 1)
+    const view: View = { ...before.view, configuration: newest(log), ...spec.after }
+    const saves = before.saves + (spec.save === undefined ? 0 : 1)
     const from = Math.min(keep, this.#saved.get(node)!) + 1
     const whole = { number: saves, currentTerm: view.currentTerm, votedFor: view.votedFor, from, entries: log.slice(from - 1), snapshot: 0 }
-    if (told.save !== undefined) this.#saved.set(node, log.length)
+    if (spec.save !== undefined) this.#saved.set(node, log.length)
     const applied = log.slice(this.#applied.get(node) ?? 0, view.commitIndex)
     this.#applied.set(node, Math.max(this.#applied.get(node) ?? 0, view.commitIndex))
     this.#nodes.set(node, { view, log, incarnation: before.incarnation, saves })
@@ -94,34 +94,34 @@ export class History {
       type: 'stepped',
       node,
       incarnation: before.incarnation,
-      inputs: told.inputs ?? [],
+      inputs: spec.inputs ?? [],
       after: view,
       log: { from: keep + 1, entries },
-      save: told.save === undefined ? null : { ...whole, ...(told.save === true ? {} : told.save) },
+      save: spec.save === undefined ? null : { ...whole, ...(spec.save === true ? {} : spec.save) },
       sent: [...sent.map((message) => ({ message, after: null })), ...held.map((message) => ({ message, after: saves }))],
       restored: null,
       applied,
-      confirmed: told.confirmed ?? told.answered ?? [],
-      answered: told.answered ?? [],
-      ...told.but,
+      confirmed: spec.confirmed ?? spec.answered ?? [],
+      answered: spec.answered ?? [],
+      ...spec.but,
     })
   }
 
   readonly #applied = new Map<Id, number>()
 
-  /** The newest save is complete, the messages that waited for it are sent, and the node is told. */
-  saved(node: Id, sent: readonly Message[] = [], told: Told = {}): this {
+  /** Completes the latest save, sends the messages that waited for it, and steps the node with the `saved` input. */
+  saved(node: Id, sent: readonly Message[] = [], spec: Told = {}): this {
     const { saves: number, incarnation } = this.#nodes.get(node)!
     this.see({ type: 'saved', node, incarnation, number, sent })
-    return this.step(node, { ...told, inputs: [{ type: 'saved', number }, ...(told.inputs ?? [])] })
+    return this.step(node, { ...spec, inputs: [{ type: 'saved', number }, ...(spec.inputs ?? [])] })
   }
 
-  hear(node: Id, message: Message, told: Told = {}): this {
-    return this.step(node, { ...told, inputs: [{ type: 'message', message }, ...(told.inputs ?? [])] })
+  hear(node: Id, message: Message, spec: Told = {}): this {
+    return this.step(node, { ...spec, inputs: [{ type: 'message', message }, ...(spec.inputs ?? [])] })
   }
 }
 
-const RESTING = { role: 'follower', leader: null, votes: [], matchIndex: [], nextIndex: [], handingTo: null, snapshot: 0 } as const
+const INITIAL_VIEW = { role: 'follower', leader: null, votes: [], matchIndex: [], nextIndex: [], handingTo: null, snapshot: 0 } as const
 
 function newest(log: Entries): Configuration {
   return log.findLast(({ configuration }) => configuration !== null)?.configuration ?? configuration('')

@@ -1,4 +1,4 @@
-/** Starts, saves, and what may be sent before they are complete: S3 to S9, J3, L9. */
+/** Actions for node starts and saves, and the rules for which messages must wait for a save: S3 to S9, J3, L9. */
 import { action } from './action.ts'
 import { FOLLOWING } from './elections.ts'
 import { isDurable } from './replication.ts'
@@ -13,7 +13,7 @@ interface Start {
   readonly asksFirst: boolean
 }
 
-/** "New list": a cluster of one, durable before anybody learns of it. */
+/** Creates a new list: a single-voter cluster that is durable before any other node learns of it. */
 export const found = action<Start>(
   'Found',
   {
@@ -73,7 +73,7 @@ export const issueSave = action<Save>(
   ({ server }, { number }) => ({ isSaving: true, issued: { number, ...storedOf(server) } }),
 )
 
-/** The save has landed, and the node is told. */
+/** The save in flight has become durable. */
 export const saveDone = action<{ readonly number: number }>(
   'SaveDone',
   { 'it is the save in flight': ({ server }, { number }) => server.isSaving && server.issued.number === number },
@@ -115,7 +115,7 @@ export const send = action<Departure>(
 
 export const receive = action<Message>('Receive', {
   'it is addressed to this server': ({ server }, { to }) => to === server.id,
-  // The leader's gate may refuse commands of clients.
+  // Propose and ProposeRefused are exempt: the leader's admission check, outside the core, may refuse client commands.
   'it was sent': ({ cluster }, message) =>
     message.type === 'Propose' || message.type === 'ProposeRefused' || cluster.network.has(printOf(message)),
 })
@@ -137,7 +137,7 @@ function storedOf({ currentTerm, votedFor, log }: Stored): Stored {
   return { currentTerm, votedFor, log }
 }
 
-/** The log on the disk would win as many votes (5.4.1). */
+/** True if the durable log is at least as up to date as the request claims (5.4.1). */
 function claimsNoMore({ disk: { log } }: Server, { lastLogIndex, lastLogTerm }: RequestVote): boolean {
   return lastTerm(log) > lastLogTerm || (lastTerm(log) === lastLogTerm && log.length >= lastLogIndex)
 }
@@ -152,7 +152,7 @@ export const hearSaved = action<{ readonly number: number }>('HearSaved', {
   'that save is done': ({ server }, { number }) => !server.isSaving && server.issued.number === number,
 })
 
-/** At the end of each step. */
+/** Checked at the end of each step: all changed state is being saved or waits for the save in flight. */
 export const owe = action<null>('Owe', {
   'what is not durable is being saved, or waits for the save in flight': ({ server }) =>
     server.isSaving || isSameStored(server.issued, server),

@@ -1,4 +1,4 @@
-/** Explains how a server answered InstallSnapshot, and what it did with a state that was lent to it. */
+/** Explains a server's handling of InstallSnapshot and of state transfers from other tabs. */
 import type { Actor } from './action.ts'
 import * as elections from './elections.ts'
 import type { Lent } from './observation.ts'
@@ -9,7 +9,7 @@ import type { AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, Request
 
 export type Reply = RequestVoteReply | AppendEntriesReply | InstallSnapshotReply
 
-/** Removes its answer from the replies. Returns the index of the installed snapshot, or null. */
+/** Consumes the server's reply from `replies`. Returns the index of the installed snapshot, or null. */
 export function hearInstall(
   { actor, replies }: { readonly actor: Actor; readonly replies: Reply[] },
   install: InstallSnapshot,
@@ -28,7 +28,7 @@ export function hearInstall(
   return installs ? install.index : null
 }
 
-/** Returns the index of the lent state if it replaced the log, or null. */
+/** Returns the index of the transferred snapshot if it replaced the log, or null. */
 export function hearLent(actor: Actor, lent: Lent): number | null {
   if (!actor.try(snapshots.takeLent, lent)) return null
   if (lent.lastTerm > actor.server.currentTerm) actor.take(elections.updateTerm, { term: lent.lastTerm })

@@ -1,11 +1,11 @@
-/** Changes of members: dissertation 4.1, 4.2 and 3.10, the correction of 2015, and L4 to L10 about leaving. */
+/** Actions for membership changes (dissertation 4.1, 4.2 and the 2015 correction), leadership transfer (3.10) and farewells (L4 to L10). */
 import { action } from './action.ts'
 import { FOLLOWING } from './elections.ts'
 import { configurationOf, inForce, isMajority, isSameEntry, membersOf, termAt } from './state.ts'
 import type { Configuration, Entry, Farewell, Id, Server } from './state.ts'
 
 interface Change {
-  /** The index of the configuration that it replaces. */
+  /** The index of the configuration that the change replaces. */
   readonly at: number
   readonly entry: Entry & { readonly configuration: Configuration }
 }
@@ -17,7 +17,7 @@ export const changeConfiguration = action<Change>(
     'the entry is of its own term': ({ server }, { entry }) => entry.term === server.currentTerm,
     'it replaces the configuration that is in force': ({ server }, { at }) => inForce(server.log).index === at,
     'no other change is in flight': ({ server }, { entry: { configuration } }) =>
-      inForce(server.log).index <= server.commitIndex || removesWhoIsNotNeeded(server, configuration),
+      inForce(server.log).index <= server.commitIndex || isSafeEarlyRemoval(server, configuration),
     'it committed an entry of its own term before': ({ server }) => termAt(server.log, server.commitIndex) === server.currentTerm,
     'the lead is not being handed over': ({ server }) => server.handingTo === null,
     'one voter at most is added or removed': ({ server }, { entry: { configuration } }) =>
@@ -37,8 +37,8 @@ export const changeConfiguration = action<Change>(
   },
 )
 
-/** M13: a leader that is in every majority of all configurations that may be in force removes another voter. */
-function removesWhoIsNotNeeded(server: Server, { voters }: Configuration): boolean {
+/** M13: true if the change removes another voter, and the leader is in every majority of all configurations that could be in effect. */
+function isSafeEarlyRemoval(server: Server, { voters }: Configuration): boolean {
   const committed = inForce(server.log, server.commitIndex + 1).configuration
   const since = server.log.slice(server.commitIndex).flatMap(({ configuration }) => configuration ?? [])
   const isNeeded = ({ voters: some }: Configuration): boolean => some.includes(server.id) && some.length <= 2
@@ -54,7 +54,7 @@ export const stepDown = action<null>(
   () => FOLLOWING,
 )
 
-/** Check-quorum (dissertation 6.2). There is no time here, so any leader that needs others may find them silent. */
+/** Check-quorum (dissertation 6.2). The specification has no time, so any leader that needs other voters may step down. */
 export const loseQuorum = action<null>(
   'LoseQuorum',
   {
@@ -114,8 +114,8 @@ export const farewell = action<Leaving>(
     },
     'those that hear of its removal are a majority without it, but not with it': ({ server }, { said, removal }) => {
       if (removal === null) return true
-      const hears = (id: Id): boolean => said.some(({ to, append }) => to === id && isSameEntry(append?.entries.at(-1), removal))
-      return isMajority(removal.configuration!, hears) && !isMajority(configurationOf(server), hears)
+      const getsRemoval = (id: Id): boolean => said.some(({ to, append }) => to === id && isSameEntry(append?.entries.at(-1), removal))
+      return isMajority(removal.configuration!, getsRemoval) && !isMajority(configurationOf(server), getsRemoval)
     },
   },
   () => ({ runs: false }),

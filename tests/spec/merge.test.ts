@@ -7,7 +7,7 @@ import type { Seen } from './merge.ts'
 import { observe } from './observe.ts'
 import { print } from './print.ts'
 
-/** One world, recorded separately for each node. */
+/** Records one simulation run, with a separate stream for each node. */
 async function streamsOf(seed: number): Promise<Map<string, Seen[]>> {
   const streams = new Map<string, Seen[]>()
   await runSeed({
@@ -22,8 +22,8 @@ async function streamsOf(seed: number): Promise<Map<string, Seen[]>> {
 
 const recorded = streamsOf(8)
 
-describe('records of several tabs', () => {
-  test('are brought into an order in which what is received was sent before, whatever their clocks say', async () => {
+describe('merging the records of several tabs', () => {
+  test('merged records have every send before its receive, regardless of timestamps', async () => {
     const streams = await recorded
     expect(streams.size).toBeGreaterThan(1)
     const merged = merge([...streams.values()])
@@ -33,14 +33,14 @@ describe('records of several tabs', () => {
     expect(check.observed).toBe([...streams.values()].flat().length)
   })
 
-  test('of which one is missing are not explained', async () => {
+  test('the checker reports an unsent message if the record of one node is missing', async () => {
     const [, ...rest] = (await recorded).values()
     const check = new Check()
     for (const observation of merge(rest)) check.see(observation)
     expect(check.deviation?.guard).toBe('it was sent')
   })
 
-  test('are cut where they go on after the record of a sender has ended, and nowhere else', async () => {
+  test("merge truncates records only where they depend on messages sent after the sender's record ends", async () => {
     const streams = [...(await recorded).values()]
     const whole = streams.flat().length
     const [first, ...rest] = streams as [Seen[], ...Seen[][]]
@@ -51,7 +51,7 @@ describe('records of several tabs', () => {
     expect(check.observed).toBeGreaterThan(half.length)
     expect(check.observed).toBeLessThan(whole)
 
-    // The same record, but by its clock it ends much later. What was received in that time was never sent.
+    // The same record with a much later end time, so that the messages received in between count as never sent.
     const later = [...half.slice(0, -1), { ...half.at(-1)!, at: 10_000 }]
     const strict = new Check()
     for (const observation of merge([later, ...rest])) strict.see(observation)

@@ -8,30 +8,32 @@ export interface Seen {
   readonly observation: Observation
 }
 
-/** What must come earlier: the sender, and the message. */
+/** A causal dependency: a message or command, and the node that must have sent it earlier. */
 interface Need {
   readonly from: string
   readonly what: string
 }
 
 interface Event extends Seen {
-  readonly client: string
+  readonly incarnationKey: string
   readonly needs: readonly Need[]
   readonly gives: readonly string[]
 }
 
-/** Records end at different times. Messages received this long after the end of the sender's record are not explained by it. */
+/**
+ * Records end at different times. A message received later than this margin before the end of its sender's record may be missing from it.
+ */
 const SLACK_MS = 100
 
 /**
- * A record is cut off where it continues with messages from after the end of the sender's record. If nothing else can come next, the
- * earliest event does, and the check reports what is missing.
+ * A record is truncated where it depends on messages sent after the end of the sender's record. If no event has its dependencies met, the
+ * earliest one is emitted anyway, and the checker reports what is missing.
  */
 export function merge(streams: readonly (readonly Seen[])[]): readonly Observation[] {
   const queues = streams.map((stream) => eventsOf(stream).toReversed())
   const ends = endsOf(streams)
   const open = new Map<string, number>()
-  for (const { client } of queues.flat()) open.set(client, (open.get(client) ?? 0) + 1)
+  for (const { incarnationKey } of queues.flat()) open.set(incarnationKey, (open.get(incarnationKey) ?? 0) + 1)
   const given = new Set<string>()
   const isEnabled = ({ observation, needs }: Event): boolean =>
     needs.every(({ what }) => given.has(what)) &&
@@ -45,8 +47,8 @@ export function merge(streams: readonly (readonly Seen[])[]): readonly Observati
     const enabled = heads.filter(({ event }) => isEnabled(event))
     const cut = enabled.length > 0 ? [] : heads.filter(({ event }) => isBeyondItsEnd(event))
     for (const { queue, event } of cut) {
-      for (const { client, observation } of queue.splice(0)) {
-        open.set(client, open.get(client)! - 1)
+      for (const { incarnationKey, observation } of queue.splice(0)) {
+        open.set(incarnationKey, open.get(incarnationKey)! - 1)
         ends.set(observation.node, event.at)
       }
     }
@@ -55,8 +57,8 @@ export function merge(streams: readonly (readonly Seen[])[]): readonly Observati
       (typeof heads)[number],
     ]
     queue.pop()
-    open.set(event.client, open.get(event.client)! - 1)
-    for (const gift of event.gives) given.add(gift)
+    open.set(event.incarnationKey, open.get(event.incarnationKey)! - 1)
+    for (const provided of event.gives) given.add(provided)
     merged.push(event.observation)
   }
 }
@@ -68,22 +70,22 @@ function endsOf(streams: readonly (readonly Seen[])[]): Map<string, number> {
   return ends
 }
 
-/** True if something is left of an earlier life of that node. */
+/** True if events of an earlier incarnation of the node are still unmerged. */
 function isAnyOpen(open: ReadonlyMap<string, number>, node: string, incarnation: number): boolean {
-  return [...open].some(([client, count]) => {
-    const [of, which] = client.split(' ')
+  return [...open].some(([incarnationKey, count]) => {
+    const [of, which] = incarnationKey.split(' ')
     return of === node && Number(which) < incarnation && count > 0
   })
 }
 
 function eventsOf(stream: readonly Seen[]): readonly Event[] {
-  const lives = new Map<string, number>()
+  const incarnations = new Map<string, number>()
   return stream.map((seen) => {
     const { observation } = seen
-    if (observation.type === 'started') lives.set(observation.node, observation.incarnation)
+    if (observation.type === 'started') incarnations.set(observation.node, observation.incarnation)
     const own = new Set(givenBy(observation))
     const needs = neededBy(observation).filter(({ what }) => !own.has(what))
-    return { ...seen, client: `${observation.node} ${lives.get(observation.node)}`, needs, gives: [...own] }
+    return { ...seen, incarnationKey: `${observation.node} ${incarnations.get(observation.node)}`, needs, gives: [...own] }
   })
 }
 

@@ -1,7 +1,7 @@
-/** What can be observed of a server from outside. The check gets nothing else. */
+/** What can be observed of a server from outside. These are the checker's only inputs. */
 import type { Configuration, Entries, Entry, Id, Message, Server } from './state.ts'
 
-/** The last entry that a lent state covers. */
+/** The last entry that a transferred or installed snapshot covers. */
 export interface Lent {
   readonly index: number
   readonly lastTerm: number
@@ -35,30 +35,30 @@ export interface View {
   readonly matchIndex: readonly (readonly [Id, number])[]
   readonly nextIndex: readonly (readonly [Id, number])[]
   readonly handingTo: Id | null
-  /** The index up to which its snapshot has the state. 0 without one. */
+  /** The last index that the server's snapshot covers, or 0 if it has none. */
   readonly snapshot: number
 }
 
-interface Of {
+interface NodeIncarnation {
   readonly node: Id
   readonly incarnation: number
 }
 
-export interface Started extends Of {
+export interface Started extends NodeIncarnation {
   readonly type: 'started'
   readonly currentTerm: number
   readonly votedFor: Id | null
   /** The remaining log. Earlier entries are in a snapshot. */
   readonly log: Entries
   readonly compacted: number
-  /** The state in its snapshot was applied in an earlier life. */
+  /** The index of the server's snapshot, whose entries an earlier incarnation applied. */
   readonly applied: number
   readonly commitIndex: number
   readonly asksFirst: boolean
 }
 
-/** Inputs that were taken together, and the result. */
-export interface Stepped extends Of {
+/** One step: the inputs that were processed together, and the result. */
+export interface Stepped extends NodeIncarnation {
   readonly type: 'stepped'
   readonly inputs: readonly Given[]
   readonly after: View
@@ -73,21 +73,21 @@ export interface Stepped extends Of {
     /** The index of the snapshot in this save. 0 without one. */
     readonly snapshot: number
   } | null
-  /** In order. `after`: sent when that save is complete. Null: sent at once. */
+  /** Sent messages in order. `after` is the save that a message waits for, or null if it is sent immediately. */
   readonly sent: readonly { readonly message: Message; readonly after: number | null }[]
   /** The index of the snapshot from which the state machine started. Null if it did not. */
   readonly restored: number | null
   readonly applied: Entries
-  /** Own reads that are confirmed and had not been answered before this step. */
+  /** Local reads that are confirmed and had not been answered before this step. */
   readonly confirmed: readonly { readonly id: number; readonly index: number }[]
-  /** Those of them that may be answered now. */
+  /** The confirmed reads that may be answered now. */
   readonly answered: readonly { readonly id: number; readonly index: number }[]
 }
 
 export type Observation =
   | Started
   | Stepped
-  | (Of & { readonly type: 'saved'; readonly number: number; readonly sent: readonly Message[] })
-  /** A tab with several nodes says farewell once, by one of them. */
+  | (NodeIncarnation & { readonly type: 'saved'; readonly number: number; readonly sent: readonly Message[] })
+  /** A tab with several nodes sends its farewell once, from one of them. */
   | { readonly type: 'left'; readonly node: Id; readonly said: readonly Extract<Message, { type: 'Farewell' }>[] }
-  | (Of & { readonly type: 'stopped' })
+  | (NodeIncarnation & { readonly type: 'stopped' })

@@ -35,7 +35,7 @@ export function observe(transition: PlainTransition): Observation {
         type: 'stepped',
         node,
         incarnation,
-        inputs: inputs.map(givenOf),
+        inputs: inputs.map(inputOf),
         after: viewOf(after),
         log: { from: log.from, entries: log.entries.map(entryOf) },
         save: save && {
@@ -79,7 +79,7 @@ function viewOf({ currentTerm, votedFor, commitIndex, role, configurations, snap
   }
 }
 
-function givenOf(input: Plain<Input>): Given {
+function inputOf(input: Plain<Input>): Given {
   switch (input.type) {
     case 'message':
       return { type: 'message', message: messageOf(input.message) }

@@ -14,7 +14,7 @@ import type {
   RequestVoteReply,
 } from './state.ts'
 
-/** Directly after the action that it reports. */
+/** Checks a reply, directly after the action whose result it reports. */
 export const reply = action<RequestVoteReply | AppendEntriesReply | InstallSnapshotReply>('Reply', {
   'a reply carries the current term': ({ server }, { term }) => term === server.currentTerm,
   'an answer tells the commit index of its sender': ({ server }, answer) =>

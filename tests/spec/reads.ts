@@ -11,7 +11,7 @@ interface Read {
 
 const keyOf = ({ node, id }: Read): string => `${node} ${id}`
 
-/** A client asks this server. If it asks again, the first question counts. */
+/** A client starts a read at this server. On a retry, the time of the first request counts. */
 export const askToRead = action<{ readonly id: number }>('AskToRead', {}, ({ cluster, server }, { id }) => {
   const key = keyOf({ node: server.id, id })
   if (!cluster.reads.has(key)) cluster.reads.set(key, cluster.committed.length)
@@ -22,15 +22,15 @@ export const sendReadIndex = action<ReadIndex>('SendReadIndex', {
   'a client asked it': ({ cluster }, { from, id }) => cluster.reads.has(keyOf({ node: from, id })),
 })
 
-/** Messages sent up to now cannot confirm who led when this was asked. */
+/** The leader registers a read. Only messages sent from now on can confirm it. */
 export const gatherRead = action<Read>('GatherRead', { 'it leads': ({ server }) => server.role === 'leader' }, ({ server }, read) => {
   if (server.asked.has(keyOf(read))) return {}
   return { asked: new Map(server.asked).set(keyOf(read), { after: server.sentAt, vouched: new Set() }) }
 })
 
 /**
- * An answer to AppendEntries shows that its sender still followed when they arrived. So it confirms all reads that were asked before they
- * were sent.
+ * A successful AppendEntries reply shows that its sender still followed this leader, so it counts for all reads registered before the
+ * request was sent.
  */
 export const vouch = action<AppendEntriesReply>(
   'Vouch',
@@ -50,7 +50,7 @@ interface Confirmation extends Read {
   readonly index: number
 }
 
-/** For its own client, or in a ReadIndexReply. */
+/** The leader fixes the read index, for a local client or in a ReadIndexReply. */
 export const confirmRead = action<Confirmation>(
   'ConfirmRead',
   {
@@ -75,7 +75,7 @@ export const hearReadIndexReply = action<{ readonly id: number; readonly index: 
   ({ server }, read) => confirmed(server, read),
 )
 
-/** The state machine may answer. */
+/** The state machine may answer the read. */
 export const answerRead = action<{ readonly id: number; readonly index: number }>('AnswerRead', {
   'a leader confirmed it': ({ server }, { id, index }) => server.confirmed.has(`${id} ${index}`),
   'it is applied here': ({ server }, { index }) => server.machine >= index,

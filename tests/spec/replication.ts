@@ -1,4 +1,4 @@
-/** Entries: 5.3, 5.4.2, Figure 2 and 8. */
+/** Actions for log replication and commitment: 5.3, 5.4.2, Figures 2 and 8. */
 import { action } from './action.ts'
 import type { Place } from './action.ts'
 import { FOLLOWING } from './elections.ts'
@@ -54,7 +54,7 @@ export const appendEntries = action<Append>(
   ({ server }, { message }) => ({ sentAt: Math.max(server.sentAt, message.sentAt) }),
 )
 
-/** AppendEntries of the current term or a later one, whatever happens to its entries (5.2). */
+/** Accepts the sender of a request in the current term as leader, whether or not its entries match (5.2). */
 export const hearLeader = action<AppendEntries | InstallSnapshot>(
   'HearLeader',
   {
@@ -130,7 +130,7 @@ export const apply = action<{ readonly entries: Entries }>(
   {
     'what is committed and was not yet handed out, in order': ({ server }, { entries }) =>
       areEqual(entries, server.log.slice(server.applied, server.commitIndex)),
-    'State Machine Safety: nobody has another entry committed there': (place, { entries }) => isAgreed(place, entries),
+    'State Machine Safety: nobody has another entry committed there': (context, { entries }) => isAgreed(context, entries),
   },
   ({ cluster, server }, { entries }) => {
     entries.forEach((entry, k) => (cluster.committed[server.applied + k] ??= entry))
@@ -148,7 +148,7 @@ function isConsistent({ log }: Server, { prevLogIndex, prevLogTerm }: AppendEntr
   return termAt(log, prevLogIndex) === prevLogTerm
 }
 
-/** True if its log is durable up to this index. */
+/** True if the server's log is durable up to this index. */
 export function isDurable({ log, disk }: Server, index: number): boolean {
   return disk.log.length >= index && isSameEntry(disk.log[index - 1], log[index - 1])
 }

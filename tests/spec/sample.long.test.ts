@@ -1,4 +1,4 @@
-/** Every transition of every node in a sample of simulated worlds fits the specification. */
+/** Checks that every transition of every node in a sample of simulation runs conforms to the specification. */
 import { expect, test } from 'vitest'
 import type { Fault } from '../sim/harness/fault-schedule.ts'
 import type { RunOptions } from '../sim/harness/run.ts'
@@ -8,12 +8,12 @@ import { print } from './print.ts'
 import type * as Sample from './sample.ts'
 
 /** The first seeds, and one in which a tab meets a newer build. */
-const DRAWN = [1, 2, 3, 4, 5, 6, 8]
+const SEEDS = [1, 2, 3, 4, 5, 6, 8]
 const LEAVING_MAX = 30
-/** A leader that removes itself. The autopilot never does that, but handwritten histories do. */
-const UNSEEN: readonly string[] = ['StepDown']
+/** Actions that no simulation needs to reach. StepDown needs a leader that removes itself, which only the scripted histories cover. */
+const NOT_REQUIRED: readonly string[] = ['StepDown']
 
-/** Tabs of one browser open and close in order, and the last one takes over their nodes. This is rare in random worlds. */
+/** A run in which tabs of one browser open and close in order, and the last one adopts their nodes. Random runs rarely do this. */
 function leaving(seed: number): RunOptions {
   const kinds = ['open-tab', 'open-tab', 'close-others'] as const
   const faults = Array.from({ length: 12 }, (_, k): Fault => {
@@ -22,7 +22,7 @@ function leaving(seed: number): RunOptions {
   return { seed, faults, profile: { machinesMax: 1, pagesMax: 4, arrivals: 3, quiet: 2_500, chaos: 18_000, commandEvery: 300 } }
 }
 
-test('every transition in a sample of the simulated worlds is a behaviour of the specification, and every action is seen', async () => {
+test('sampled simulation runs conform to the specification and exercise every action', async () => {
   const { runSeed } = await plant(null)
   const { checkSimulation } = await buildWithMutant<typeof Sample>('tests/spec/sample.ts')
   const done = new Map<string, number>()
@@ -35,9 +35,9 @@ test('every transition in a sample of the simulated worlds is a behaviour of the
     steps += check.steps
     for (const [name, count] of check.done) done.set(name, (done.get(name) ?? 0) + count)
   }
-  const unseen = (): readonly string[] => ACTIONS.map(({ name }) => name).filter((name) => !done.has(name) && !UNSEEN.includes(name))
+  const unseen = (): readonly string[] => ACTIONS.map(({ name }) => name).filter((name) => !done.has(name) && !NOT_REQUIRED.includes(name))
 
-  for (const seed of DRAWN) await see({ seed })
+  for (const seed of SEEDS) await see({ seed })
   for (let seed = 1; seed <= LEAVING_MAX && unseen().length > 0; seed++) await see(leaving(seed))
   expect(unseen()).toEqual([])
   expect(steps).toBeGreaterThan(20_000)

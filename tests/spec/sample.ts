@@ -1,11 +1,11 @@
-/** Runs simulated worlds and checks every transition of every node. */
+/** Runs a simulation and checks every transition of every node against the specification. */
 import { plainTransition } from '../../shared/host/transition.ts'
 import type { runSeed } from '../sim/harness/run.ts'
 import type { RunOptions, WholeVerdict } from '../sim/harness/run.ts'
 import { Check } from './check.ts'
 import { observe } from './observe.ts'
 
-/** `run` may come from a copy of the simulator with a planted mistake. */
+/** `run` may come from a build of the simulator with a mutant injected. */
 export async function checkSimulation(
   run: typeof runSeed,
   options: RunOptions,

@@ -1,6 +1,6 @@
 /**
- * Snapshots (7 and Figure 13). A snapshot is what is committed up to its index. Logs are complete here; removing entries concerns only
- * the disks.
+ * Actions for snapshots (7 and Figure 13). A snapshot stands for the committed log up to its index. The specification keeps complete logs
+ * and ignores compaction.
  */
 import { action } from './action.ts'
 import { FOLLOWING } from './elections.ts'
@@ -8,7 +8,7 @@ import type { Lent } from './observation.ts'
 import { configurationOf, membersOf, termAt } from './state.ts'
 import type { InstallSnapshot } from './state.ts'
 
-/** A chunk, or the question how much the receiver has. */
+/** Sends a chunk, or an empty one that asks for the receiver's offset. */
 export const sendSnapshot = action<InstallSnapshot>('InstallSnapshot', {
   'it leads the term it speaks for': ({ server }, { term }) => server.role === 'leader' && server.currentTerm === term,
   'to a member': ({ server }, { to }) => to !== server.id && membersOf(configurationOf(server)).includes(to),
@@ -36,7 +36,7 @@ export const installSnapshot = action<Lent>(
   ({ cluster }, { index }) => ({ log: cluster.committed.slice(0, index), commitIndex: index, applied: index }),
 )
 
-/** I9: ours. The log is then kept or replaced as by InstallSnapshot. */
+/** A state transfer from another tab (I9, not in the paper). The log is then retained or replaced as for InstallSnapshot. */
 export const takeLent = action<Lent>(
   'TakeLent',
   {
@@ -46,7 +46,7 @@ export const takeLent = action<Lent>(
   () => FOLLOWING,
 )
 
-/** At the end of each step. */
+/** Checked at the end of each step: the state machine restores exactly the snapshot that was installed. */
 export const restore = action<{ readonly restored: number | null; readonly installed: number | null }>('Restore', {
   'the state machine goes on from the snapshot that was installed': (_, { restored, installed }) => restored === installed,
 })

@@ -8,14 +8,14 @@ export type Id = string
 export interface Configuration {
   readonly voters: readonly Id[]
   readonly learners: readonly Id[]
-  /** Guests among these, who may never vote. */
+  /** The members that are guests, which may never vote. */
   readonly guests: readonly Id[]
 }
 
-/** Its index is its position in a log, from 1. */
+/** A log entry. Its index is its position in the log, starting at 1. */
 export interface Entry {
   readonly term: number
-  /** Its contents. Equal texts mean equal bodies. */
+  /** The entry's contents as text. Equal strings mean equal bodies. */
   readonly body: string
   readonly configuration: Configuration | null
 }
@@ -49,9 +49,9 @@ export type AppendEntries = Addressed & {
   readonly prevLogTerm: number
   readonly entries: Entries
   readonly leaderCommit: number
-  /** By its sender's clock. The answer repeats it. */
+  /** The send time by the leader's clock. The reply echoes it. */
   readonly sentAt: number
-  /** A follower that agrees does not answer. */
+  /** A follower that accepts a quiet message does not reply. */
   readonly quiet: boolean
 }
 
@@ -117,7 +117,7 @@ export interface Stored {
 export interface Server extends Stored {
   readonly id: Id
   readonly incarnation: number
-  /** False after it left or stopped. A crash shows only when it starts again. */
+  /** False after the server left or stopped. A crash becomes visible only at the restart. */
   readonly runs: boolean
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
   readonly leader: Id | null
@@ -126,23 +126,23 @@ export interface Server extends Stored {
   readonly applied: number
   /** The last index that the state machine has applied. */
   readonly machine: number
-  /** The votes in the current campaign or pre-vote, without its own. */
+  /** The votes received in the current election or pre-vote, excluding the server's own. */
   readonly votes: ReadonlySet<Id>
-  /** Of a leader. */
+  /** Used only by a leader. */
   readonly matchIndex: ReadonlyMap<Id, number>
-  /** Members that were removed while it led. They are still told so. */
+  /** Members that this leader removed and still replicates to. */
   readonly departing: ReadonlySet<Id>
   readonly handingTo: Id | null
-  /** When it last sent AppendEntries. */
+  /** When the server last sent AppendEntries. */
   readonly sentAt: number
-  /** The reads that a leader was asked, by node and id: when it had last sent before that, and who has confirmed since. */
+  /** A leader's pending reads, by node and id: the last send time before the read arrived, and the members that have confirmed it since. */
   readonly asked: ReadonlyMap<string, { readonly after: number; readonly vouched: ReadonlySet<Id> }>
-  /** Own reads, each with its confirmed index. */
+  /** Local reads, each with its confirmed index. */
   readonly confirmed: ReadonlySet<string>
   /** Uses pre-vote (dissertation 9.6). */
   readonly asksFirst: boolean
   readonly disk: Stored
-  /** What the newest issued save has. */
+  /** The contents of the latest issued save. */
   readonly issued: Stored & { readonly number: number }
   readonly isSaving: boolean
   /** Messages that wait for a save. */
@@ -151,15 +151,15 @@ export interface Server extends Stored {
 
 export interface Cluster {
   readonly servers: Map<Id, Server>
-  /** Everything that was ever sent. Lost, repeated and late messages need no separate treatment: they are here and are taken or not. */
+  /** Every message ever sent. A server may receive any of them at any time or never, which models loss, duplication and delay. */
   readonly network: Set<string>
   /** All commands that clients submitted. */
   readonly commands: Set<string>
-  /** For each read, the highest index that anybody knew to be committed when it was first asked. */
+  /** For each read, the highest index that any server knew to be committed when the read was first issued. */
   readonly reads: Map<string, number>
   /** The leader of each term. */
   readonly leaders: Map<number, Id>
-  /** The entries that somebody knew to be committed. */
+  /** The entries that any server has known to be committed. */
   readonly committed: Entry[]
   isFounded: boolean
 }
@@ -176,7 +176,7 @@ export function emptyCluster(): Cluster {
   }
 }
 
-const NOBODY: Configuration = { voters: [], learners: [], guests: [] }
+const NO_MEMBERS: Configuration = { voters: [], learners: [], guests: [] }
 
 /** The newest configuration in a log, committed or not, with its index (dissertation 4.1). */
 export function inForce(log: Entries, before: number = log.length + 1): { readonly index: number; readonly configuration: Configuration } {
@@ -184,7 +184,7 @@ export function inForce(log: Entries, before: number = log.length + 1): { readon
     const { configuration } = log[index - 1]!
     if (configuration !== null) return { index, configuration }
   }
-  return { index: 0, configuration: NOBODY }
+  return { index: 0, configuration: NO_MEMBERS }
 }
 
 export function configurationOf({ log }: { readonly log: Entries }): Configuration {
@@ -216,7 +216,7 @@ export function lastTerm(log: Entries): number {
   return log.at(-1)?.term ?? 0
 }
 
-/** 5.4.1. */
+/** The election restriction (5.4.1): true if the candidate's log is at least as up to date as `log`. */
 export function isUpToDate(asked: Pick<RequestVote, 'lastLogIndex' | 'lastLogTerm'>, log: Entries): boolean {
   return asked.lastLogTerm > lastTerm(log) || (asked.lastLogTerm === lastTerm(log) && asked.lastLogIndex >= log.length)
 }
@@ -236,7 +236,7 @@ export function isSameStored(one: Stored, other: Stored): boolean {
   return one.currentTerm === other.currentTerm && one.votedFor === other.votedFor && areEqual(one.log, other.log)
 }
 
-/** Two messages with the same text are the same to the paper. */
+/** A key for a message. Messages with the same key are equivalent in the specification. */
 export function printOf(message: Message): string {
   return `${message.type} ${message.from} ${message.to} ${message.term} ${contentOf(message)}`
 }

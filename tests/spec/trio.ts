@@ -1,20 +1,20 @@
-/** The steps in which three nodes become voters of one list: n1 creates it, leads term 2 and admits the others. */
+/** A valid history in which three nodes become voters of one list: n1 creates it, leads term 2 and admits the others. */
 import { acks, answers, appends, asks, configuration, entry, History } from './history.ts'
 import { print } from './print.ts'
 import type { AppendEntries, Entries, Entry } from './state.ts'
 
-const FOUNDED = entry(1, configuration('n1'))
+const INITIAL = entry(1, configuration('n1'))
 const NOOP = entry(2, 'noop')
 /** n2 and n3 become learners and then voters, one after the other. */
 const CHANGES = [configuration('n1', 'n2'), configuration('n1', 'n2 n3'), configuration('n1 n2', 'n3'), configuration('n1 n2 n3')].map(
   (next) => entry(2, next),
 )
-export const LOG: Entries = [FOUNDED, NOOP, ...CHANGES]
+export const LOG: Entries = [INITIAL, NOOP, ...CHANGES]
 
-/** Alone after its election: term 2, with two committed entries. */
+/** n1 is the sole voter and leads term 2, with two committed entries. */
 export function founder(): History {
   return new History()
-    .start('n1', { currentTerm: 1, votedFor: 'n1', log: [FOUNDED], commitIndex: 1 })
+    .start('n1', { currentTerm: 1, votedFor: 'n1', log: [INITIAL], commitIndex: 1 })
     .start('n2')
     .start('n3')
     .step('n1', { after: { currentTerm: 2, votedFor: 'n1', role: 'candidate' }, save: true })
@@ -34,17 +34,17 @@ export function trio(): History {
   change(history, 3, learner3).saved('n1', [], { after: { commitIndex: 4 } })
   history.step('n1', { sent: toOthers('0@0', LOG.slice(0, 4), 4) })
   for (const append of toOthers('0@0', LOG.slice(0, 4), 4)) follow(history, append)
-  history.step('n1', { inputs: heard(toOthers('0@0', LOG.slice(0, 4), 4), 4), after: matches(4) })
+  history.step('n1', { inputs: acksOf(toOthers('0@0', LOG.slice(0, 4), 4), 4), after: matches(4) })
 
   const fifth = toOthers('4@2', [voter2], 4)
   change(history, 4, voter2, fifth)
   for (const append of fifth) follow(history, append)
-  history.saved('n1', [], { inputs: heard(fifth, 4), after: { ...matches(5), commitIndex: 5 } })
+  history.saved('n1', [], { inputs: acksOf(fifth, 4), after: { ...matches(5), commitIndex: 5 } })
 
   const sixth = toOthers('5@2', [voter3], 5)
   change(history, 5, voter3, sixth)
   for (const append of sixth) follow(history, append)
-  history.saved('n1', [], { inputs: heard(sixth, 5), after: { ...matches(6), commitIndex: 6 }, sent: toOthers('6@2', [], 6) })
+  history.saved('n1', [], { inputs: acksOf(sixth, 5), after: { ...matches(6), commitIndex: 6 }, sent: toOthers('6@2', [], 6) })
   for (const append of toOthers('6@2', [], 6)) {
     history.hear(append.to, append, { after: { commitIndex: 6 }, sent: [acks(append, 6)] })
   }
@@ -55,7 +55,7 @@ export function toOthers(prev: string, entries: Entries, commit: number): readon
   return ['n2', 'n3'].map((to) => appends('n1', to, 2, prev, entries, commit))
 }
 
-/** Accepts, saves and acks. */
+/** The follower accepts, saves and acks the AppendEntries. */
 function follow(history: History, append: AppendEntries): void {
   const commitIndex = Math.min(append.leaderCommit, append.prevLogIndex + append.entries.length)
   const reply = acks(append, commitIndex)
@@ -63,7 +63,7 @@ function follow(history: History, append: AppendEntries): void {
   history.hear(append.to, append, { after, entries: append.entries, save: true, held: [reply] }).saved(append.to, [reply])
 }
 
-function heard(
+function acksOf(
   asked: readonly AppendEntries[],
   commit: number,
 ): readonly { readonly type: 'message'; readonly message: ReturnType<typeof acks> }[] {
@@ -94,7 +94,7 @@ export function restartFirst(history: History, log = LOG): History {
   return history.start('n1', { currentTerm: 2, votedFor: 'n1', log, commitIndex: 6 })
 }
 
-/** Campaigns in term 3, after saving that, and asks both others. */
+/** The node becomes a candidate in term 3, saves that, and requests both other votes. */
 export function campaign(history: History, node: string, last = '6@2'): History {
   const held = ['n1', 'n2', 'n3'].filter((other) => other !== node).map((other) => asks(node, other, 3, last))
   const after = { currentTerm: 3, votedFor: node, role: 'candidate', leader: null } as const
@@ -107,7 +107,9 @@ export function grant(history: History, voter: string, candidate: string, last =
   return history.hear(voter, asked, { after: { currentTerm: 3, votedFor: candidate, leader: null }, save: true, held }).saved(voter, held)
 }
 
-/** n1 leads again in term 3, with the vote of n2. `first`: what happens before its crash and adds to its log. */
+/**
+ * n1 restarts and leads term 3 with the vote of n2. `first` runs before the crash, and `more` lists the entries that it adds to the log.
+ */
 export function elected(first: (history: History) => History = (history) => history, more: typeof LOG = []): History {
   const log = [...LOG, ...more]
   const last = `${log.length}@2`
@@ -123,7 +125,7 @@ export function propose(history: History): History {
   return history.step('n1', { inputs, entries: [EDIT], save: true, sent: toOthers('6@2', [EDIT], 6) })
 }
 
-/** The edit is stored at another node, and perhaps at n1. */
+/** n1 proposes the edit, and the node `at` stores it. */
 export function edited(history: History, at: string): History {
   const append = appends('n1', at, 2, '6@2', [EDIT], 6)
   propose(history).hear(at, append, { entries: [EDIT], save: true, held: [acks(append, 6)] })
