@@ -1,4 +1,7 @@
-/** Checks commands before the leader appends them: in order of seq, each once, and only those that the current level knows (C2). */
+/**
+ * Checks commands before the leader appends them: each session's commands in seq order, each once, and only those valid at the current
+ * level (C2).
+ */
 import type { Message, ProposeRefused } from '../raft/messages.ts'
 import type { RaftNode } from '../raft/node.ts'
 import type { Input } from '../raft/step.ts'
@@ -8,7 +11,7 @@ import { birthOf } from '../replica/session-name.ts'
 import type { HostedReplica, LeaderExecution } from './hosted-replica.ts'
 import { commonLevel } from './applier.ts'
 
-type Judge = Pick<HostedReplica<unknown>, 'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing' | 'onDemand'>
+type AdmissionReplica = Pick<HostedReplica<unknown>, 'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing' | 'onDemand'>
 
 export interface Admitted {
   readonly inputs: readonly Input[]
@@ -17,20 +20,20 @@ export interface Admitted {
 }
 
 /**
- * Knows the newest seq of each session: from the state machine, and from the part of the log that is not applied yet. That part is read
- * once a term and then as it grows.
+ * Tracks the newest seq of each session, from the state machine and from the unapplied tail of the log. The tail is scanned once per term,
+ * then incrementally.
  */
 export class Admission {
-  readonly #replica: Judge
+  readonly #replica: AdmissionReplica
   #term: Term = 0
   #scanned: Index = 0
   #appended = new Map<string, number>()
   #editedBy: NodeId | null = null
   #isLevelNeeded = false
-  /** After everything in the log, and after the commands of this turn, which may not enter it. */
+  /** For leader execution: the state after the whole log, and after this step's commands too, which the core may still reject. */
   #states: { readonly log: unknown; readonly turn: unknown } = { log: null, turn: null }
 
-  constructor(replica: Judge) {
+  constructor(replica: AdmissionReplica) {
     this.#replica = replica
   }
 
@@ -44,7 +47,7 @@ export class Admission {
     return this.#isLevelNeeded
   }
 
-  /** Admits inputs, and sends every refusal on: to this tab's own clients, or as a message to another node. */
+  /** Admits inputs and dispatches each refusal: to `own` for this tab's clients, or through `send` to another node. */
   pass(
     node: RaftNode,
     inputs: readonly Input[],
@@ -62,7 +65,7 @@ export class Admission {
   admit(node: RaftNode, inputs: readonly Input[]): Admitted {
     if (node.role.name !== 'leader' || !inputs.some(isProposal)) return { inputs, refusals: [] }
     this.#scan(node)
-    const turn = new Map<string, number>()
+    const stepSeqs = new Map<string, number>()
     const { lastApplied, completing } = this.#replica
     // A new leader applies everything from earlier terms together with its first entry. Until then, clients may know a newer level.
     const isCurrent = completing === undefined && node.log.termAt(lastApplied) === node.currentTerm
@@ -73,29 +76,29 @@ export class Admission {
     const admitted = inputs.map((input): Input => {
       const to = input.type === 'message' ? input.message.from : null
       const gaps = new Set<string>()
-      const keep = (commands: readonly Command[]): Command[] => {
-        const kept = commands.filter((command) => {
-          const refusal = this.#judge(turn, command, now)
+      const admitCommands = (commands: readonly Command[]): Command[] => {
+        const accepted = commands.filter((command) => {
+          const refusal = this.#check(stepSeqs, command, now)
           if (refusal === 'known') return false
-          // One refusal is enough for a gap. The client sends everything again from there, and would do so once for every refusal.
-          const isTold = refusal?.reason === 'gap' && gaps.has(refusal.session)
+          // Send one refusal per gap. The client resends everything from the gap for each refusal that it receives.
+          const isAlreadyRefused = refusal?.reason === 'gap' && gaps.has(refusal.session)
           if (refusal?.reason === 'gap') gaps.add(refusal.session)
-          if (refusal !== null && !isTold) refusals.push({ to, refusal })
+          if (refusal !== null && !isAlreadyRefused) refusals.push({ to, refusal })
           if (refusal === null) this.#editedBy = to ?? node.id
           return refusal === null
         })
-        return completing === undefined ? kept : kept.map((command) => this.#complete(command, completing))
+        return completing === undefined ? accepted : accepted.map((command) => this.#complete(command, completing))
       }
-      if (input.type === 'proposal') return { ...input, commands: keep(input.commands) }
+      if (input.type === 'proposal') return { ...input, commands: admitCommands(input.commands) }
       if (input.type !== 'message' || input.message.type !== 'Propose') return input
-      return { ...input, message: { ...input.message, commands: keep(input.message.commands) } }
+      return { ...input, message: { ...input.message, commands: admitCommands(input.message.commands) } }
     })
     return { inputs: admitted, refusals }
   }
 
   /** Null if the command may be appended. `known` if nothing needs to be done: it is in the log already, or its session has expired. */
-  #judge(
-    turn: Map<string, number>,
+  #check(
+    stepSeqs: Map<string, number>,
     { header, bytes }: Command,
     {
       time,
@@ -105,11 +108,10 @@ export class Admission {
     }: { readonly time: Millis; readonly isCurrent: boolean; readonly isBehind: boolean; readonly node: RaftNode },
   ): RefusedProposal | 'known' | null {
     const { session, seq } = header
-    const last = turn.get(session) ?? this.#last(session)
+    const last = stepSeqs.get(session) ?? this.#last(session)
     if (seq <= last) return 'known'
     if (this.#replica.isExpired(session)) return 'known'
-    // The session was created in another cluster of the list, whose log time is ahead. If it were appended now, it would never take
-    // effect.
+    // The session was created in another cluster of the list, whose log time is ahead. A command appended now would never take effect.
     if (last === 0 && birthOf(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
     if (seq > last + 1) return { session, seq, reason: 'gap', expected: last + 1 }
     if (isBehind) return { session, seq, reason: 'busy', expected: seq }
@@ -118,7 +120,7 @@ export class Admission {
       return { session, seq, reason: 'busy', expected: seq }
     }
     if (!this.#replica.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }
-    turn.set(session, seq)
+    stepSeqs.set(session, seq)
     return null
   }
 

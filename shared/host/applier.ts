@@ -1,4 +1,7 @@
-/** Gives committed entries to this tab's replica, tells waiting clients their results, and decides when to take a snapshot. */
+/**
+ * Applies committed entries to the tab's replica, resolves waiting commands, and decides when to take a snapshot or append a checksum or
+ * level entry.
+ */
 import { configurationOf, isChangeInFlight, type RaftNode } from '../raft/node.ts'
 import { entrySize } from '../raft/replication.ts'
 import type { Entry, Index, Snapshot, Levels, Mark, Term } from '../raft/types.ts'
@@ -8,27 +11,27 @@ import { membersOf } from '../raft/quorum.ts'
 import type { Input } from '../raft/step.ts'
 import type { HostedReplica } from './hosted-replica.ts'
 
-type Served = Pick<HostOptions, 'replica' | 'proposals' | 'clock' | 'snapshotAfter'>
+type ApplierOptions = Pick<HostOptions, 'replica' | 'proposals' | 'clock' | 'snapshotAfter'>
 
 export class Applier {
-  readonly #options: Served
+  readonly #options: ApplierOptions
   /** Bytes of log applied since the last snapshot. */
   #bytes = 0
 
-  constructor(options: Served) {
+  constructor(options: ApplierOptions) {
     this.#options = options
   }
 
   restore(snapshot: Snapshot): void {
     const { replica, proposals, clock } = this.#options
-    // The hash was right, so a newer build wrote this snapshot or there is a bug. Stopping is better than going on with a wrong state.
+    // The hash matched, so a newer build wrote this snapshot or there is a bug. Stop rather than continue with a wrong state.
     if (!replica.restore(snapshot.bytes)) throw new Error(`a snapshot up to ${snapshot.index} that cannot be read`)
     this.#bytes = 0
     proposals.restored(replica, clock.now())
     proposals.expire(replica, clock.now())
   }
 
-  /** Applies one or more entries. True if one of them was proposed here, so that somebody is waiting for its result. */
+  /** Applies one or more entries. Returns true if a client in this tab is waiting for the result of one of them. */
   apply(entries: readonly Entry[]): boolean {
     const { replica, proposals, clock } = this.#options
     const [now, batch] = [clock.now(), { first: entries[0]!.index, last: entries.at(-1)!.index }]
@@ -58,7 +61,7 @@ export function isSnapshotDue(logBytes: number, snapshotBytes: number, atLeast: 
   return logBytes > Math.max(snapshotBytes, atLeast)
 }
 
-// Entries that a leader adds for the state machine, without a client's command: checksums and levels (C10, C12).
+// Marks: checksum and level entries, which the leader appends without a client's command (C10, C12).
 
 export class LogMarks {
   #term: Term = 0
@@ -66,8 +69,8 @@ export class LogMarks {
   #level = 0
 
   /**
-   * The next such entry, each once a term. Those of earlier leaders were either applied or lost. Only the main node's log is applied
-   * here. `isLevelNeeded`: a command waits for the newest level.
+   * The next mark to append, each at most once per term: marks of earlier leaders were either applied or lost. Only the main node appends
+   * marks, because only its log is applied. `isLevelNeeded`: a command is waiting for the newest level.
    */
   due(node: RaftNode, isMain: boolean, replica: HostedReplica<unknown>, isLevelNeeded = false): Input | null {
     const { role, currentTerm } = node
@@ -75,7 +78,7 @@ export class LogMarks {
     if (replica.stop !== null) return node.abstains ? null : { type: 'abstain' }
     if (!isMain || role.name !== 'leader' || role.transfer !== null) return null
     if (currentTerm !== this.#term) [this.#term, this.#checksumAt, this.#level] = [currentTerm, 0, 0]
-    const mark = this.#checksum(replica) ?? this.#raise(node, replica, isLevelNeeded)
+    const mark = this.#checksum(replica) ?? this.#raiseLevel(node, replica, isLevelNeeded)
     return mark && { type: 'mark', mark }
   }
 
@@ -86,13 +89,13 @@ export class LogMarks {
   }
 
   /**
-   * Raises the level to what every member can apply, this one included. Not while a change is in flight: it may be rolled back, and then
-   * the members are others.
+   * Raises the level to the highest that every member can apply. Waits while a membership change is in flight, because the change may be
+   * rolled back.
    */
-  #raise(node: RaftNode, { level, levels, completing, onDemand }: HostedReplica<unknown>, isNeeded: boolean): Mark | null {
+  #raiseLevel(node: RaftNode, { level, levels, completing, onDemand }: HostedReplica<unknown>, isNeeded: boolean): Mark | null {
     if (isChangeInFlight(node)) return null
     const common = Math.min(commonLevel(node, levels), isNeeded ? Infinity : (onDemand?.eagerLevel ?? Infinity))
-    // Where the leader completes the commands, a newer one goes first, and the others are asked to reload.
+    // With leader execution, a newer leader raises the level at once, and older members are asked to reload.
     const next = completing === undefined ? common : levels.max
     if (next <= level || next <= this.#level) return null
     this.#level = next

@@ -1,4 +1,4 @@
-/** Calls the autopilot with what the other tabs reported, about twice in each heartbeat interval. */
+/** Runs the autopilot on the leader, about twice per heartbeat interval, with what the other tabs reported. */
 import { autopilot, handOver } from '../autopilot/autopilot.ts'
 import type { Advice, Surroundings, TabSeen } from '../autopilot/member-health.ts'
 import type { Farewell } from '../raft/messages.ts'
@@ -15,47 +15,47 @@ import type { Ticks } from './ticker.ts'
 
 const RETRY_MS: Millis = 1_000
 /** Leadership is handed over only after this long without edits, because edits wait during a transfer. */
-const CALM_MS: Millis = 2_000
+const QUIET_MS: Millis = 2_000
 
 export class AutopilotDriver {
-  readonly #punctuality: TimerLag
+  readonly #timerLag: TimerLag
   readonly #farewells = new Map<NodeId, Millis>()
-  #askedAt: Millis = -Infinity
-  /** The last index of the log, and since when it has been the last. */
-  #end: { readonly index: Index; readonly since: Millis } = { index: 0, since: -Infinity }
+  #ranAt: Millis = -Infinity
+  /** The last log index, and when it last changed. */
+  #logEnd: { readonly index: Index; readonly since: Millis } = { index: 0, since: -Infinity }
   #handedOverAt: Millis = -Infinity
 
-  /** `changed` is called when this tab becomes late or punctual. */
+  /** `changed` is called when this tab's timers start or stop lagging. */
   constructor(clock: Clock, ticks: Ticks, changed: () => void) {
-    this.#punctuality = new TimerLag(clock, ticks, changed)
+    this.#timerLag = new TimerLag(clock, ticks, changed)
   }
 
   get isLate(): boolean {
-    return this.#punctuality.isLate
+    return this.#timerLag.isLate
   }
 
-  /** A farewell is ignored if the node has been started again since. */
+  /** Records a farewell, unless the node has restarted since sending it. */
   hearFarewell({ nodes }: Farewell, routes: Routes, now: Millis): void {
     for (const { node, incarnation } of nodes) {
       if (incarnation >= routes.incarnationOf(node)) this.#farewells.set(node, now)
     }
   }
 
-  /** What the leader should do next. Null if there is nothing to do, or if it was asked a moment ago. */
+  /** The leader's next membership change or leadership transfer. Null if there is none, or if the autopilot ran a moment ago. */
   advise(
     node: RaftNode,
     tabs: () => readonly TabSeen[],
     applied: Pick<Surroundings, 'level' | 'editedBy' | 'cannotStore'> & { readonly completing?: unknown },
     now: Millis,
   ): Advice | null {
-    this.#punctuality.tolerance = (TIMES.heartbeat * leastPace(node)) / node.settings.electionMin
-    // At rest answers come within moments of each other, and then none for seconds.
-    if (node.role.name !== 'leader' || (!node.rests && now - this.#askedAt < TIMES.heartbeat / 2)) return null
-    this.#askedAt = now
+    this.#timerLag.tolerance = (TIMES.heartbeat * leastPace(node)) / node.settings.electionMin
+    // Do not throttle in idle mode: heartbeat replies arrive in one burst, and then nothing for seconds.
+    if (node.role.name !== 'leader' || (!node.rests && now - this.#ranAt < TIMES.heartbeat / 2)) return null
+    this.#ranAt = now
     const { votersMax, membersMax } = LIMITS
     const { lastIndex } = node.log
-    if (lastIndex !== this.#end.index) this.#end = { index: lastIndex, since: now }
-    const editedBy = now - this.#end.since < CALM_MS ? null : (applied.editedBy ?? null)
+    if (lastIndex !== this.#logEnd.index) this.#logEnd = { index: lastIndex, since: now }
+    const editedBy = now - this.#logEnd.since < QUIET_MS ? null : (applied.editedBy ?? null)
     const around = {
       now,
       tabs: applied.completing === undefined ? tabs() : tabs().map(asStaying),
@@ -65,29 +65,31 @@ export class AutopilotDriver {
       ...applied,
       editedBy,
     }
-    const next = handOver(node, applied.completing !== undefined ? givingWay(node, around) : around)
+    const next = handOver(node, applied.completing !== undefined ? preferNewestBuild(node, around) : around)
     const isToKeeper = next?.type === 'transfer' && around.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(next.to))
-    // A leader whose tab gets hidden hands over at once, and tries again soon if that failed. A keeper that was started again should not wait.
-    const rest = around.tabs[0]?.seen === false || isToKeeper ? RETRY_MS : STAYS_LATE
-    return autopilot(node, around) ?? this.#handOver(next, now, rest)
+    // A leader whose tab is hidden transfers leadership at once and retries soon. The short interval also applies to a restarted keeper.
+    const minInterval = around.tabs[0]?.seen === false || isToKeeper ? RETRY_MS : STAYS_LATE
+    return autopilot(node, around) ?? this.#throttleTransfer(next, now, minInterval)
   }
 
-  /** Not often: proposals wait during a transfer, and the target may fail to become leader. */
-  #handOver(advice: Advice | null, now: Millis, rest: Millis): Advice | null {
-    if (advice === null || now - this.#handedOverAt < rest) return null
+  /** Rate-limits leadership transfers: proposals wait during a transfer, and the target may fail to become leader. */
+  #throttleTransfer(advice: Advice | null, now: Millis, minInterval: Millis): Advice | null {
+    if (advice === null || now - this.#handedOverAt < minInterval) return null
     this.#handedOverAt = now
     return advice
   }
 }
 
-/** In a room, a program in Node without a folder is never seen, although it stays. */
+/** In a room, a Node program without a data folder never reports itself as visible. Do not mistake that for leaving. */
 const asStaying = (tab: TabSeen): TabSeen => ({ ...tab, isLeaving: false })
 
-/** True for the keeper of a list that is shutting down, or was told to stop keeping it. */
+/** True for a list's keeper that is shutting down or was told to stop keeping the list. */
 export const isLeavingServer = ({ device, seen }: Pick<Hello, 'device' | 'seen'>): boolean => device === 'server' && seen === false
 
-/** Where the leader completes the commands, the newest version should lead. An older leader counts as late, and only the newest may follow. */
-function givingWay(node: RaftNode, around: Surroundings): Surroundings {
+/**
+ * With leader execution, the newest build should lead. Marks an older leader as lagging, and allows only the newest voters to succeed it.
+ */
+function preferNewestBuild(node: RaftNode, around: Surroundings): Surroundings {
   const { voters } = configurationOf(node)
   const own = voters.find((voter) => voter.node === node.id)?.levels.max ?? Infinity
   const newest = Math.max(...voters.map(({ levels }) => levels.max))
@@ -95,7 +97,7 @@ function givingWay(node: RaftNode, around: Surroundings): Surroundings {
   return { ...around, level: newest, tabs: around.tabs.map((tab) => (tab.hosted.includes(node.id) ? { ...tab, late: true } : tab)) }
 }
 
-/** This tab, and all connected tabs that host nodes of its list. */
+/** The autopilot's view of this tab and of all connected tabs that host nodes of its cluster. */
 export function tabsSeen(own: Hello, since: Millis, peers: Routes['peers']): readonly TabSeen[] {
   const others = peers.map(({ hello, since, saidAt }) => (hello.cluster === own.cluster ? tabSeen(hello, since, saidAt) : null))
   return [tabSeen(own, since, since), ...others].filter((seen) => seen !== null)

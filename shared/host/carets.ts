@@ -1,6 +1,6 @@
 /**
- * Tells other tabs where somebody types in this one, and remembers the same about them. Frames may be lost: each says everything, and a
- * caret that is not repeated is forgotten. No node depends on it.
+ * Broadcasts this tab's caret position and tracks those of other tabs. Frames may be lost: each is self-contained, and a caret that is not
+ * repeated expires. Raft does not depend on this.
  */
 import { LIMITS } from '../limits.ts'
 import { decodeEditing, encodeEditing, type Caret } from '../wire/caret-frame.ts'
@@ -8,17 +8,17 @@ import type { Hello } from '../wire/hello.ts'
 import type { HostContext } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 
-/** Tabs with this protocol know these frames. */
-const KNOWN_SINCE = 6
-/** The others are told at most this often. In a large room, where others carry most of it, more rarely. */
-const PAUSE: Millis = 100
-const PAUSE_FOR_EACH: Millis = 12
-/** While somebody types, a caret that stays in its place is repeated after this time. */
+/** The first protocol version with caret frames. */
+const CARET_PROTOCOL = 6
+/** Minimum interval between caret frames. In a large room, where most frames are relayed, it grows with the number of peers. */
+const MIN_INTERVAL: Millis = 100
+const INTERVAL_PER_PEER: Millis = 12
+/** While the user types, a caret that has not moved is resent after this time. */
 const REPEAT: Millis = 2_000
-/** Somebody who has not typed for so long is not shown any more. */
-const FORGOTTEN: Millis = 10_000
+/** A caret expires after this long without a frame. */
+const EXPIRY: Millis = 10_000
 
-interface ShownCaret extends Caret {
+interface ExpiringCaret extends Caret {
   readonly until: Millis
 }
 
@@ -30,78 +30,78 @@ export interface TheirCaret extends Caret {
 export class Carets {
   readonly #host: HostContext
   readonly #changed: () => void
-  /** Whoever came to an item first is before the others there. */
-  readonly #shown = new Map<TabId, ShownCaret>()
+  /** Remote carets, in the order in which they entered their item. */
+  readonly #remote = new Map<TabId, ExpiringCaret>()
   #own: Caret | null = null
-  #told: Caret | null = null
-  #toldAt: Millis = -Infinity
+  #sent: Caret | null = null
+  #sentAt: Millis = -Infinity
   #isDue = false
-  #isWatched = false
+  #isExpiryScheduled = false
 
   constructor(host: HostContext, changed: () => void) {
     this.#host = host
     this.#changed = changed
   }
 
-  /** Of connected tabs. */
+  /** The carets of connected tabs. */
   get all(): readonly TheirCaret[] {
-    return [...this.#shown].flatMap(([tab, { item, at }]) => {
+    return [...this.#remote].flatMap(([tab, { item, at }]) => {
       const peer = this.#host.routes.peer(tab)
       return peer === null ? [] : [{ tab, person: peer.hello.person, item, at }]
     })
   }
 
-  /** Called with every key press in an item, and with null when somebody stops editing it. */
+  /** Call on every key press in an item, and with null when the user stops editing. */
   move(caret: Caret | null): void {
     this.#own = caret
     if (this.#isDue) return
     const { options, routes } = this.#host
     const { clock } = options
-    const pause = routes.peers.length > LIMITS.linkedTabs ? PAUSE_FOR_EACH * routes.peers.length : PAUSE
+    const pause = routes.peers.length > LIMITS.linkedTabs ? INTERVAL_PER_PEER * routes.peers.length : MIN_INTERVAL
     this.#isDue = true
-    clock.wake(Math.max(clock.now(), this.#toldAt + pause), () => {
+    clock.wake(Math.max(clock.now(), this.#sentAt + pause), () => {
       this.#isDue = false
-      this.#tell(clock.now())
+      this.#broadcast(clock.now())
     })
   }
 
-  /** Bytes that say nothing about this cluster are only counted. */
+  /** Handles a caret frame. Malformed frames and those of another cluster are counted and dropped. */
   hear(tab: TabId, bytes: Uint8Array): void {
     const { cluster, options, traffic } = this.#host
     const read = decodeEditing(bytes)
     if (!read.ok || read.value.cluster !== cluster) return traffic.count('editing')
     const { caret } = read.value
-    const before = this.#shown.get(tab)
-    if (before?.item !== caret?.item) this.#shown.delete(tab)
-    if (caret !== null) this.#shown.set(tab, { ...caret, until: options.clock.now() + FORGOTTEN })
-    this.#watch()
+    const before = this.#remote.get(tab)
+    if (before?.item !== caret?.item) this.#remote.delete(tab)
+    if (caret !== null) this.#remote.set(tab, { ...caret, until: options.clock.now() + EXPIRY })
+    this.#scheduleExpiry()
     if (before?.item !== caret?.item || before?.at !== caret?.at) this.#changed()
   }
 
-  #tell(now: Millis): void {
+  #broadcast(now: Millis): void {
     const { cluster, routes, traffic } = this.#host
-    const [own, told] = [this.#own, this.#told]
-    const isSame = own?.item === told?.item && own?.at === told?.at
-    if (cluster === null || (isSame && (own === null || now - this.#toldAt < REPEAT))) return
-    this.#told = own
-    this.#toldAt = now
+    const [own, sent] = [this.#own, this.#sent]
+    const isSame = own?.item === sent?.item && own?.at === sent?.at
+    if (cluster === null || (isSame && (own === null || now - this.#sentAt < REPEAT))) return
+    this.#sent = own
+    this.#sentAt = now
     const frame = encodeEditing({ cluster, caret: own })
-    // Nothing follows the last one, so it must not be lost.
-    for (const { tab, hello } of routes.peers) if (hello.protocol.max >= KNOWN_SINCE) traffic.send(tab, frame, own !== null)
+    // The frame that clears the caret is never repeated, so it must be sent reliably.
+    for (const { tab, hello } of routes.peers) if (hello.protocol.max >= CARET_PROTOCOL) traffic.send(tab, frame, own !== null)
   }
 
-  /** Forgets carets in time. No timer runs while there are none. */
-  #watch(): void {
-    if (this.#isWatched || this.#shown.size === 0) return
+  /** Schedules the expiry of carets. No timer runs while there are none. */
+  #scheduleExpiry(): void {
+    if (this.#isExpiryScheduled || this.#remote.size === 0) return
     const { clock } = this.#host.options
-    this.#isWatched = true
-    clock.wake(Math.min(...[...this.#shown.values()].map(({ until }) => until)), () => {
-      this.#isWatched = false
+    this.#isExpiryScheduled = true
+    clock.wake(Math.min(...[...this.#remote.values()].map(({ until }) => until)), () => {
+      this.#isExpiryScheduled = false
       const now = clock.now()
-      const old = [...this.#shown].filter(([, { until }]) => until <= now)
-      for (const [tab] of old) this.#shown.delete(tab)
+      const old = [...this.#remote].filter(([, { until }]) => until <= now)
+      for (const [tab] of old) this.#remote.delete(tab)
       if (old.length > 0) this.#changed()
-      this.#watch()
+      this.#scheduleExpiry()
     })
   }
 }

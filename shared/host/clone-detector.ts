@@ -1,9 +1,9 @@
-/** Detects copied and restored profiles: a node that claims an older start than was already seen (K3). */
+/** Detects cloned and restored profiles: a node that claims an older incarnation than one already seen (K3). */
 import { TIMES } from '../limits.ts'
 import type { Clock, TabId, Transport } from './ports.ts'
 import type { Routes } from './routes.ts'
 
-/** Longer than a HELLO can be under way on a link that counts as up. */
+/** Longer than a HELLO can be in flight on a peer link that still counts as up. */
 const SUSPECT_MS = 2 * TIMES.linkLost
 
 export class CloneDetector {
@@ -16,14 +16,14 @@ export class CloneDetector {
     this.#ports = ports
   }
 
-  /** Called after every HELLO and every start here, because one tab's HELLO can show that a node of another tab is a copy. */
+  /** Call after every HELLO and every local node start, because one tab's HELLO can expose another tab's node as a clone. */
   look(): void {
     for (const { tab } of this.#routes.peers) if (this.#routes.copiesOf(tab).length > 0) this.#suspect(tab)
   }
 
   /**
-   * A node may have moved between the tabs of one machine while a HELLO was under way. A tab that still claims it after a while has a
-   * copied profile and is refused. Until then no messages are sent to the suspected nodes.
+   * Allows a grace period, because a node may have moved between tabs of one machine while a HELLO was in flight. A tab that still claims
+   * the node afterwards is a clone and is refused. Until then, no messages are sent to the suspected nodes.
    */
   #suspect(tab: TabId): void {
     if (this.#suspected.has(tab)) return

@@ -1,4 +1,4 @@
-/** Sends waiting commands and reads to the leader, and again when their time has come. */
+/** Sends pending commands and reads to the leader, and resends them when they time out. */
 import { leaderOf, type RaftNode } from '../raft/node.ts'
 import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command } from '../raft/types.ts'
@@ -8,8 +8,11 @@ import type { Millis } from './ports.ts'
 import type { Reads } from './reads.ts'
 import type { NodeRunner } from './node-runner.ts'
 
-/** By then, a tab that came from another cluster of the list has brought in what it has. Others may be away for a month. */
-const BRINGS_MS: Millis = 20_000
+/**
+ * Time allowed for a tab from another cluster of the list to reconcile its log. Tabs that are offline may stay away for a month, so they
+ * are not awaited.
+ */
+const RECONCILE_MS: Millis = 20_000
 
 type SendingHost = Pick<HostContext, 'cluster' | 'options' | 'routes'> & { readonly reads: Reads }
 
@@ -17,7 +20,7 @@ export class CommandSender {
   readonly #host: SendingHost
   readonly #mayPropose: (node: RaftNode) => boolean
   #cancelResend: (() => void) | null = null
-  /** The node that sends again once a linearizable read has answered. Null if none is in flight. */
+  /** The node that resends when the pending linearizable read completes. Null if no read is in flight. */
   #awaitsRead: NodeRunner | null = null
 
   /** While `mayPropose` is false, commands wait as they do without a leader. */
@@ -28,26 +31,26 @@ export class CommandSender {
 
   refused(refusal: RefusedProposal): void {
     const { proposals, clock } = this.#host.options
-    proposals.refused(refusal, clock.now(), this.#patienceWith(refusal))
+    proposals.refused(refusal, clock.now(), this.#timeoutFor(refusal))
   }
 
   /** How long to wait for an agreed command that the leader lacks. */
-  #patienceWith({ session, expected }: RefusedProposal): Millis {
+  #timeoutFor({ session, expected }: RefusedProposal): Millis {
     const { options } = this.#host
-    // The command was agreed in this cluster, so that node no longer leads.
+    // The command was agreed in this cluster, so the refusing node is a stale leader.
     if (options.replica.lastSeq(session) >= expected) return Infinity
-    return this.#patience
+    return this.#reconcileTimeout
   }
 
-  /** How long to wait for what was agreed in another cluster. */
-  get #patience(): Millis {
+  /** How long to wait for commands that were agreed in another cluster to be merged into this one. */
+  get #reconcileTimeout(): Millis {
     const { cluster, options, routes } = this.#host
     const now = options.clock.now()
-    const mayBring = routes.peers.some(({ hello, since }) => hello.cluster !== cluster || now - since < BRINGS_MS)
-    return mayBring ? BRINGS_MS : TIMES.resend
+    const mayReconcile = routes.peers.some(({ hello, since }) => hello.cluster !== cluster || now - since < RECONCILE_MS)
+    return mayReconcile ? RECONCILE_MS : TIMES.resend
   }
 
-  /** `isCurrent`: a linearizable read has just answered. */
+  /** Sends what is due. `isCurrent`: a linearizable read has just completed. */
   send(runner: NodeRunner, isCurrent = false): void {
     const { reads, options } = this.#host
     const { replica, proposals, clock } = options
@@ -56,19 +59,19 @@ export class CommandSender {
     const leader = this.#mayPropose(runner.node) ? leaderOf(runner.node) : null
     const due = proposals.due(leader, runner.node.currentTerm, now, {
       is: (command) => replica.isEarly(command),
-      patience: this.#patience,
+      patience: this.#reconcileTimeout,
     })
     const commands = this.#checked(due, runner, isCurrent)
     if (commands.length > 0) runner.deliver([{ type: 'proposal', commands }])
     this.#cancelResend?.()
-    // Without a leader no timer is needed: the turn that finds one calls this again.
+    // No timer is needed without a leader: the step that discovers one calls `send` again.
     const at = leader === null ? Infinity : proposals.wakeAt(now)
     this.#cancelResend = at === Infinity ? null : clock.wake(at, () => this.send(runner))
   }
 
   /**
-   * Conditions that the cluster cannot check are checked here, each time that they are sent (C31). A tab that was offline knows its leader
-   * before it has caught up, so such a command and those behind it wait for a linearizable read.
+   * Checks the conditions that the cluster cannot check, each time a command is sent (C31). A tab that was offline learns its leader before
+   * it has caught up, so such a command and all later ones wait for a linearizable read.
    */
   #checked(due: readonly Command[], runner: NodeRunner, isCurrent: boolean): readonly Command[] {
     const { replica } = this.#host.options
@@ -81,9 +84,9 @@ export class CommandSender {
 
   #sendAfterRead(runner: NodeRunner): void {
     const { reads, options } = this.#host
-    const isAsked = this.#awaitsRead !== null
+    const isInFlight = this.#awaitsRead !== null
     this.#awaitsRead = runner
-    if (isAsked) return
+    if (isInFlight) return
     const sendAll = (): void => {
       const newest = this.#awaitsRead ?? runner
       this.#awaitsRead = null

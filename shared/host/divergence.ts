@@ -21,7 +21,7 @@ interface ChecksumRequest extends Checksum {
 export class DivergenceDetector {
   readonly #host: HostContext
   readonly #onMismatch: (index: Index) => void
-  /** The newest hash computed here. A leader gives it to every follower that asks. */
+  /** The newest state hash computed here, cached because every follower asks the leader for it. */
   #own: Checksum | null = null
   #request: ChecksumRequest | null = null
   #verified: ChecksumRequest | null = null
@@ -35,7 +35,7 @@ export class DivergenceDetector {
     this.#onMismatch = onMismatch
   }
 
-  /** True if this step would go on from, or install, a history that lacks what is committed here. */
+  /** True if this step would continue from, or install, a history that lacks entries committed here. */
   isDiverged({ node, output }: Step): boolean {
     if (this.#host.options.recovery === undefined) return false
     return node.isContradicted || (output.restore !== null && node.id === this.#host.main?.id && this.#lacksCommands(output.restore))
@@ -49,8 +49,8 @@ export class DivergenceDetector {
   }
 
   /**
-   * False until the leader's log is known to match. Commands may build on entries that a diverged leader lacks: it would refuse them,
-   * and their numbers would be used up.
+   * False until the leader's log is known to match. Commands may depend on entries that a diverged leader lacks: it would reject them, and
+   * their seqs would be used up.
    */
   mayPropose({ role, commitIndex, currentTerm }: RaftNode): boolean {
     return this.#host.options.recovery === undefined || role.name === 'leader' || commitIndex === 0 || this.#matchedTerm === currentTerm
@@ -74,7 +74,7 @@ export class DivergenceDetector {
     traffic.send(leader, encodeChecksum({ cluster, index: own.index, hash: null }))
   }
 
-  /** Handles a checksum frame. A leader that has applied more in the meantime does not answer, and is asked again. */
+  /** Handles a checksum request or reply. A leader that has applied more in the meantime does not reply, and the follower asks again. */
   hear(tab: TabId, bytes: Uint8Array): void {
     const { cluster, options, traffic } = this.#host
     const read = decodeChecksum(bytes)

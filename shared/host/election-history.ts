@@ -1,6 +1,6 @@
 /**
- * Keeps the turns of a tab's last elections, for cluster panels that are opened later. Outside elections this costs a few comparisons a
- * turn.
+ * Records the steps of a tab's recent elections, for cluster panels that are opened later. Outside elections this costs a few comparisons
+ * per step.
  */
 import { configurationOf, leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -12,13 +12,13 @@ import type { Millis, NodeId } from './ports.ts'
 import type { Transition } from './transition.ts'
 
 const ELECTIONS_MAX = 10
-/** A tab without connections campaigns without end. Only its newest events are kept. */
+/** A disconnected tab campaigns forever, so a recording is cut at this many events and only the newest recordings remain. */
 const EVENTS_MAX = 200
-/** An election is recorded for this long after its last turn, so that the first heartbeats are included. */
-const CALM: Millis = 120
+/** Recording continues for this long after an election's last step, to include the first heartbeats. */
+const TAIL_MS: Millis = 120
 
-/** If the last leader was heard longer ago than this, the node was waiting for something else. */
-const AGO_MAX: Millis = 1_000
+/** A recording starts at the last message from the old leader, unless that is older than this. */
+const LOOKBACK_MAX: Millis = 1_000
 
 interface Election {
   readonly recorder: Recorder
@@ -28,44 +28,44 @@ interface Election {
 }
 
 export class ElectionHistory {
-  readonly #words: Words
+  readonly #labels: Words
   readonly #now: () => Millis
-  #kept: readonly Election[] = []
+  #elections: readonly Election[] = []
   #open: Election | null = null
 
-  constructor(words: Words, now: () => Millis) {
-    this.#words = words
+  constructor(labels: Words, now: () => Millis) {
+    this.#labels = labels
     this.#now = now
   }
 
-  /** The events of each election, the newest election first. Each begins with the whole state of the nodes. */
+  /** The events of each election, newest election first. Each recording begins with the full state of the nodes. */
   get elections(): readonly (readonly Event[])[] {
-    return this.#kept.map(({ events }) => events).toReversed()
+    return this.#elections.map(({ events }) => events).toReversed()
   }
 
   hear(transition: Transition): void {
-    const isOfOne = isOfElection(transition)
-    if (!isOfOne && this.#open === null) return
+    const isElection = isElectionStep(transition)
+    if (!isElection && this.#open === null) return
     const at = this.#now()
-    // Votes and requests for them are sent once they are stored, however long that takes.
-    if (this.#open !== null && sendsVotes(transition)) this.#open.until = at + CALM
+    // RequestVote and its reply are sent only after they are persisted, however long that takes, so extend the recording.
+    if (this.#open !== null && sendsVotes(transition)) this.#open.until = at + TAIL_MS
     if (this.#open !== null && (at > this.#open.until || this.#open.events.length >= EVENTS_MAX)) this.#open = null
-    if (isOfOne) {
+    if (isElection) {
       this.#open ??= this.#begin()
-      this.#open.until = at + CALM
+      this.#open.until = at + TAIL_MS
     }
-    if (this.#open !== null) note(this.#open, transition, at)
+    if (this.#open !== null) record(this.#open, transition, at)
   }
 
   #begin(): Election {
-    const election = { recorder: new Recorder(this.#words), drawn: new Set<NodeId>(), events: [], until: 0 }
-    this.#kept = [...this.#kept.slice(1 - ELECTIONS_MAX), election]
+    const election = { recorder: new Recorder(this.#labels), drawn: new Set<NodeId>(), events: [], until: 0 }
+    this.#elections = [...this.#elections.slice(1 - ELECTIONS_MAX), election]
     return election
   }
 }
 
-/** Records a node's state before its first turn in this election, that is, since it last heard a leader. */
-function note({ recorder, drawn, events }: Election, transition: Transition, at: Millis): void {
+/** Records a transition. A node's first step in an election is preceded by its full state, dated at its last contact with a leader. */
+function record({ recorder, drawn, events }: Election, transition: Transition, at: Millis): void {
   if (transition.type === 'stepped' && !drawn.has(transition.node)) {
     events.push(...recorder.draw([transition.before], waitsSince(transition.before, at)))
   } else if (transition.type !== 'started' && !drawn.has(transition.node)) return
@@ -74,26 +74,26 @@ function note({ recorder, drawn, events }: Election, transition: Transition, at:
 }
 
 function waitsSince({ role }: RaftNode, at: Millis): Millis {
-  return role.name === 'follower' && role.heardAt > at - AGO_MAX ? role.heardAt : at
+  return role.name === 'follower' && role.heardAt > at - LOOKBACK_MAX ? role.heardAt : at
 }
 
-function isOfElection(transition: Transition): boolean {
+function isElectionStep(transition: Transition): boolean {
   if (transition.type !== 'stepped') return false
   const { before, after, inputs } = transition
-  const isOne = before.currentTerm !== after.currentTerm || isUnled(before) || isUnled(after) || inputs.some(isAboutLeading)
-  // A node that is only joining also looks for a leader, but it is no voter.
-  return isOne && configurationOf(before).voters.some(({ node }) => node === before.id)
+  const isElection = before.currentTerm !== after.currentTerm || isLeaderless(before) || isLeaderless(after) || inputs.some(isElectionMessage)
+  // A joining node is leaderless too, but takes no part in elections.
+  return isElection && configurationOf(before).voters.some(({ node }) => node === before.id)
 }
 
 function sendsVotes(transition: Transition): boolean {
   return transition.type === 'saved' && transition.sent.some(({ type }) => type === 'RequestVote' || type === 'RequestVoteReply')
 }
 
-function isUnled(node: RaftNode): boolean {
+function isLeaderless(node: RaftNode): boolean {
   return leaderOf(node) === null
 }
 
-function isAboutLeading(input: Input): boolean {
+function isElectionMessage(input: Input): boolean {
   if (input.type !== 'message') return false
   const { type } = input.message
   return type === 'RequestVote' || type === 'RequestVoteReply' || type === 'TimeoutNow' || type === 'Farewell'

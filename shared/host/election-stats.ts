@@ -1,10 +1,10 @@
-/** Counts the elections that a tab has seen, from the states of its main node. */
+/** Counts the elections that a tab has seen and measures the last failover, from the states of its main node. */
 import { leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
 import type { Millis, Term } from '../raft/types.ts'
 
 export class Elections {
-  /** The last known leader: its term, and when it was last heard. */
+  /** The last known leader's term, and the time of its last message. */
   #last: { readonly term: Term; readonly heardAt: Millis } | null = null
   #count = 0
   #lastMs: Millis | null = null
@@ -14,16 +14,16 @@ export class Elections {
     return this.#count
   }
 
-  /** From the last message of a leader to the first of the next, in a newer term. Null before the first such change. */
+  /** The last failover time: from the old leader's last message to the new leader's first. Null before the first failover. */
   get lastMs(): Millis | null {
     return this.#lastMs
   }
 
-  /** Called after every turn of the node. */
+  /** Call after every step of the main node. */
   look(before: RaftNode, after: RaftNode, now: Millis): void {
     if (after.currentTerm > before.currentTerm) this.#count++
     if (leaderOf(after) === null) return
-    // A leader always hears itself.
+    // A leader counts as in contact with itself.
     const heardAt = after.role.name === 'follower' ? after.role.heardAt : now
     const last = this.#last
     if (last !== null && after.currentTerm > last.term) this.#lastMs = heardAt - last.heardAt

@@ -18,12 +18,12 @@ export class FrameIo {
     this.#routes = routes
   }
 
-  /** Bytes of whole frames. HELLOs, pings and the headers of pieces, which a link adds, are not included. */
+  /** Total bytes of frames. Excludes what the peer link adds: HELLOs, pings and fragment headers. */
   get bytes(): { readonly sent: number; readonly received: number } {
     return { ...this.#bytes }
   }
 
-  /** The mean over all AppendEntries with entries that were sent to other tabs. Heartbeats are not included. Null before the first. */
+  /** Mean number of entries per AppendEntries sent to other tabs, excluding heartbeats. Null before the first. */
   get entriesPerMessage(): number | null {
     return this.#messagesWithEntries === 0 ? null : this.#entries / this.#messagesWithEntries
   }
@@ -35,7 +35,7 @@ export class FrameIo {
   /** Sends messages in as few frames as possible, each to the tab that hosts its receivers. */
   post(cluster: ClusterId, messages: readonly Message[]): void {
     for (const [tab, readable] of this.#routes.envelop(messages)) {
-      for (const message of readable) this.#weigh(message)
+      for (const message of readable) this.#countEntries(message)
       for (const frame of encodeFrames(cluster, readable)) this.send(tab, frame)
     }
   }
@@ -50,7 +50,7 @@ export class FrameIo {
     this.#bytes.received += frame.byteLength
   }
 
-  /** The readable messages in a frame. */
+  /** Decodes the messages in a frame. Those that are malformed or from another cluster are counted and dropped. */
   open(frame: Uint8Array, cluster: ClusterId | null): readonly Message[] {
     const read = decodeFrame(frame)
     if (!read.ok) return this.#refuse(`frame ${read.error.type}`)
@@ -68,7 +68,7 @@ export class FrameIo {
     return []
   }
 
-  #weigh(message: Message): void {
+  #countEntries(message: Message): void {
     if (message.type !== 'AppendEntries' || message.entries.length === 0) return
     this.#entries += message.entries.length
     this.#messagesWithEntries++

@@ -4,7 +4,7 @@ import type { HostOptions } from './options.ts'
 import type { Routes } from './routes.ts'
 import type { FrameIo } from './frame-io.ts'
 
-/** A `Host` as its parts see it. */
+/** The part of `Host` that its components can use. */
 export interface HostContext {
   readonly cluster: ClusterId | null
   readonly options: HostOptions

@@ -1,4 +1,4 @@
-/** Runs the nodes of one tab for one list, and connects them with the other tabs. */
+/** Runs one tab's Raft nodes in one cluster, and connects them to the other tabs. */
 import type { Message } from '../raft/messages.ts'
 import type { Input, Step } from '../raft/step.ts'
 import type { RefusedProposal } from '../raft/step-context.ts'
@@ -43,7 +43,7 @@ export class Host {
   readonly elections = new Elections()
   readonly carets = new Carets(this, () => this.#events.changed())
   readonly #divergence = new DivergenceDetector(this, (index) => this.#handleMismatch(index))
-  readonly #hearers = {
+  readonly #frameHandlers = {
     borrow: new StateSender(this),
     lend: this.borrowing,
     editing: this.carets,
@@ -57,12 +57,12 @@ export class Host {
   signaling: 'up' | 'down' = 'down'
   readonly #events: HostEvents
   readonly #runners = new Map<NodeId, NodeRunner>()
-  readonly #gate: Admission
-  readonly #applying: Applier
-  readonly #pilot: AutopilotDriver
+  readonly #admission: Admission
+  readonly #applier: Applier
+  readonly #autopilot: AutopilotDriver
   readonly #marks = new LogMarks()
   readonly #sender: CommandSender
-  readonly #suspects: CloneDetector
+  readonly #cloneDetector: CloneDetector
   readonly #truncated: TruncatedCommands
   #cluster: ClusterId | null
   #main: NodeId | null = null
@@ -76,21 +76,21 @@ export class Host {
     this.#cluster = cluster
     this.#events = events
     this.#person = options.person
-    this.#suspects = new CloneDetector(this.routes, options)
+    this.#cloneDetector = new CloneDetector(this.routes, options)
     this.traffic = new FrameIo(options.transport, this.routes)
-    this.#applying = new Applier(options)
+    this.#applier = new Applier(options)
     this.resting = new IdleTracker(this, () => this.#deliverToAll({ type: 'rouse' }))
-    this.#pilot = new AutopilotDriver(options.clock, this.resting.ticks, () => (this.#hasLeft ? undefined : this.resendHello(true)))
+    this.#autopilot = new AutopilotDriver(options.clock, this.resting.ticks, () => (this.#hasLeft ? undefined : this.resendHello(true)))
     this.reads = new Reads(options.clock, () => options.replica.lastApplied)
     this.#sender = new CommandSender(this, (node) => this.#divergence.mayPropose(node))
     this.#truncated = new TruncatedCommands(options)
-    this.#gate = new Admission(options.replica)
+    this.#admission = new Admission(options.replica)
     options.transport.listen({
-      up: (tab, hello) => this.#hello(tab, hello, true),
-      hello: (tab, hello) => this.#hello(tab, hello, false),
-      down: (tab) => this.#down(tab),
+      up: (tab, hello) => this.#handleHello(tab, hello, true),
+      hello: (tab, hello) => this.#handleHello(tab, hello, false),
+      down: (tab) => this.#handleDown(tab),
       message: (tab, message) => this.#receive(tab, message),
-      refused: (_, reason) => this.#refusedBy(reason),
+      refused: (_, reason) => this.#handleRefusal(reason),
       signaling: (state) => {
         this.signaling = state
         this.#events.changed()
@@ -109,7 +109,10 @@ export class Host {
     return this.#refused
   }
 
-  /** The first node that was added, or the first one that has a log. It stays the main node as long as it runs. Null before that. */
+  /**
+   * The node whose log is applied: the first one added, or the first that has a log. It stays the main node as long as it runs. Null before
+   * the first `add`.
+   */
   get main(): RaftNode | null {
     return this.#main === null ? null : (this.#runners.get(this.#main)?.node ?? null)
   }
@@ -119,32 +122,32 @@ export class Host {
     return [...this.#runners.values()].map((runner) => runner.node)
   }
 
-  /** Runs a node from what its journal returned. The first one becomes the main node; only its log is applied here. */
+  /** Starts a node from its replayed journal. The first one becomes the main node; only its log is applied here. */
   add(saved: Replayed, journal: Journal): void {
     const { settings, clock } = this.options
     this.#cluster = saved.cluster
-    // Only the main node's log is applied. So one that has received nothing makes way for one that has a log.
+    // Only the main node's log is applied, so a main node with an empty log is replaced by one that has a log.
     if (makesWay(this.main, saved)) this.remove(this.#main!)
     this.#main ??= saved.node
     const isMain = this.#main === saved.node
-    if (isMain && saved.compaction !== null) this.#applying.restore(saved.compaction.snapshot)
+    if (isMain && saved.compaction !== null) this.#applier.restore(saved.compaction.snapshot)
     const refused = (refusal: RefusedProposal): void => this.#sender.refused(refusal)
     const runner = new NodeRunner(saved, journal, settings, clock, {
-      admit: (node, inputs) => this.#gate.pass(node, inputs, refused, (message) => this.#send([message])),
+      admit: (node, inputs) => this.#admission.pass(node, inputs, refused, (message) => this.#send([message])),
       accepts: (before, step) => this.#accepts(before, step),
       send: (messages) => this.#send(messages),
-      restore: (snapshot) => (isMain ? this.#applying.restore(snapshot) : undefined),
-      apply: (entries) => isMain && this.#applying.apply(entries),
+      restore: (snapshot) => (isMain ? this.#applier.restore(snapshot) : undefined),
+      apply: (entries) => isMain && this.#applier.apply(entries),
       refused: (refusals) => refusals.forEach(refused),
       read: (output) => this.reads.hear(output),
-      changed: (before, after) => this.#changed(runner, before, after),
-      stopped: (stopped) => this.#stopped(saved.node, stopped),
+      changed: (before, after) => this.#afterStep(runner, before, after),
+      stopped: (stopped) => this.#handleStopped(saved.node, stopped),
       waits: (why) => this.#events.waits?.(saved.node, why),
-      transition: (transition) => this.#tell(transition),
+      transition: (transition) => this.#emit(transition),
     })
     place(this.#runners, saved.node, runner, isMain)
     this.routes.own({ node: saved.node, incarnation: saved.incarnation, nonce: saved.nonce })
-    this.#suspects.look()
+    this.#cloneDetector.look()
     this.announce()
   }
 
@@ -153,7 +156,7 @@ export class Host {
     this.#runners.get(node)?.stop({ why: 'left' })
   }
 
-  /** Sends waiting commands and reads to the leader, if there is one. Called after every submit and every read. */
+  /** Sends pending commands and reads to the leader, if there is one. Call after every submit and every read. */
   propose(): void {
     const runner = this.#mainRunner
     if (runner !== undefined) this.#sender.send(runner)
@@ -177,13 +180,13 @@ export class Host {
     this.announce()
   }
 
-  /** Tells all other tabs what runs here. */
+  /** Resends HELLO after the set of hosted nodes changed, and restarts the time for which the autopilot counts this tab as present. */
   announce(): void {
     this.#hostedSince = this.options.clock.now()
     this.resendHello()
   }
 
-  /** Something else in the HELLO changed. `canWait`: only those who vote act upon it. */
+  /** Resends HELLO after any other field changed. `canWait`: the change matters only to voters. */
   resendHello(canWait = false): void {
     this.options.transport.setHello(encodeHello(this.#buildHello()), canWait)
     this.#events.changed()
@@ -194,43 +197,45 @@ export class Host {
     this.#deliverToAll({ type: 'suspended' })
   }
 
-  /** A tab is gone. Certain if its page is closed; uncertain if only the signaling server lost its connection. */
+  /** Notifies the nodes that a tab is gone. `isCertain`: its page closed, as opposed to only losing its signaling connection. */
   handleTabGone(tab: TabId, isCertain: boolean): void {
     const nodes = this.routes.hostedBy(tab)
     if (nodes.length > 0) this.#deliverToAll({ type: 'gone', nodes, isCertain })
   }
 
-  /** Stops all nodes for good. `isForGood`: the page is closing, so say farewell. Otherwise it goes on in another cluster. */
+  /**
+   * Stops all nodes permanently. `isForGood`: the page is closing, so send a farewell. Otherwise the tab is switching to another cluster.
+   */
   leave(isForGood = true): void {
     if (this.#hasLeft) return
     this.#hasLeft = true
     const [{ clock, transport }, cluster] = [this.options, this.#cluster]
-    const speaker = this.hosted.find(({ role }) => role.name === 'leader') ?? this.hosted[0]
+    const sender = this.hosted.find(({ role }) => role.name === 'leader') ?? this.hosted[0]
     const leaving = [...this.#runners].map(([node, { incarnation }]) => ({ node, incarnation }))
-    const frames = speaker === undefined || cluster === null ? [] : farewellFrames(speaker, leaving, cluster, this.routes, clock.now())
-    if (speaker !== undefined) this.#tell({ type: 'left', node: speaker.id, said: frames.map(({ farewell }) => farewell) })
+    const frames = sender === undefined || cluster === null ? [] : farewellFrames(sender, leaving, cluster, this.routes, clock.now())
+    if (sender !== undefined) this.#emit({ type: 'left', node: sender.id, said: frames.map(({ farewell }) => farewell) })
     this.resting.end()
     if (isForGood) transport.farewell(frames)
     for (const runner of this.#runners.values()) runner.stop({ why: 'left' })
   }
 
-  #hello(tab: TabId, bytes: Uint8Array, isNew: boolean): void {
+  #handleHello(tab: TabId, bytes: Uint8Array, isNew: boolean): void {
     const { clock, transport, proposals } = this.options
     const read = decodeHello(bytes)
     if (!read.ok || read.value.tab !== tab) return this.traffic.count('hello')
     const hello = read.value
-    const refusal = whyRefused(hello, this.#buildHello())
+    const refusal = refusalReason(hello, this.#buildHello())
     if (refusal !== null) return transport.refuse(tab, refusal)
     if (this.routes.hasMoved(tab, hello)) this.handleTabGone(tab, true)
     const before = this.routes.peer(tab)?.hello
     this.routes.hello(tab, hello, clock.now())
     this.resting.hear(before, hello)
-    this.#suspects.look()
+    this.#cloneDetector.look()
     if (this.#cluster === null && hello.cluster !== null) {
       this.#cluster = hello.cluster
       this.#events.clusterDiscovered(hello.cluster)
     }
-    // A tab that came from another cluster has heard nothing of this one.
+    // A tab that has just connected or switched from another cluster missed everything sent so far.
     if (isNew || before?.cluster !== hello.cluster) {
       proposals.resend(clock.now())
       this.reads.again()
@@ -240,14 +245,15 @@ export class Host {
     this.#events.changed()
   }
 
-  #down(tab: TabId): void {
+  #handleDown(tab: TabId): void {
     this.routes.down(tab)
     this.reports.down(tab)
     this.#events.changed()
   }
 
-  #refusedBy(reason: string): void {
-    // Another tab saw a newer start of one of these nodes, so this profile was restored or copied. All stop: it did not say which.
+  #handleRefusal(reason: string): void {
+    // A peer saw a newer incarnation of one of these nodes, so this profile was restored or cloned. The refusal does not say which node, so
+    // all stop.
     if (reason === 'copied') for (const runner of this.#runners.values()) runner.stop({ why: 'copied' })
     this.#refused = reason
     this.#events.changed()
@@ -257,13 +263,13 @@ export class Host {
     this.traffic.hear(bytes)
     const kind = frameKind(bytes)
     if (kind === 'watch' || kind === 'seen') return this.watching.receive(tab, kind, bytes)
-    if (kind !== null && kind !== 'messages' && kind !== 'faults') return this.#hearers[kind].hear(tab, bytes)
+    if (kind !== null && kind !== 'messages' && kind !== 'faults') return this.#frameHandlers[kind].hear(tab, bytes)
     for (const message of this.traffic.open(bytes, this.#cluster)) {
       const runner = this.#runners.get(message.to)
       if (runner === undefined) this.traffic.count('unknown node')
       else if (this.routes.tabOf(message.from) !== tab) this.traffic.count('not its tab')
       else {
-        if (message.type === 'Farewell') this.#pilot.hearFarewell(message, this.routes, this.options.clock.now())
+        if (message.type === 'Farewell') this.#autopilot.hearFarewell(message, this.routes, this.options.clock.now())
         runner.deliver([{ type: 'message', message }])
       }
     }
@@ -273,8 +279,8 @@ export class Host {
     const cluster = this.#cluster
     if (cluster === null) return
     for (const message of messages) this.#runners.get(message.to)?.deliver([{ type: 'message', message }])
-    const away = messages.filter(({ to }) => !this.#runners.has(to))
-    this.traffic.post(cluster, away)
+    const remote = messages.filter(({ to }) => !this.#runners.has(to))
+    this.traffic.post(cluster, remote)
   }
 
   #accepts(before: RaftNode, step: Step): boolean {
@@ -285,7 +291,7 @@ export class Host {
     return true
   }
 
-  /** This tab's state differs from the leader's, so nothing that the main node says can be trusted, even if its log is right. */
+  /** This tab's state differs from the leader's, so the main node cannot be trusted, even if its log is right. */
   #handleMismatch(index: Index): void {
     const runner = this.#mainRunner
     if (runner === undefined || runner.node.isContradicted) return
@@ -293,19 +299,19 @@ export class Host {
     else runner.stop({ why: 'disagrees', index })
   }
 
-  #changed(runner: NodeRunner, before: RaftNode, after: RaftNode): void {
+  #afterStep(runner: NodeRunner, before: RaftNode, after: RaftNode): void {
     const { replica, clock } = this.options
     const now = clock.now()
     const isMain = after.id === this.#main
     if (isMain) this.elections.look(before, after, now)
     if (isMain && replica.stop?.type === 'checksum') return this.#handleMismatch(replica.stop.index)
     const tabs = (): ReturnType<typeof tabsSeen> => tabsSeen(this.#buildHello(), this.#hostedSince, this.routes.peers)
-    const own = { level: replica.level, completing: replica.completing, editedBy: this.#gate.editedBy, cannotStore: runner.cannotStore }
-    const advice = this.#pilot.advise(after, tabs, own, now)
-    const mark = this.#marks.due(after, isMain, replica, this.#gate.isLevelNeeded)
+    const own = { level: replica.level, completing: replica.completing, editedBy: this.#admission.editedBy, cannotStore: runner.cannotStore }
+    const advice = this.#autopilot.advise(after, tabs, own, now)
+    const mark = this.#marks.due(after, isMain, replica, this.#admission.isLevelNeeded)
     const rest = this.resting.hasTurned(before, after) ? ({ type: 'rest' } as const) : null
-    for (const wish of [advice, mark, rest]) if (wish !== null) runner.deliver([wish])
-    const taken = isMain ? this.#applying.snapshotDue(after) : null
+    for (const input of [advice, mark, rest]) if (input !== null) runner.deliver([input])
+    const taken = isMain ? this.#applier.snapshotDue(after) : null
     if (taken !== null) this.#deliverToAll(taken)
     if (isMain) this.propose()
     for (const node of unneeded(after, this.#main, this.#runners.keys())) this.#events.removed(node)
@@ -317,7 +323,7 @@ export class Host {
   }
 
   #buildHello(): Hello {
-    const seen = { cluster: this.#cluster, late: this.#pilot.isLate, isLed: this.reports.saysLed, activity: this.resting.activity }
+    const seen = { cluster: this.#cluster, late: this.#autopilot.isLate, isLed: this.reports.saysLed, activity: this.resting.activity }
     return ownHello({ ...this.options, ...seen, person: this.#person }, this.options.replica, this.#runners)
   }
 
@@ -325,12 +331,12 @@ export class Host {
     for (const runner of this.#runners.values()) runner.deliver([input])
   }
 
-  #tell(transition: Transition): void {
+  #emit(transition: Transition): void {
     this.watching.hear(transition)
     this.#events.transition?.(transition)
   }
 
-  #stopped(node: NodeId, stopped: Stopped): void {
+  #handleStopped(node: NodeId, stopped: Stopped): void {
     this.#runners.delete(node)
     if (node === this.#main && this.options.replica.lastApplied === 0) this.#main = null
     if (!this.#hasLeft) this.announce()
@@ -338,19 +344,19 @@ export class Host {
   }
 }
 
-// The HELLO by which this tab introduces itself to the others.
+// Building and checking HELLO, the frame in which a tab describes itself to its peers.
 
 type HelloSource = Pick<HostOptions, 'tab' | 'machine' | 'build' | 'votes' | 'person' | 'device' | 'isSeen' | 'asks' | 'shows'> &
   Pick<Hello, 'cluster' | 'late' | 'activity'> & { readonly isLed: boolean }
 
-/** The main node comes first. */
+/** Builds this tab's HELLO. The main node must come first in `running`. */
 function ownHello(
   { tab, machine, build, votes, person, cluster, late, device, isSeen, isLed, asks, shows, activity }: HelloSource,
   { level, levels }: HostOptions['replica'],
   running: ReadonlyMap<NodeId, Omit<HostedNode, 'node'>>,
 ): Hello {
   const hosted = [...running].map(([node, { incarnation, nonce }]) => ({ node, incarnation, nonce }))
-  const unites = levels.max >= UNION_LEVEL
+  const canMerge = levels.max >= UNION_LEVEL
   return {
     protocol: PROTOCOL,
     build,
@@ -364,16 +370,18 @@ function ownHello(
     late,
     device,
     seen: isSeen?.(),
-    led: unites ? isLed : undefined,
+    led: canMerge ? isLed : undefined,
     asks: asks?.(),
     activity,
-    level: unites ? level : undefined,
+    level: canMerge ? level : undefined,
     shows: shows?.(),
   }
 }
 
-/** Why no link is kept to the sender of this HELLO, or null. Builds that can unite two clusters of a list keep links between them. */
-function whyRefused(hello: Hello, own: Hello): 'protocol' | 'another cluster' | null {
+/**
+ * Why the sender of this HELLO is refused, or null. Tabs in different clusters of a list stay connected if both builds can merge clusters.
+ */
+function refusalReason(hello: Hello, own: Hello): 'protocol' | 'another cluster' | null {
   if (hello.protocol.min > PROTOCOL.max || hello.protocol.max < PROTOCOL.min) return 'protocol'
   const isElsewhere = hello.cluster !== null && own.cluster !== null && hello.cluster !== own.cluster
   return isElsewhere && (hello.led === undefined || own.led === undefined) ? 'another cluster' : null

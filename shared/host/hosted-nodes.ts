@@ -1,4 +1,4 @@
-/** What a host asks about its own nodes: which is the main one, which are not needed, and whether they have a leader. */
+/** Helpers for the nodes that a host runs: choosing the main node, finding removed nodes, and detecting visible changes. */
 import { isRemoved } from '../raft/membership.ts'
 import { leaderOf, type RaftNode } from '../raft/node.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
@@ -15,7 +15,7 @@ export function makesWay(main: RaftNode | null, { entries, compaction }: Pick<Re
   return main !== null && main.log.lastIndex === 0 && (entries.length > 0 || compaction !== null)
 }
 
-/** Adds a node. The main node goes before all others, because HELLO names it first and the leader admits that one. */
+/** Adds a node to `running`. The main node goes first, because the leader admits the first node that a HELLO names. */
 export function place<R>(running: Map<NodeId, R>, node: NodeId, runner: R, isMain: boolean): void {
   const others = isMain ? [...running] : []
   if (isMain) running.clear()
@@ -23,7 +23,7 @@ export function place<R>(running: Map<NodeId, R>, node: NodeId, runner: R, isMai
   for (const [other, one] of others) running.set(other, one)
 }
 
-/** True if nothing visible changed in this turn. Most heartbeats are of that kind. */
+/** True if a step changed nothing visible, as with most heartbeats. */
 export function looksSame(before: RaftNode, after: RaftNode): boolean {
   return (
     before.log === after.log &&
@@ -35,7 +35,7 @@ export function looksSame(before: RaftNode, after: RaftNode): boolean {
   )
 }
 
-/** True if there is a node, and it leads or knows who does. */
+/** True if the node exists and is the leader or knows the leader. */
 export function isLed(node: RaftNode | null): boolean {
   return node !== null && leaderOf(node) !== null
 }

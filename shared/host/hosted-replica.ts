@@ -1,4 +1,4 @@
-/** A replica of any state machine as a host needs it: its snapshots are bytes, and it judges commands before they are in the log. */
+/** The replica interface that a host needs, for any state machine: snapshots as bytes, and checks on commands before they enter the log. */
 import type { Command, Entry, Index, Levels } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
 import type { StateMachine } from '../replica/state-machine.ts'
@@ -13,11 +13,11 @@ import type { Millis } from './ports.ts'
 export interface ReplicaSettings {
   /** The levels that this build can apply. */
   readonly levels: Levels
-  /** Lists only: see `OnDemand`. Without it, they rise as soon as all members can. */
+  /** Lists only: see `OnDemand`. If absent, the level rises as soon as all members support it. */
   readonly eagerLevel?: number
   /** See `REPLICA` in limits.ts. */
   readonly checksumEvery: number
-  /** Part of the level, so they are the same everywhere. */
+  /** Limits of the session table. They are part of the level, so all members use the same. */
   readonly sessions: SessionLimits
 }
 
@@ -25,7 +25,7 @@ export interface ReplicaSettings {
 export interface OnDemand {
   readonly eagerLevel: number
   readonly levels: Levels
-  /** True if a command that is not valid yet would be at this level, and cannot do without it. */
+  /** True if a command that is invalid now would be valid at `level`, and cannot be expressed at a lower one. */
   isNeededBy(bytes: Uint8Array, level: number): boolean
 }
 
@@ -33,17 +33,17 @@ export interface PendingCommand {
   readonly session: string
   readonly seq: number
   readonly bytes: Uint8Array
-  /** When it was submitted, by the wall clock. After a reload, when it was taken up again. */
+  /** Wall-clock time of submission. After a reload, the time at which the command was resumed. */
   readonly since: Millis
 }
 
-/** A state machine whose leader completes each command before it enters the log. `S` is a state, which never changes. */
+/** A state machine whose leader completes each command before it enters the log. `S` is its immutable state. */
 export interface LeaderExecution<S> {
   /** The state after everything that was applied here. */
   applied(): S
-  /** The state after this command of the log. */
+  /** The state after a command that is already in the log. */
   follow(state: S, bytes: Uint8Array): S
-  /** Must not throw: the next leader would, too. */
+  /** Completes a command against `state`. Must not throw, because every later leader would throw too. */
   complete(state: S, bytes: Uint8Array): { readonly state: S; readonly bytes: Uint8Array }
 }
 
@@ -52,17 +52,17 @@ export interface AppliedEntry<R> {
   readonly seq: number
   readonly index: Index
   readonly result: R
-  /** The command came a second time. Nothing was applied, and this is the first result. */
+  /** The command is a duplicate. Nothing was applied, and `result` is that of the first time. */
   readonly isRepeated: boolean
-  /** The command is a union, which may bring in commands of other sessions. */
+  /** The command is a union, which may merge in commands of other sessions. */
   readonly isUnion?: boolean
 }
 
-/** The outcome of a command whose session was forgotten, if the state machine cannot tell whether it was applied. */
+/** The outcome of a command whose session has expired, if the state does not reveal whether it was applied. */
 export const UNKNOWN = Symbol('not known whether it was applied')
 
 export class HostedReplica<R> extends Replica<R> {
-  /** If the leader completes commands, those that are not valid wait for another leader. */
+  /** Set if the leader completes commands. An invalid command then waits for another leader instead of being rejected. */
   declare readonly completing?: LeaderExecution<unknown>
   declare readonly onDemand?: OnDemand
 
@@ -75,22 +75,25 @@ export class HostedReplica<R> extends Replica<R> {
     return UNKNOWN
   }
 
-  /** True if the command can be applied at the level in force. */
+  /** True if the command can be applied at the current level. */
   isValid(_bytes: Uint8Array): boolean {
     return true
   }
 
-  /** A command of this page that the level in force does not know, without what is new in it. Null if that is not possible. */
+  /** Rewrites a command for the current level by dropping its newer features. Null if that is not possible. */
   reworded(_bytes: Uint8Array): Uint8Array | null {
     return null
   }
 
-  /** True if the command has a condition that the level in force cannot check, so that its sender must. */
+  /** True if the command has a condition that the current level cannot check, so the sender must check it. */
   needsCheck(_bytes: Uint8Array): boolean {
     return false
   }
 
-  /** What to send in place of these waiting commands: each that `needsCheck` loses its condition if that holds, and is skipped if not. */
+  /**
+   * The commands to send in place of these. Each one that `needsCheck` is sent without its condition if that holds, and is skipped
+   * otherwise.
+   */
   checked(commands: readonly Command[]): readonly Command[] {
     return commands
   }
@@ -106,13 +109,15 @@ export class HostedReplica<R> extends Replica<R> {
     return this.stop === null ? packState(super.snapshot()) : null
   }
 
-  /** Returns false, and changes nothing, if the bytes are no snapshot. Its commands are not reported one by one. */
+  /**
+   * Restores a snapshot, without reporting its commands individually. Returns false and changes nothing if the bytes are not a snapshot.
+   */
   override restore(bytes: Uint8Array): boolean {
     const unpacked = unpackState(bytes)
     return unpacked.ok && super.restore(unpacked.value)
   }
 
-  /** Applies the next committed entry. Null if no client waits for it. */
+  /** Applies the next committed entry. Returns null if the entry has no result for a client. */
   apply(entry: Entry, batch?: Batch): AppliedEntry<R> | null {
     const outcome = this.applyEntry(entry, batch)
     if (outcome.type !== 'applied' && outcome.type !== 'repeated') return null

@@ -1,6 +1,6 @@
 /**
- * Whether anybody uses this tab, and whether it rests. A tab says so in HELLO, and the others act upon it: while somebody uses any tab
- * the leader announces no rest, and whoever hears that a tab rests no more does the same (K8).
+ * Tracks user activity and idle mode for one tab, and publishes them in HELLO. The leader does not enter idle mode while any tab is in use,
+ * and a tab wakes up when a peer leaves idle mode (K8).
  */
 import { leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -10,44 +10,44 @@ import type { HostOptions } from './options.ts'
 import type { Millis } from './ports.ts'
 import { Ticks } from './ticker.ts'
 
-/** Without an edit, a key, a touch or a scroll in any tab for this long, the cluster comes to rest. */
-const REST_AFTER: Millis = 10_000
-/** A leader that has something to do after all is asked again after this time. */
-const ASK_AGAIN: Millis = 1_000
+/** The cluster goes idle after this long without an edit, key press, touch or scroll in any tab. */
+const IDLE_AFTER: Millis = 10_000
+/** Retry interval for a leader that declined to go idle because it still had work. */
+const RETRY_AFTER: Millis = 1_000
 
-interface RestingHost extends Pick<HostContext, 'hosted' | 'routes'> {
+interface IdleHost extends Pick<HostContext, 'hosted' | 'routes'> {
   readonly options: Pick<HostOptions, 'clock' | 'transport' | 'restAfter'>
   resendHello(canWait: boolean): void
 }
 
 export class IdleTracker {
   readonly ticks: Ticks
-  readonly #host: RestingHost
-  readonly #rouse: () => void
+  readonly #host: IdleHost
+  readonly #wakeNodes: () => void
   readonly #after: Millis
-  /** Until then somebody uses this tab. */
+  /** This tab counts as in use until this time. */
   #usedUntil: Millis
-  /** When something last happened in the cluster that this tab knows of. */
+  /** When a local node last saw its log, term or idle state change. */
   #busyAt: Millis
   #askedAt: Millis = -Infinity
-  #said: Activity = 'active'
-  /** With so many tabs. */
-  #restsWith = 0
+  #published: Activity = 'active'
+  /** How many peer links were last reported to the transport as idle. */
+  #idleLinks = 0
   #cancel: (() => void) | null = null
 
-  /** `rouse`: ends the rest of every node here. */
-  constructor(host: RestingHost, rouse: () => void) {
-    const { clock, restAfter = REST_AFTER } = host.options
+  /** `wakeNodes` takes every node of this tab out of idle mode. */
+  constructor(host: IdleHost, wakeNodes: () => void) {
+    const { clock, restAfter = IDLE_AFTER } = host.options
     this.ticks = new Ticks(clock)
     this.#host = host
-    this.#rouse = rouse
+    this.#wakeNodes = wakeNodes
     this.#after = restAfter
     this.#busyAt = clock.now()
     this.#usedUntil = this.#busyAt + this.#after
-    this.#lookLater()
+    this.#scheduleUpdate()
   }
 
-  /** Every node here rests. */
+  /** True if this tab has nodes and all of them are idle. */
   get isResting(): boolean {
     const { hosted } = this.#host
     return hosted.length > 0 && hosted.every(({ rests }) => rests)
@@ -58,36 +58,36 @@ export class IdleTracker {
     return this.isResting ? 'resting' : 'idle'
   }
 
-  /** Somebody uses this tab. Called often. */
+  /** Records user activity in this tab. Called often, so it must be cheap. */
   use(): void {
     this.#usedUntil = this.#host.options.clock.now() + this.#after
-    if (this.#said === 'active') return
-    this.#rouse()
-    this.#look()
-    this.#lookLater()
+    if (this.#published === 'active') return
+    this.#wakeNodes()
+    this.#update()
+    this.#scheduleUpdate()
   }
 
-  /** Another tab said something of itself; `before` is what it said last. */
+  /** Handles a peer's HELLO. `before` is that peer's previous one. */
   hear(before: Hello | undefined, { activity }: Hello): void {
     const isAwake = before?.activity === 'resting' && activity !== 'resting'
-    // Together with a tab that appears there may be a majority again.
-    const isHope = before === undefined && this.#host.hosted.some((node) => node.rests && leaderOf(node) === null)
-    if (activity === 'active' || isAwake || isHope) this.#rouse()
-    this.#restLinks()
+    // A newly connected tab may restore the majority, so an idle leaderless node should campaign again.
+    const mayHaveQuorum = before === undefined && this.#host.hosted.some((node) => node.rests && leaderOf(node) === null)
+    if (activity === 'active' || isAwake || mayHaveQuorum) this.#wakeNodes()
+    this.#updateIdleLinks()
   }
 
-  /** After every turn of a node here. True if it leads, or knows no leader, and should come to rest now. */
+  /** Call after every step of a local node. Returns true if the node is the leader or leaderless, and should go idle now. */
   hasTurned(before: RaftNode, after: RaftNode): boolean {
     const { options, routes } = this.#host
     const now = options.clock.now()
-    const isUnled = leaderOf(before) === null && leaderOf(after) === null
-    const isSame = before.log === after.log && before.currentTerm === after.currentTerm && (isUnled || before.rests === after.rests)
+    const isLeaderless = leaderOf(before) === null && leaderOf(after) === null
+    const isSame = before.log === after.log && before.currentTerm === after.currentTerm && (isLeaderless || before.rests === after.rests)
     if (!isSame) this.#busyAt = now
-    // Word of the rest crossed ours that somebody uses this tab.
-    if (after.rests && this.activity === 'active') this.#rouse()
-    if (before.rests !== after.rests) this.#look()
-    if (after.rests || (after.role.name !== 'leader' && !isUnled)) return false
-    const isQuiet = now >= this.#usedUntil && now - this.#busyAt >= this.#after && now - this.#askedAt >= ASK_AGAIN
+    // The leader's idle announcement crossed this tab's HELLO that reported activity.
+    if (after.rests && this.activity === 'active') this.#wakeNodes()
+    if (before.rests !== after.rests) this.#update()
+    if (after.rests || (after.role.name !== 'leader' && !isLeaderless)) return false
+    const isQuiet = now >= this.#usedUntil && now - this.#busyAt >= this.#after && now - this.#askedAt >= RETRY_AFTER
     if (!isQuiet || routes.peers.some(({ hello }) => hello.activity === 'active')) return false
     this.#askedAt = now
     return true
@@ -98,34 +98,34 @@ export class IdleTracker {
     this.ticks.end()
   }
 
-  #look(): void {
+  #update(): void {
     const { activity } = this
-    if (activity === this.#said) return
-    this.#said = activity
+    if (activity === this.#published) return
+    this.#published = activity
     this.ticks.rest(activity === 'resting')
     this.#host.resendHello(true)
-    this.#restLinks()
+    this.#updateIdleLinks()
   }
 
-  /** Once nobody has used this tab for long enough, the others are told. */
-  #lookLater(): void {
+  /** Schedules the HELLO that reports this tab as no longer in use. */
+  #scheduleUpdate(): void {
     const { clock } = this.#host.options
     this.#cancel?.()
     if (this.#after === Infinity) return
     this.#cancel = clock.wake(this.#usedUntil, () => {
       this.#cancel = null
-      this.#look()
-      if (this.#said === 'active') this.#lookLater()
+      this.#update()
+      if (this.#published === 'active') this.#scheduleUpdate()
     })
   }
 
-  /** A link may be silent for long while both its tabs rest. */
-  #restLinks(): void {
+  /** Reports the peer links whose two tabs are both idle, because those may stay silent for longer. */
+  #updateIdleLinks(): void {
     const { options, routes } = this.#host
-    const peers = this.#said === 'resting' ? routes.peers.filter(({ hello }) => hello.activity === 'resting') : []
+    const peers = this.#published === 'resting' ? routes.peers.filter(({ hello }) => hello.activity === 'resting') : []
     const tabs = peers.map(({ tab }) => tab)
-    if (tabs.length === 0 && this.#restsWith === 0) return
-    this.#restsWith = tabs.length
+    if (tabs.length === 0 && this.#idleLinks === 0) return
+    this.#idleLinks = tabs.length
     options.transport.rest?.(tabs)
   }
 }

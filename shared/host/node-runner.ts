@@ -1,4 +1,4 @@
-/** Runs one node: inbox -> step -> send -> save -> apply. All decisions are the core's. */
+/** Drives one Raft node: inbox -> step -> send -> save -> apply. The core makes all decisions. */
 import type { Message } from '../raft/messages.ts'
 import { start } from '../raft/node.ts'
 import type { RaftNode, Settings } from '../raft/node.ts'
@@ -14,19 +14,19 @@ import { TIMES } from '../limits.ts'
 import type { Clock, Journal, Millis, Result, SaveError } from './ports.ts'
 import type { Transition } from './transition.ts'
 
-/** Why a node has stopped. The other nodes of the tab go on. */
+/** Why a node has stopped. The tab's other nodes keep running. */
 export type Stopped =
   | { readonly why: 'left' }
   | { readonly why: 'storage'; readonly error: SaveError }
   | { readonly why: 'broken'; readonly error: unknown }
-  /** Another tab has seen a newer start of this node, so this is a restored or copied profile (K3). */
+  /** Another tab has seen a newer incarnation of this node, so this is a restored or cloned profile (K3). */
   | { readonly why: 'copied' }
   /** After the entry at `index`, the leader's state differed from the one here. */
   | { readonly why: 'disagrees'; readonly index: Index }
 
-/** What a runner tells its host, within a turn and in this order. The host must not call back into the runner synchronously. */
+/** A runner's callbacks to its host, called within a step and in this order. The host must not call back into the runner synchronously. */
 export interface RunnerEvents {
-  /** Is given the inputs of a turn before the core, and may take some out. */
+  /** Filters the inputs of a step before the core sees them. */
   admit(node: RaftNode, inputs: readonly Input[]): readonly Input[]
   /** Called before a step takes effect. If it returns false, the step is discarded and the node is frozen as diverged. */
   readonly accepts?: ((before: RaftNode, step: Step) => boolean) | undefined
@@ -36,33 +36,33 @@ export interface RunnerEvents {
   /** Returns true if one of the entries is a command whose result a client here waits for. */
   apply(entries: readonly Entry[]): boolean
   refused(refusals: readonly RefusedProposal[]): void
-  /** Called after `apply`, so that a read sees everything applied in this turn. */
+  /** Delivers read results. Called after `apply`, so that a read sees everything applied in this step. */
   read(output: Pick<Output, 'answer' | 'unanswered'>): void
-  /** After every turn that changed the node. */
+  /** Called after every step that took effect. */
   changed(before: RaftNode, after: RaftNode): void
   stopped(stopped: Stopped): void
-  /** Saves are waiting because the browser has no room or closed the database. Null: they go on. */
+  /** Reports that saves are blocked because the quota is exhausted or the browser closed the database. Null: saves succeed again. */
   readonly waits?: ((why: 'full' | 'lost' | null) => void) | undefined
-  /** For observers. They must not call back. */
+  /** Reports every transition to observers, which must not call back. */
   readonly transition?: ((transition: Transition) => void) | undefined
 }
 
 export class NodeRunner {
   readonly incarnation: number
   readonly nonce: string
-  readonly #born: Pick<Replayed, 'cluster' | 'node' | 'machine' | 'createdAt'>
+  readonly #identity: Pick<Replayed, 'cluster' | 'node' | 'machine' | 'createdAt'>
   readonly #journal: Journal
   readonly #clock: Clock
   readonly #events: RunnerEvents
   #node: RaftNode
   #inbox: Input[] = []
   #cannotStore = false
-  #isTurnDue = false
+  #isStepDue = false
   #isFrozen = false
   #held: Outgoing[] = []
   /**
-   * The number of the newest record in the journal. It differs from the core's save numbers: hints are records too, and the core counts
-   * anew at each start.
+   * The number of the newest journal record. It differs from the core's save numbers: commit hints are records too, and the core restarts
+   * its count at each start.
    */
   #record: number
   #hintedCommit: Index
@@ -73,11 +73,11 @@ export class NodeRunner {
   #wakeAt: Millis = Infinity
   #stopped: Stopped | null = null
 
-  /** Starts from what the journal returned. `journal` has records up to `saved.last`. */
+  /** Starts the node from its replayed journal. `journal` has records up to `saved.last`. */
   constructor(saved: Replayed, journal: Journal, settings: Settings, clock: Clock, events: RunnerEvents) {
     this.incarnation = saved.incarnation
     this.nonce = saved.nonce
-    this.#born = saved
+    this.#identity = saved
     this.#journal = journal
     this.#clock = clock
     this.#events = events
@@ -97,13 +97,13 @@ export class NodeRunner {
     return this.#stopped
   }
 
-  /** Adds inputs for the next turn, which takes all that are waiting. */
+  /** Queues inputs for the next step, which consumes the whole inbox. */
   deliver(inputs: readonly Input[]): void {
     if (this.#stopped !== null || this.#isFrozen) return
     for (const input of inputs) this.#inbox.push(input)
-    if (this.#isTurnDue || this.#inbox.length === 0) return
-    this.#isTurnDue = true
-    void Promise.resolve().then(() => this.#turn())
+    if (this.#isStepDue || this.#inbox.length === 0) return
+    this.#isStepDue = true
+    void Promise.resolve().then(() => this.#step())
   }
 
   /** Marks the node as diverged from its leader. It takes no more steps, so that its log stays as it is for reconciliation (G10). */
@@ -113,11 +113,11 @@ export class NodeRunner {
     this.#node = { ...this.#node, isContradicted: true }
   }
 
-  /** Stops for good. A save under way may still be completed. */
+  /** Stops the node permanently. A save in flight may still complete. */
   stop(why: Stopped): void {
     if (this.#stopped !== null) return
     this.#cancelHint?.()
-    // Store the commit index, so that after a reload the page can show as agreed what was agreed, even if no other tab is open.
+    // Persist the commit index, so that after a reload the page shows agreed edits as agreed, even if no other tab is open.
     if (why.why === 'left') this.#hint()
     this.#stopped = why
     this.#inbox = []
@@ -136,8 +136,8 @@ export class NodeRunner {
     return { now: this.#clock.now(), random: this.#clock.random() }
   }
 
-  #turn(): void {
-    this.#isTurnDue = false
+  #step(): void {
+    this.#isStepDue = false
     if (this.#stopped !== null || this.#isFrozen) return
     const before = this.#node
     try {
@@ -149,7 +149,7 @@ export class NodeRunner {
       // Send first: messages that need no save should leave before a save starts and before observers run.
       this.#sendNow(output.send)
       this.#events.transition?.({ type: 'stepped', ...this.#self, before, inputs, output, after: node })
-      this.#obey(output)
+      this.#handleOutput(output)
       this.#events.changed(before, node)
     } catch (error) {
       // A broken invariant stops this node only, not the page and not the other nodes of the tab.
@@ -166,7 +166,7 @@ export class NodeRunner {
     if (now.length > 0) this.#events.send(now)
   }
 
-  #obey(output: Output): void {
+  #handleOutput(output: Output): void {
     if (output.save !== null) this.#save(output.save)
     if (output.restore !== null) {
       this.#events.restore(output.restore)
@@ -179,12 +179,12 @@ export class NodeRunner {
     if (output.save === null) this.#hintSoon()
     if (output.refused.length > 0) this.#events.refused(output.refused)
     if (output.answer.length > 0 || output.unanswered.length > 0) this.#events.read(output)
-    this.#wake(output.wake)
+    this.#setTimer(output.wake)
   }
 
   /**
-   * Tells the core what was applied, which starts the next turn. If a client is waiting for a result, that turn starts in a separate
-   * task, so that the client's next edit can go out in the same messages.
+   * Reports the applied index to the core, which triggers the next step. If a client is waiting for a result, that step runs in a separate
+   * task, so that the client's next edit can share its messages.
    */
   #applied(index: Index, isAwaited: boolean): void {
     const applied = { type: 'applied', index } as const
@@ -207,13 +207,13 @@ export class NodeRunner {
     if (this.#stopped !== null) return
     const first = this.#record + 1
     const { incarnation, nonce } = this
-    const isAnew = content.compaction !== null
-    const records = isAnew
-      ? rewrite({ ...this.#born, incarnation, nonce, ...content }, first)
+    const isRewrite = content.compaction !== null
+    const records = isRewrite
+      ? rewrite({ ...this.#identity, incarnation, nonce, ...content }, first)
       : [encodeRecord(first, { kind: 'save', ...content })]
     this.#record += records.length
     const write = (): Promise<Result<null, SaveError>> =>
-      isAnew ? this.#journal.compact(first, records) : this.#journal.append(first, records[0]!)
+      isRewrite ? this.#journal.compact(first, records) : this.#journal.append(first, records[0]!)
     void this.#append(write).then((error) => {
       if (error !== null) return this.stop({ why: 'storage', error })
       this.#release(number)
@@ -222,8 +222,8 @@ export class NodeRunner {
   }
 
   /**
-   * Retries an aborted save once, under its own number, because an aborted transaction leaves nothing behind. Without room or a database
-   * it keeps trying. To the others this is a node with a slow disk; later changes go into the next save.
+   * Writes a record. An aborted save is retried once under the same number, because an aborted transaction leaves nothing behind. A full
+   * quota or a lost database is retried indefinitely: peers see a slow disk, and later changes go into the next save.
    */
   async #append(write: () => Promise<Result<null, SaveError>>): Promise<SaveError | null> {
     let hasAborted = false
@@ -259,7 +259,7 @@ export class NodeRunner {
     if (messages.length > 0) this.#events.send(messages)
   }
 
-  /** True while saves wait for room or for a database. */
+  /** True while saves are blocked by a full quota or a lost database. */
   get cannotStore(): boolean {
     return this.#cannotStore
   }
@@ -274,7 +274,7 @@ export class NodeRunner {
     })
   }
 
-  /** False while a save or another hint is under way. */
+  /** True if the commit index has advanced since it was persisted, and no save or hint is in flight. */
   get #isHintDue(): boolean {
     const { commitIndex, saves } = this.#node
     return this.#stopped === null && saves.inFlight === null && this.#hinting === null && commitIndex > this.#hintedCommit
@@ -297,7 +297,7 @@ export class NodeRunner {
   }
 
   /** Deadlines mostly move later. Keeping the earlier timer, and setting it again when it fires, is cheaper than replacing it each time. */
-  #wake(at: Millis): void {
+  #setTimer(at: Millis): void {
     if (at >= this.#wakeAt) return
     this.#cancelWake?.()
     this.#wakeAt = at

@@ -1,6 +1,6 @@
 /**
- * The three ways to start a node: `mint` a new one with nothing, `create` one with a first log, `reopen` one from its journal. They are
- * separate, so that no start can confuse them.
+ * The three ways to start a node: `createEmptyNode`, `create` with an initial log, or `reopen` from its journal. They are separate
+ * functions so that a caller cannot confuse them.
  */
 import { encodeRecord } from '../wire/journal-record.ts'
 import { beginStart, replay } from '../wire/journal-replay.ts'
@@ -18,19 +18,21 @@ export interface NodeIdentity {
   readonly machine: MachineId
   readonly cluster: ClusterId
   readonly nonce: string
-  /** By the wall clock. */
+  /** Creation time, by the wall clock. */
   readonly at: number
 }
 
 /** What a node has at its first start. */
 export type InitialState = Pick<Replayed, 'term' | 'votedFor' | 'commitIndex' | 'entries'>
 
-/** A new node with nothing. It becomes a learner in an existing cluster. */
-export function mint(disk: Disk, minting: NodeIdentity): Promise<Result<OpenedNode, SaveError>> {
-  return create(disk, minting, { term: 0, votedFor: null, commitIndex: 0, entries: [] })
+/** Creates a node with an empty log, to join an existing cluster as a learner. */
+export function mint(disk: Disk, identity: NodeIdentity): Promise<Result<OpenedNode, SaveError>> {
+  return create(disk, identity, { term: 0, votedFor: null, commitIndex: 0, entries: [] })
 }
 
-/** Continues a stored node as a new incarnation. Only under the node's lock. `remembered` is the newest start that the registry knows. */
+/**
+ * Reopens a stored node as a new incarnation. The caller must hold the node's lock. `remembered` is the newest incarnation in the registry.
+ */
 export async function reopen(
   disk: Disk,
   node: NodeId,
@@ -48,16 +50,16 @@ export async function reopen(
   return { ok: true, value: { saved: saved!, journal: opened.value.journal } }
 }
 
-/** A new node with a first term and log, durable in one record. */
-export function create(disk: Disk, minting: NodeIdentity, born: InitialState): Promise<Result<OpenedNode, SaveError>> {
-  const { node, machine, cluster, nonce, at: createdAt } = minting
-  return store(disk, node, [encodeRecord(1, { kind: 'birth', incarnation: 1, node, machine, cluster, nonce, createdAt, ...born })])
+/** Creates a node with an initial term and log, persisted in one record. */
+export function create(disk: Disk, identity: NodeIdentity, initial: InitialState): Promise<Result<OpenedNode, SaveError>> {
+  const { node, machine, cluster, nonce, at: createdAt } = identity
+  return store(disk, node, [encodeRecord(1, { kind: 'birth', incarnation: 1, node, machine, cluster, nonce, createdAt, ...initial })])
 }
 
 export async function store(disk: Disk, node: NodeId, records: readonly Uint8Array[]): Promise<Result<OpenedNode, SaveError>> {
   const created = await disk.create(node, ...records)
   if (!created.ok) return created
   const replayed = replay(records.map((bytes, k) => ({ number: 1 + k, bytes })))
-  if (!replayed.ok) throw new Error(`a birth that cannot be read: ${JSON.stringify(replayed.error)}`)
+  if (!replayed.ok) throw new Error(`the records of a new node cannot be replayed: ${JSON.stringify(replayed.error)}`)
   return { ok: true, value: { saved: replayed.value, journal: created.value } }
 }

@@ -1,4 +1,4 @@
-/** What a host is given, and what it tells its owner. */
+/** The options and events of `Host`. */
 import type { Words } from '../trace/node-view.ts'
 import type { Settings } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'
@@ -15,13 +15,13 @@ export interface HostOptions {
   readonly person: { readonly id: string; readonly name: string }
   readonly build: string
   readonly device?: Device | undefined
-  /** The tab that is asked to go on with the list in another cluster. Call `announce` when this changes. */
+  /** The tab that this one asks to force a new cluster. Call `announce` when this changes. */
   readonly asks?: (() => TabId | undefined) | undefined
-  /** True if the tab is visible to somebody. Call `announce` when this changes. */
+  /** True if the tab is visible. Call `announce` when this changes. */
   readonly isSeen?: (() => boolean) | undefined
-  /** What an app shows others of its user, up to `LIMITS.roomShows`. Call `sayAgain` when this changes. */
+  /** The app's presence data for its user, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
   readonly shows?: (() => string) | undefined
-  /** Describes the bytes of a command in a word or two, for cluster panels. */
+  /** Gives a command a short label, for cluster panels. */
   readonly words?: Words | undefined
   /** False for guests. */
   readonly votes: boolean
@@ -32,13 +32,16 @@ export interface HostOptions {
   readonly proposals: Proposals<unknown>
   /** A snapshot is taken after this many bytes of log at least. */
   readonly snapshotAfter?: number | undefined
-  /** The cluster comes to rest after this time without use: ten seconds. */
+  /** The cluster goes idle after this long without user activity. Default: ten seconds. */
   readonly restAfter?: Millis | undefined
   /** Given by an owner that reconciles diverged nodes (G10). Without it, a node whose checksum differs stops for good (C11). */
   readonly recovery?: Recovery | undefined
 }
 
-/** The owner looks for hosted nodes that are marked `isContradicted`. They take no more steps, and their journals stay as they were. */
+/**
+ * Hooks for an owner that reconciles diverged nodes. The owner polls for hosted nodes marked `isContradicted`, which take no more steps and
+ * leave their journals unchanged.
+ */
 export interface Recovery {
   /** A replica that has applied nothing, for inspecting a snapshot before it is installed. */
   emptyReplica(): HostedReplica<unknown>

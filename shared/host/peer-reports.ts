@@ -1,4 +1,4 @@
-/** Tabs report the state of their nodes to each other, for display, and to find the newest copy while nobody leads. */
+/** Tabs report the state of their nodes to each other, for display and to find the newest log while there is no leader. */
 import { LIMITS } from '../limits.ts'
 import { leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -11,73 +11,73 @@ import type { TracePublisher } from './trace-publisher.ts'
 
 /** A tab reports at most this often. */
 const REPORT_MS: Millis = 250
-/** In a large room, a tab says that it has lost its leader only after this time. Otherwise all would tell all of each election. */
-const UNLED_MS: Millis = 8_000
+/** In a large room, a tab reports being leaderless only after this delay. Otherwise every election would cause all-to-all traffic. */
+const LEADERLESS_DELAY_MS: Millis = 8_000
 
 type ReportingHost = HostContext & { readonly watching: Pick<TracePublisher, 'isWatchedBy'>; resendHello(): void }
 
-interface Told {
+interface SentReport {
   readonly whole: string
   readonly gist: string
 }
 
 export class Reports {
   readonly #host: ReportingHost
-  readonly #heard: () => void
+  readonly #onReport: () => void
   readonly #reports = new Map<TabId, readonly NodeReport[]>()
-  /** What each connected tab was told last. */
-  readonly #told = new Map<TabId, Told>()
+  /** The last report sent to each connected tab. */
+  readonly #sent = new Map<TabId, SentReport>()
   #isDue = false
-  /** Ends the wait for the next leader. Null if there is none. */
-  #endWait: (() => void) | null = null
+  /** Cancels the timer that delays reporting a lost leader. Null if it is not running. */
+  #cancelDelay: (() => void) | null = null
 
-  /** `heard` is called after every report. */
-  constructor(host: ReportingHost, heard: () => void) {
+  /** `onReport` is called after every received report. */
+  constructor(host: ReportingHost, onReport: () => void) {
     this.#host = host
-    this.#heard = heard
+    this.#onReport = onReport
   }
 
   of(tab: TabId): readonly NodeReport[] {
     return this.#reports.get(tab) ?? []
   }
 
-  /** Bytes that are not a report of this cluster are only counted. */
+  /** Handles a report frame. Malformed frames and those of another cluster are counted and dropped. */
   hear(tab: TabId, bytes: Uint8Array): void {
     const read = decodeReport(bytes)
     if (read.ok && read.value.cluster === this.#host.cluster) this.#reports.set(tab, read.value.nodes)
     else this.#host.traffic.count('report')
-    this.#heard()
+    this.#onReport()
   }
 
   down(tab: TabId): void {
     this.#reports.delete(tab)
-    this.#told.delete(tab)
+    this.#sent.delete(tab)
   }
 
-  /** Reports to that tab in any case, because it has heard nothing yet. */
+  /** Sends the next report to this tab even if nothing changed, because the tab has not received one yet. */
   again(tab: TabId): void {
-    this.#told.delete(tab)
+    this.#sent.delete(tab)
     this.soon()
   }
 
-  /** Whether the others are told that this tab has a leader. */
+  /** Whether this tab reports to its peers that it has a leader. */
   get saysLed(): boolean {
-    return isLed(this.#host.main) || this.#endWait !== null
+    return isLed(this.#host.main) || this.#cancelDelay !== null
   }
 
-  /** The main node has lost its leader, or found one. */
+  /** Call when the main node loses or finds a leader. */
   ledChanged(): void {
     const { main, options } = this.#host
-    if (this.#endWait !== null) {
-      this.#endWait()
-      this.#endWait = null
+    if (this.#cancelDelay !== null) {
+      this.#cancelDelay()
+      this.#cancelDelay = null
     } else if (isLed(main) || !this.#isLarge) this.#host.resendHello()
-    else this.#endWait = options.clock.wake(options.clock.now() + UNLED_MS, () => this.#staysUnled())
+    else this.#cancelDelay = options.clock.wake(options.clock.now() + LEADERLESS_DELAY_MS, () => this.#reportLeaderless())
   }
 
-  #staysUnled(): void {
-    this.#endWait = null
-    // The tab may have gone on in another cluster, with the same links.
+  #reportLeaderless(): void {
+    this.#cancelDelay = null
+    // The tab may have switched to another cluster over the same peer links.
     if (this.#host.hosted.length === 0) return
     this.#host.resendHello()
     this.soon()
@@ -89,22 +89,22 @@ export class Reports {
     const { clock } = this.#host.options
     clock.wake(clock.now() + REPORT_MS, () => {
       this.#isDue = false
-      this.#tell()
+      this.#broadcast()
     })
   }
 
-  /** Tells each tab what it does not know yet, and needs (V6). */
-  #tell(): void {
+  /** Sends a report to each tab for which something relevant has changed (V6). */
+  #broadcast(): void {
     const { cluster, hosted, routes, traffic, watching } = this.#host
     if (cluster === null || hosted.length === 0) return
-    const isSparing = this.#isLarge && this.saysLed
+    const isSummaryEnough = this.#isLarge && this.saysLed
     const nodes = hosted.map(reportOf)
-    const news = { whole: JSON.stringify(nodes), gist: nodes.map(gistOf).join() }
+    const current = { whole: JSON.stringify(nodes), gist: nodes.map(summaryOf).join() }
     const report = encodeReport({ cluster, nodes })
     for (const { tab } of routes.peers) {
-      const needed = isSparing && !watching.isWatchedBy(tab) ? 'gist' : 'whole'
-      if (this.#told.get(tab)?.[needed] === news[needed]) continue
-      this.#told.set(tab, news)
+      const needed = isSummaryEnough && !watching.isWatchedBy(tab) ? 'gist' : 'whole'
+      if (this.#sent.get(tab)?.[needed] === current[needed]) continue
+      this.#sent.set(tab, current)
       traffic.send(tab, report)
     }
   }
@@ -114,8 +114,8 @@ export class Reports {
   }
 }
 
-/** The role of a node, and whether it has the list. */
-const gistOf = ({ node, role, commitIndex }: NodeReport): string => `${node} ${role} ${commitIndex > 0}`
+/** The part of a report that every peer needs: the node's role, and whether it has committed anything. */
+const summaryOf = ({ node, role, commitIndex }: NodeReport): string => `${node} ${role} ${commitIndex > 0}`
 
 function reportOf(node: RaftNode): NodeReport {
   return {

@@ -1,12 +1,12 @@
 /**
- * What a host needs from its surroundings. Each port says who calls it, when, and what it may get wrong. All its adapters pass the same
- * contract tests (tests/contract).
+ * The interfaces that a host needs from its environment: clock, transport and disk. Each states its guarantees and how it may fail. All
+ * adapters pass the same contract tests (tests/contract).
  */
 import type { MachineId, Millis, NodeId } from '../raft/types.ts'
 import type { Result } from '../wire/result.ts'
 
 export type { MachineId, Millis, NodeId, Result }
-/** One page load. */
+/** Identifies one page load. */
 export type TabId = string
 
 export interface Clock {
@@ -14,20 +14,23 @@ export interface Clock {
   now(): Millis
   /** Milliseconds since 1970. Used for the log time of a new session and for display, never for decisions. */
   wall(): Millis
-  /** Calls back once, at `at` or later (throttled or frozen tabs: much later), never before it and never within this call. */
+  /**
+   * Sets a one-shot timer and returns a function that cancels it. The callback runs at `at` or later (much later in throttled or frozen
+   * tabs), and never synchronously.
+   */
   wake(at: Millis, callback: () => void): () => void
-  /** In [0, 1), and different in each tab. */
+  /** A random number in [0, 1). The sequence differs in each tab. */
   random(): number
 }
 
 /**
- * Links to other tabs. There is one link to each, and messages on it keep their order. It may go down at any time and lose everything
- * under way. No message is delivered twice on one link.
+ * Peer links to other tabs, one per tab. A link delivers messages in order and at most once. It may go down at any time and lose everything
+ * in flight.
  */
 export interface Transport {
   /**
-   * The HELLO is sent to every peer when its link comes up, and again whenever it changes. With `canWait`, peers that have no need of this
-   * tab may be told together with the next change.
+   * Sets the HELLO, which is sent to every peer when its link comes up and again whenever it changes. With `canWait`, peers that do not
+   * depend on this tab may receive it with the next change.
    */
   setHello(hello: Uint8Array, canWait?: boolean): void
   /**
@@ -40,23 +43,23 @@ export interface Transport {
    * close.
    */
   farewell(frames: readonly { readonly tab: TabId; readonly message: Uint8Array }[]): void
-  /** Closes a link for good and tells the peer why. This page makes no new link to that tab. */
+  /** Closes a peer link permanently and sends the reason to the peer. This page never reconnects to that tab. */
   refuse(tab: TabId, reason: string): void
   listen(listener: TransportListener): void
   /**
-   * Drops every frame to and from these tabs, pings too, until heal(). The channels and signaling stay, so that heal() needs no new
-   * handshake.
+   * Simulates a partition: drops every frame to and from these tabs, including pings, until heal(). Data channels and signaling stay open,
+   * so heal() needs no new handshake.
    */
   cut(tabs: readonly TabId[]): void
   heal(): void
   /**
-   * Links to these tabs, and to no others, may be silent for half a minute before they count as down. Both ends ask for it. Without this
-   * method links stay as they are.
+   * Marks exactly these peer links as idle: they may be silent for half a minute before they count as down. Both ends must ask for it. A
+   * transport without this method has no idle links.
    */
   rest?(tabs: readonly TabId[]): void
   /**
-   * Says whether a node of this tab votes. In a large room such a tab has a link of its own to every other, and the others may reach each
-   * other over it. Without this method all links are alike.
+   * Reports whether this tab hosts a voter. In a large room such a tab connects directly to every other tab, and may relay between them. A
+   * transport without this method treats all tabs alike.
    */
   vote?(votes: boolean): void
   close(): void
@@ -70,7 +73,7 @@ export interface TransportListener {
   /** Nothing more will arrive over this link. */
   down(tab: TabId): void
   message(tab: TabId, message: Uint8Array): void
-  /** The peer closed the link for good and said why. */
+  /** The peer closed the link permanently, with this reason. */
   refused(tab: TabId, reason: string): void
   signaling(state: 'up' | 'down'): void
   /** The signaling server lost its connection to a tab whose link is up. The tab itself may be fine. */
@@ -80,7 +83,7 @@ export interface TransportListener {
 export type SaveError =
   /** A record with this number exists, so another host writes this journal. The node must stop. */
   | { readonly type: 'collision' }
-  /** The browser has no room left; nothing of this record was stored. */
+  /** The storage quota is exhausted. Nothing of this record was stored. */
   | { readonly type: 'full' }
   /**
    * The browser closed the database, so it is unknown whether the record was stored. The same write must be repeated before any other; it
@@ -98,9 +101,9 @@ export interface Journal {
    */
   append(number: number, record: Uint8Array): Promise<Result<null, SaveError>>
   /**
-   * Replaces the journal in one strict transaction: adds these records from number `first` on, and deletes all older ones except the
-   * first that this opening added. So a late write of the previous host still collides with that one. Late writes of earlier hosts land
-   * before `first`, where no start reads them.
+   * Replaces the journal in one strict transaction: adds these records from number `first` on, and deletes all older ones except the first
+   * record added since the journal was opened. A late write of the previous host therefore still collides with that record. Late writes of
+   * earlier hosts land before `first`, where replay ignores them.
    */
   compact(first: number, records: readonly Uint8Array[]): Promise<Result<null, SaveError>>
   /** Closes the connection. A record that is being added is still stored, unless the page or process ends first. */
@@ -112,7 +115,7 @@ export interface JournalRecord {
   readonly bytes: Uint8Array
 }
 
-/** The records that a start adds. With `replace`, everything older is deleted in the same transaction. */
+/** The records to add when a node starts. With `replace`, all older records are deleted in the same transaction. */
 export interface JournalStart {
   readonly records: readonly Uint8Array[]
   readonly replace: boolean

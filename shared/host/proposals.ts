@@ -1,4 +1,4 @@
-/** The client's side of exactly once: numbers commands, keeps them until they are agreed, and sends them again (C1, 8). */
+/** Client side of exactly-once delivery: numbers commands, holds them until they are agreed, and resends them (C1, §8). */
 import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command, NodeId, Term, Index } from '../raft/types.ts'
 import { LIMITS, TIMES } from '../limits.ts'
@@ -8,13 +8,13 @@ import type { Millis } from './ports.ts'
 
 export type { PendingCommand } from './hosted-replica.ts'
 
-/** What is asked of the state machine that the commands are for. */
+/** What `Proposals` needs to know about the replica that applies its commands. */
 export type Agreed = Pick<HostedReplica<unknown>, 'time' | 'lastSeq' | 'resultOf' | 'isExpired' | 'isStale' | 'decide'>
 
-/** Gives a command the words that the cluster knows. Null if that is not possible. */
-type Reworded = (bytes: Uint8Array) => Uint8Array | null
+/** Rewrites a command for the cluster's current level. Null if that is not possible. */
+type Downgrade = (bytes: Uint8Array) => Uint8Array | null
 
-/** A command under the number that it got. */
+/** A submitted command's session, seq and future result. */
 export interface Submitted<R> {
   readonly session: string
   readonly seq: number
@@ -22,7 +22,7 @@ export interface Submitted<R> {
   readonly result: Promise<R>
 }
 
-/** Stores commands until they are agreed. The host does not wait for it. */
+/** Persists commands until they are agreed. The host does not wait for the writes. */
 export interface CommandStore {
   put(session: string, seq: number, bytes: Uint8Array): void
   settle(session: string, settled: number): void
@@ -35,27 +35,27 @@ export type Settled<R> = (command: PendingCommand, result: R) => void
 export class Proposals<R> {
   readonly #store: CommandStore
   readonly #settled: Settled<unknown>
-  /** Fills a number whose command cannot be found any more. */
+  /** A no-op command, which fills the seq of a command that was lost. */
   readonly #skip: Uint8Array
-  readonly #reworded: Reworded
-  /** The names under which this page has begun sessions, one for each cluster in which it was. */
+  readonly #downgrade: Downgrade
+  /** The owner part of this page's session names, one for each cluster that the page has been in. */
   readonly #owners = new Set<string>()
   #own: SessionQueue
   readonly #older: SessionQueue[] = []
   #sentTo: string | null = null
   #isHeld = false
   #heldUntil: Millis = -Infinity
-  /** Checked after every turn, so that commands under way need not be searched each time. */
+  /** Lets `due`, which runs after every step, skip scanning the commands in flight. */
   #hasUnsent = false
   #progressAt: Millis = -Infinity
   #refusedAt: Millis = -Infinity
 
-  constructor(session: string, store: CommandStore, skip: Uint8Array, settled: Settled<R> = () => {}, reworded: Reworded = () => null) {
-    this.#reworded = reworded
+  constructor(session: string, store: CommandStore, skip: Uint8Array, settled: Settled<R> = () => {}, downgrade: Downgrade = () => null) {
+    this.#downgrade = downgrade
     this.#store = store
     this.#settled = settled as Settled<unknown> // Results come from the replica that these commands are for, so they are of type R.
     this.#skip = skip
-    this.#own = lineOf(session)
+    this.#own = newQueue(session)
     this.#owners.add(ownerOf(session))
   }
 
@@ -64,52 +64,52 @@ export class Proposals<R> {
     return this.#own.session
   }
 
-  /** True for all sessions of this page. It starts a new one before the old one can expire, and in each cluster. */
+  /** True for every session of this page. The page starts a new session in each cluster, and before the old one can expire. */
   isOwn(session: string): boolean {
     return this.#owners.has(ownerOf(session))
   }
 
   /** Takes over a session of an earlier page load. Its remaining commands are completed; new commands never use its numbers (C5). */
-  takeOver(kept: StoredSession, appliedUpTo: number, since: Millis, isFirst = false): void {
-    const { session } = kept
-    // Of a session that was agreed on in another cluster, later commands may be under way here.
-    const before = this.#older.find((line) => line.session === session)
+  takeOver(stored: StoredSession, appliedUpTo: number, since: Millis, isFirst = false): void {
+    const { session } = stored
+    // If the session was agreed in another cluster, later commands of it may already be pending here.
+    const before = this.#older.find((queue) => queue.session === session)
     this.abandon(session)
-    const last = Math.max(kept.last, appliedUpTo, before?.last ?? 0)
-    const line: SessionQueue = { ...lineOf(session), isFirst: isFirst || before?.isFirst === true, settled: kept.settled, last }
-    for (const [seq, waiting] of allIn(kept, since, before)) if (seq > appliedUpTo) line.waiting.set(seq, waiting)
-    if (line.waiting.size === 0) return this.#store.drop(session)
+    const last = Math.max(stored.last, appliedUpTo, before?.last ?? 0)
+    const queue: SessionQueue = { ...newQueue(session), isFirst: isFirst || before?.isFirst === true, settled: stored.settled, last }
+    for (const [seq, waiting] of mergeCommands(stored, since, before)) if (seq > appliedUpTo) queue.waiting.set(seq, waiting)
+    if (queue.waiting.size === 0) return this.#store.drop(session)
     // Commands that were never stored are lost. Fill all their numbers now, or the leader would ask for them one by one.
-    for (let seq = Math.max(line.settled, appliedUpTo) + 1; seq < line.last; seq++) if (!line.waiting.has(seq)) this.#fill(line, seq)
-    this.#older.push(line)
+    for (let seq = Math.max(queue.settled, appliedUpTo) + 1; seq < queue.last; seq++) if (!queue.waiting.has(seq)) this.#fill(queue, seq)
+    this.#older.push(queue)
     this.#hasUnsent = true
   }
 
-  /** Takes over the commands that this page had under way in another cluster, with their waiting callers. */
+  /** Takes over the commands that this page had pending in another cluster, with their waiting callers. */
   inherit(before: Proposals<R>): void {
     for (const owner of before.#owners) this.#owners.add(owner)
-    const lines = [...before.#older, before.#own].filter(({ waiting }) => waiting.size > 0)
-    // A member that has started again finds the same sessions in the outbox, without their callers.
-    for (const { session } of lines) this.abandon(session)
-    this.#older.push(...lines)
+    const queues = [...before.#older, before.#own].filter(({ waiting }) => waiting.size > 0)
+    // A restarted member also finds these sessions in the outbox, but without their callers. Replace those.
+    for (const { session } of queues) this.abandon(session)
+    this.#older.push(...queues)
     this.#hasUnsent = true
   }
 
-  /** Holds commands back while edits that they may build on are still missing in this cluster. */
+  /** Holds commands back while edits that they may depend on are still missing in this cluster. */
   hold(isHeld: boolean): void {
     this.#isHeld = isHeld
     this.#hasUnsent = true
   }
 
-  /** Other clients will ask for the result of this command, so it is never confirmed. */
+  /** Never acknowledges this command's result, so that the session table retains it for other clients. */
   keepResult(session: string, seq: number): void {
-    const line = this.#lineOf(session)
-    if (line !== null) line.unconfirmedFrom = Math.min(line.unconfirmedFrom, seq)
+    const queue = this.#queueOf(session)
+    if (queue !== null) queue.unconfirmedFrom = Math.min(queue.unconfirmedFrom, seq)
   }
 
-  /** Drops what is left of a session that has no meaning in this cluster. */
+  /** Drops the remaining commands of a session that was taken over. */
   abandon(session: string): void {
-    const at = this.#older.findIndex((line) => line.session === session)
+    const at = this.#older.findIndex((queue) => queue.session === session)
     if (at >= 0) this.#older.splice(at, 1)
   }
 
@@ -118,7 +118,7 @@ export class Proposals<R> {
     return this.#own.last + 1
   }
 
-  /** See `Submitted`. */
+  /** Like `enqueue`, but returns only the result. */
   submit(bytes: Uint8Array, since: Millis): Promise<R> {
     return this.enqueue(bytes, since).result
   }
@@ -135,13 +135,13 @@ export class Proposals<R> {
     return { session, seq, result }
   }
 
-  /** In the order in which they will be proposed. */
+  /** The commands that are not agreed yet, in the order in which they will be proposed. */
   pending(): readonly PendingCommand[] {
-    return [...this.#older, this.#own].flatMap((line) => inOrder(line))
+    return [...this.#older, this.#own].flatMap((queue) => inOrder(queue))
   }
 
   get count(): number {
-    return this.#older.reduce((sum, line) => sum + line.waiting.size, this.#own.waiting.size)
+    return this.#older.reduce((sum, queue) => sum + queue.waiting.size, this.#own.waiting.size)
   }
 
   /**
@@ -157,24 +157,24 @@ export class Proposals<R> {
     this.#sentTo = to
     this.#hasUnsent = false
     const first = this.#older.filter(({ isFirst }) => isFirst)
-    const lines = this.#older.length > 0 ? this.#older : [this.#own]
-    const allowed = this.#isHeld || first.length > 0 ? first : lines
+    const queues = this.#older.length > 0 ? this.#older : [this.#own]
+    const allowed = this.#isHeld || first.length > 0 ? first : queues
     const commands: Command[] = []
     let inFlight = 0
-    for (const [line, waitings] of inTurn(allowed)) {
+    for (const [queue, waitings] of inSendOrder(allowed)) {
       for (const waiting of waitings) {
         if (++inFlight > LIMITS.proposalsInFlight) {
           this.#hasUnsent = true
           return commands
         }
         if (waiting.sent) continue
-        if (line !== this.#own && early !== undefined && isHeldBack(waiting, early, now)) {
+        if (queue !== this.#own && early !== undefined && isHeldBack(waiting, early, now)) {
           this.#hasUnsent = true
           break
         }
         waiting.sent = true
         const { session, seq, bytes } = waiting
-        const settled = Math.min(line.settled, line.unconfirmedFrom - 1)
+        const settled = Math.min(queue.settled, queue.unconfirmedFrom - 1)
         commands.push({ header: { session, seq, settled }, bytes })
       }
     }
@@ -187,54 +187,57 @@ export class Proposals<R> {
     return this.#heldUntil > now ? this.#heldUntil : Math.max(this.#progressAt + TIMES.resend, now + 1)
   }
 
-  /** Marks all commands as not sent, for example after a new link to the leader. */
+  /** Marks all commands as unsent, for example after reconnecting to the leader. */
   resend(now: Millis): void {
-    for (const line of [...this.#older, this.#own]) for (const waiting of line.waiting.values()) waiting.sent = false
+    for (const queue of [...this.#older, this.#own]) for (const waiting of queue.waiting.values()) waiting.sent = false
     this.#hasUnsent = true
     this.#heldUntil = -Infinity
     this.#progressAt = now
   }
 
-  /** `patience`: how long to wait for a command that was agreed in another cluster, before its number is filled. */
-  refused({ session, seq, reason, expected }: RefusedProposal, now: Millis, patience: Millis = Infinity): void {
-    const line = this.#lineOf(session)
-    if (line === null) return
+  /**
+   * Handles the leader's refusal. `timeout`: how long to wait for a command that was agreed in another cluster, before its seq is filled
+   * with a no-op.
+   */
+  refused({ session, seq, reason, expected }: RefusedProposal, now: Millis, timeout: Millis = Infinity): void {
+    const queue = this.#queueOf(session)
+    if (queue === null) return
     this.#hasUnsent = true
     const from = reason === 'gap' ? expected : seq
-    for (const waiting of line.waiting.values()) if (waiting.seq >= from) waiting.sent = false
-    const isMissing = reason === 'gap' && !line.waiting.has(expected)
-    if (isMissing && expected <= line.settled) line.lacksSince ??= now
-    if (isMissing && line.lacksSince !== null && now - line.lacksSince >= patience) line.settled = Math.min(line.settled, expected - 1)
-    if (isMissing && expected > line.settled) this.#fill(line, expected)
-    if (reason === 'invalid') this.#reword(line, seq)
-    // Of the refusals of a moment, one is answered at once and the others together. If each had its own answer, and this was refused in
-    // several parts, their number would double with each round trip.
-    const isAnswered = reason === 'gap' && now - this.#refusedAt < TIMES.heartbeat
-    if (reason === 'busy' || isAnswered) this.#heldUntil = Math.max(this.#heldUntil, now + TIMES.heartbeat)
+    for (const waiting of queue.waiting.values()) if (waiting.seq >= from) waiting.sent = false
+    const isMissing = reason === 'gap' && !queue.waiting.has(expected)
+    if (isMissing && expected <= queue.settled) queue.lacksSince ??= now
+    if (isMissing && queue.lacksSince !== null && now - queue.lacksSince >= timeout) queue.settled = Math.min(queue.settled, expected - 1)
+    if (isMissing && expected > queue.settled) this.#fill(queue, expected)
+    if (reason === 'invalid') this.#downgradeAll(queue, seq)
+    // Resend immediately after the first gap refusal, and batch any that follow within a heartbeat. Resending after each one would double
+    // the refusals on every round trip.
+    const wasJustResent = reason === 'gap' && now - this.#refusedAt < TIMES.heartbeat
+    if (reason === 'busy' || wasJustResent) this.#heldUntil = Math.max(this.#heldUntil, now + TIMES.heartbeat)
     this.#refusedAt = now
-    // That node no longer leads, or has a shorter log than we knew. Wait for another leader, or for two seconds.
-    if (reason === 'not-leader' || (isMissing && expected <= line.settled))
+    // The refusing node is no longer the leader, or lacks commands that were agreed. Wait for another leader, or for two seconds.
+    if (reason === 'not-leader' || (isMissing && expected <= queue.settled))
       this.#heldUntil = Math.max(this.#heldUntil, this.#progressAt + TIMES.resend)
   }
 
-  /** A command was applied here. True if it was one of ours. */
+  /** Settles a command that was applied in this tab. Returns true if it was pending here. */
   applied(session: string, seq: number, result: unknown, now: Millis): boolean {
-    const waiting = this.#agreed(session, seq, now)
+    const waiting = this.#markAgreed(session, seq, now)
     if (waiting === null) return false
     waiting.settle?.(result)
     this.#settled(waiting, result)
     return true
   }
 
-  /** The state machine started from a snapshot. Commands that it contains were applied without being reported one by one. */
+  /** Call after the replica restored a snapshot. Settles the commands in it, which were not reported individually. */
   restored(machine: Agreed, now: Millis): void {
-    for (const line of [...this.#older, this.#own]) {
-      const { session } = line
+    for (const queue of [...this.#older, this.#own]) {
+      const { session } = queue
       const last = machine.lastSeq(session)
-      for (const { seq } of inOrder(line).filter((waiting) => waiting.seq <= last)) {
+      for (const { seq } of inOrder(queue).filter((waiting) => waiting.seq <= last)) {
         const result = machine.resultOf(session, seq)
-        // The result is gone only if an earlier page load of this client had confirmed it.
-        if (result === null) this.#agreed(session, seq, now)
+        // The result is gone only if an earlier page load of this client had acknowledged it.
+        if (result === null) this.#markAgreed(session, seq, now)
         else this.applied(session, seq, result, now)
       }
     }
@@ -253,56 +256,59 @@ export class Proposals<R> {
     // A session with the same name would use the same numbers again.
     if (birthOf(next) <= birthOf(session)) return
     if (last > 0) this.#store.drop(session)
-    this.#own = lineOf(next)
+    this.#own = newQueue(next)
   }
 
-  #agreed(session: string, seq: number, now: Millis): WaitingCommand | null {
-    const line = this.#lineOf(session)
-    const waiting = line?.waiting.get(seq)
-    if (!line || !waiting) return null
-    line.waiting.delete(seq)
-    line.lacksSince = null
+  #markAgreed(session: string, seq: number, now: Millis): WaitingCommand | null {
+    const queue = this.#queueOf(session)
+    const waiting = queue?.waiting.get(seq)
+    if (!queue || !waiting) return null
+    queue.waiting.delete(seq)
+    queue.lacksSince = null
     this.#progressAt = now
-    line.settled = line.waiting.size === 0 ? Math.max(line.settled, seq) : firstOf(line) - 1
-    if (line !== this.#own && line.waiting.size === 0) {
-      this.#older.splice(this.#older.indexOf(line), 1)
+    queue.settled = queue.waiting.size === 0 ? Math.max(queue.settled, seq) : firstSeq(queue) - 1
+    if (queue !== this.#own && queue.waiting.size === 0) {
+      this.#older.splice(this.#older.indexOf(queue), 1)
       this.#hasUnsent = true
       this.#store.drop(session)
-    } else this.#store.settle(session, line.settled)
+    } else this.#store.settle(session, queue.settled)
     return waiting
   }
 
-  #lineOf(session: string): SessionQueue | null {
-    return session === this.#own.session ? this.#own : (this.#older.find((line) => line.session === session) ?? null)
+  #queueOf(session: string): SessionQueue | null {
+    return session === this.#own.session ? this.#own : (this.#older.find((queue) => queue.session === session) ?? null)
   }
 
-  /** No leader takes the command `refused` as it is. The others are reworded at once, so that each need not be refused first. */
-  #reword(line: SessionQueue, refused: number): void {
-    for (const { seq, bytes } of inOrder(line)) {
-      const reworded = this.#reworded(bytes)
-      if (reworded !== null || seq === refused) this.#fill(line, seq, reworded ?? this.#skip)
+  /**
+   * The command with seq `refused` is invalid at the current level. Rewrites all commands of the session at once, so that each need not be
+   * refused first.
+   */
+  #downgradeAll(queue: SessionQueue, refused: number): void {
+    for (const { seq, bytes } of inOrder(queue)) {
+      const downgrade = this.#downgrade(bytes)
+      if (downgrade !== null || seq === refused) this.#fill(queue, seq, downgrade ?? this.#skip)
     }
   }
 
-  #fill(line: SessionQueue, seq: number, bytes = this.#skip): void {
-    const before = line.waiting.get(seq)
-    const filled = { session: line.session, seq, bytes, since: before?.since ?? 0, sent: false, settle: before?.settle ?? null }
-    const others = before === undefined ? inOrder(line).filter((waiting) => waiting.seq > seq) : []
-    for (const other of others) line.waiting.delete(other.seq)
-    for (const one of [filled, ...others]) line.waiting.set(one.seq, one)
+  #fill(queue: SessionQueue, seq: number, bytes = this.#skip): void {
+    const before = queue.waiting.get(seq)
+    const filled = { session: queue.session, seq, bytes, since: before?.since ?? 0, sent: false, settle: before?.settle ?? null }
+    const others = before === undefined ? inOrder(queue).filter((waiting) => waiting.seq > seq) : []
+    for (const other of others) queue.waiting.delete(other.seq)
+    for (const one of [filled, ...others]) queue.waiting.set(one.seq, one)
     this.#hasUnsent = true
-    this.#store.put(line.session, seq, bytes)
+    this.#store.put(queue.session, seq, bytes)
   }
 }
 
-// One session of a client, with its commands that are not agreed yet.
+// Per-session queues of commands that are not agreed yet.
 
 export interface WaitingCommand extends PendingCommand {
   sent: boolean
-  /** Since when it has been held back because what it builds on is missing. */
+  /** When the command was first held back because a command that it depends on is missing. */
   earlySince?: Millis
   readonly settle: ((result: unknown) => void) | null
-  /** Its index in the log of another cluster, where it was agreed. */
+  /** The command's index in the log of another cluster, where it was agreed. */
   readonly place?: Index | undefined
 }
 
@@ -316,7 +322,7 @@ export interface StoredSession {
   readonly commands: readonly { readonly seq: number; readonly command: Uint8Array; readonly place?: Index }[]
 }
 
-/** Commands of earlier pages and clusters can arrive before those that they build on. They wait, but not for ever. */
+/** Commands of earlier pages and clusters can be due before those that they depend on. They are held back, up to a timeout. */
 export interface Early {
   readonly is: (command: PendingCommand) => boolean
   readonly patience: Millis
@@ -328,36 +334,36 @@ export interface SessionQueue {
   settled: number
   last: number
   readonly waiting: Map<number, WaitingCommand>
-  /** Since when the leader has been asking for a command that was agreed in another cluster of the list. Null if it is not. */
+  /** When the leader first asked for a command that was agreed in another cluster of the list. Null if it is not asking. */
   lacksSince: Millis | null
-  /** This session goes out before all others, even while they are held back. */
+  /** This session is sent before all others, even while they are held back. */
   readonly isFirst: boolean
-  /** The results from this seq on stay known to the state machine, though this client knows them. */
+  /** Results from this seq on are never acknowledged, so the session table retains them. */
   unconfirmedFrom: number
 }
 
-function lineOf(session: string): SessionQueue {
+function newQueue(session: string): SessionQueue {
   return { session, settled: 0, last: 0, waiting: new Map(), lacksSince: null, isFirst: false, unconfirmedFrom: Infinity }
 }
 
 /** A Map keeps insertion order, and commands are inserted in order of seq. */
-function inOrder(line: SessionQueue): readonly WaitingCommand[] {
-  return [...line.waiting.values()]
+function inOrder(queue: SessionQueue): readonly WaitingCommand[] {
+  return [...queue.waiting.values()]
 }
 
-function firstOf(line: SessionQueue): number {
-  for (const seq of line.waiting.keys()) return seq
-  return line.last + 1
+function firstSeq(queue: SessionQueue): number {
+  for (const seq of queue.waiting.keys()) return seq
+  return queue.last + 1
 }
 
-function isHeldBack(waiting: WaitingCommand, { is, patience }: Early, now: Millis): boolean {
+function isHeldBack(waiting: WaitingCommand, { is, patience: timeout }: Early, now: Millis): boolean {
   if (!is(waiting)) return false
   waiting.earlySince ??= now
-  return now - waiting.earlySince < patience
+  return now - waiting.earlySince < timeout
 }
 
-/** The commands of a kept session by number, and those of the same session that were under way here, with their callers. */
-function allIn({ session, commands }: StoredSession, since: Millis, before: SessionQueue | undefined): ReadonlyMap<number, WaitingCommand> {
+/** Merges a stored session's commands with those of the same session that are pending here, preserving their callers. Sorted by seq. */
+function mergeCommands({ session, commands }: StoredSession, since: Millis, before: SessionQueue | undefined): ReadonlyMap<number, WaitingCommand> {
   const all = new Map<number, WaitingCommand>()
   for (const { seq, command, place } of commands) all.set(seq, { session, seq, bytes: command, since, sent: false, settle: null, place })
   if (before === undefined) return all
@@ -365,16 +371,16 @@ function allIn({ session, commands }: StoredSession, since: Millis, before: Sess
   return new Map([...all].toSorted(([a], [b]) => a - b))
 }
 
-/** The commands of these lines, line by line. Those that were agreed in another cluster come in the order that they had there. */
-function inTurn(lines: readonly SessionQueue[]): readonly (readonly [SessionQueue, Iterable<WaitingCommand>])[] {
-  if (!lines.some((line) => line.isFirst && inOrder(line).some(({ place }) => place !== undefined)))
-    return lines.map((line) => [line, line.waiting.values()])
-  const placed = lines.flatMap((line) => {
+/** The commands of these queues in sending order: queue by queue, except that commands agreed in another cluster keep their log order. */
+function inSendOrder(queues: readonly SessionQueue[]): readonly (readonly [SessionQueue, Iterable<WaitingCommand>])[] {
+  if (!queues.some((queue) => queue.isFirst && inOrder(queue).some(({ place }) => place !== undefined)))
+    return queues.map((queue) => [queue, queue.waiting.values()])
+  const placed = queues.flatMap((queue) => {
     let next = Infinity
-    // A number without a place goes right before the next one that has one.
-    const places = inOrder(line)
+    // A command without an index in the old log goes right before the next one that has one.
+    const places = inOrder(queue)
       .toReversed()
-      .map((waiting) => [(next = waiting.place ?? next), [line, [waiting]]] as const)
+      .map((waiting) => [(next = waiting.place ?? next), [queue, [waiting]]] as const)
     return places.toReversed()
   })
   return placed.toSorted(([a], [b]) => a - b).map(([, one]) => one)

@@ -8,27 +8,27 @@ import type { Millis, NodeId, TabId } from './ports.ts'
 export interface PeerTab {
   readonly tab: TabId
   readonly hello: Hello
-  /** Since when it has been hosting the same nodes. */
+  /** Since when the tab has hosted the same nodes. */
   readonly since: Millis
-  /** When it last said something of itself. */
+  /** When the tab's last HELLO arrived. */
   readonly saidAt: Millis
 }
 
 interface SeenNode {
   readonly incarnation: number
   readonly nonce: string
-  /** The tab that hosts it now. Null since its link went down. */
+  /** The tab that hosts the node. Null if that is this tab, or if its peer link is down. */
   readonly tab: TabId | null
 }
 
 export class Routes {
   readonly #peers = new Map<TabId, PeerTab>()
   readonly #seen = new Map<NodeId, SeenNode>()
-  /** The last start of each node in this tab. */
+  /** The latest incarnation of each node started in this tab. */
   readonly #started = new Map<NodeId, number>()
   readonly #people = new Map<NodeId, Hello['person']>()
 
-  /** Tabs with a link that is up. */
+  /** The connected tabs. */
   get peers(): readonly PeerTab[] {
     return [...this.#peers.values()]
   }
@@ -72,7 +72,7 @@ export class Routes {
     return inProtocol(message, this.#peers.get(tab)?.hello.protocol.max ?? PROTOCOL.min)
   }
 
-  /** True if the tab has moved to another cluster. The nodes that it hosted before have stopped. */
+  /** True if this HELLO shows that the tab has switched clusters, which means that its previous nodes have stopped. */
   hasMoved(tab: TabId, hello: Hello): boolean {
     const before = this.#peers.get(tab)?.hello.cluster ?? null
     return before !== null && before !== hello.cluster
@@ -82,20 +82,22 @@ export class Routes {
     return this.#seen.get(node)?.incarnation ?? 0
   }
 
-  /** The start of a node in this tab. Another tab may have seen a newer one, if this profile was copied or restored. */
+  /**
+   * The incarnation with which a node started in this tab. Another tab may have seen a newer one, if this profile was cloned or restored.
+   */
   startedAs(node: NodeId): number {
     return this.#started.get(node) ?? 0
   }
 
-  /** Notes what this tab itself hosts, so that copies in other tabs are detected. */
+  /** Records a node that this tab hosts, so that clones of it in other tabs are detected. */
   own(hosted: HostedNode): void {
     this.#started.set(hosted.node, hosted.incarnation)
     this.#seen.set(hosted.node, { incarnation: hosted.incarnation, nonce: hosted.nonce, tab: null })
   }
 
   /**
-   * Takes in a HELLO. Returns the nodes in it that are copies: a newer incarnation was seen, or the same one with another nonce (a
-   * restored or copied profile). Messages are not sent to copies.
+   * Records a HELLO. Returns the nodes in it that are clones: a newer incarnation was seen, or the same one with another nonce (a restored
+   * or cloned profile). Messages are not sent to clones.
    */
   hello(tab: TabId, hello: Hello, now: Millis): readonly NodeId[] {
     const before = this.#peers.get(tab)
@@ -105,24 +107,24 @@ export class Routes {
     for (const hosted of hello.hosted) {
       const { node, incarnation, nonce } = hosted
       this.#people.set(node, hello.person)
-      if (!this.#isCopy(hosted)) this.#seen.set(node, { incarnation, nonce, tab })
+      if (!this.#isClone(hosted)) this.#seen.set(node, { incarnation, nonce, tab })
     }
     return this.copiesOf(tab)
   }
 
-  /** The nodes that this tab claims to host but that are copies, by what is known now. */
+  /** The nodes that a tab claims to host but that are known to be clones. */
   copiesOf(tab: TabId): readonly NodeId[] {
     const hosted = this.#peers.get(tab)?.hello.hosted ?? []
-    return hosted.filter((one) => this.#isCopy(one)).map(({ node }) => node)
+    return hosted.filter((one) => this.#isClone(one)).map(({ node }) => node)
   }
 
-  /** The link is down. What is known of its nodes is kept. */
+  /** Removes a disconnected tab. The incarnations of its nodes are remembered. */
   down(tab: TabId): void {
     this.#release(tab)
     this.#peers.delete(tab)
   }
 
-  #isCopy({ node, incarnation, nonce }: HostedNode): boolean {
+  #isClone({ node, incarnation, nonce }: HostedNode): boolean {
     const seen = this.#seen.get(node)
     return seen !== undefined && (incarnation < seen.incarnation || (incarnation === seen.incarnation && nonce !== seen.nonce))
   }

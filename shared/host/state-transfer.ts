@@ -1,6 +1,7 @@
 /**
- * I9: a tab whose node was never admitted takes over what another tab has applied while there is no leader, and again when that has grown.
- * Tabs up to protocol 6 lend a state that can only be shown (`lent`). That ends with protocol 6.
+ * State transfer between tabs while there is no leader (I9). A tab whose node was never admitted fetches the state that another tab has
+ * applied, and fetches again when that state advances. Tabs up to protocol 6 send a display-only state (`lent`); support for that can go
+ * together with protocol 6.
  */
 import { hashOf } from '../raft/hash.ts'
 import { configurationOf, type RaftNode } from '../raft/node.ts'
@@ -14,147 +15,147 @@ import type { Reports } from './peer-reports.ts'
 import type { PeerTab } from './routes.ts'
 import { LIMITS } from '../limits.ts'
 
-type BorrowingHost = HostContext & { readonly reports: Reports }
+type FetchingHost = HostContext & { readonly reports: Reports }
 
-/** A state that can only be shown. */
+/** A transferred state that can be displayed but not stored. */
 export interface Lent {
   readonly index: Index
   readonly from: TabId
   readonly bytes: Uint8Array
 }
 
-interface Loan {
+interface Transfer {
   readonly from: TabId
   readonly isForDisplay: boolean
   askedAt: Millis
-  /** The state that the pieces belong to. Null before the first piece. */
+  /** The state that the chunks belong to. Null before the first chunk. */
   of: Pick<Lend, 'index' | 'size' | 'hash'> | null
   pieces: readonly Uint8Array[]
   length: number
 }
 
-/** Tabs with this protocol lend what can be stored. */
-const LENDS_COPIES = 7
-/** If there is a leader, it sends the list within this time. */
-const LED_WITHIN: Millis = 1_000
-/** After this time without a piece, the lender is gone or has an older build. */
-const PATIENCE: Millis = 2_000
+/** The first protocol version that sends a state which can be stored as a snapshot. */
+const SNAPSHOT_PROTOCOL = 7
+/** Wait this long before fetching. If there is a leader, it replicates the list within this time. */
+const LEADER_WAIT: Millis = 1_000
+/** After this long without a chunk, the sender is gone or has an older build. */
+const CHUNK_TIMEOUT: Millis = 2_000
 /** A tab that did not answer, or sent something unreadable, is not asked again for this long. */
-const SHUNNED: Millis = 10_000
+const BACKOFF: Millis = 10_000
 /** The shortest pause before a newer state is asked for. Large states wait longer. */
 const PAUSE: Millis = 500
 const PAUSE_PER_BYTE = 1 / 1_000
 
 export class StateFetcher {
-  readonly #host: BorrowingHost
-  readonly #take: (snapshot: Snapshot) => void
-  #loan: Loan | null = null
+  readonly #host: FetchingHost
+  readonly #install: (snapshot: Snapshot) => void
+  #transfer: Transfer | null = null
   #lent: Lent | null = null
   #voters: readonly Voter[] = []
-  /** Null before the first look. */
-  #ledAt: Millis | null = null
-  #restUntil: Millis = -Infinity
-  readonly #shunned = new Map<TabId, Millis>()
+  /** When the node last had a leader or was a member. Null before the first tick. */
+  #hadLeaderAt: Millis | null = null
+  #pausedUntil: Millis = -Infinity
+  readonly #backoffUntil = new Map<TabId, Millis>()
 
-  /** `take` is given each state that can be stored. */
-  constructor(host: BorrowingHost, take: (snapshot: Snapshot) => void) {
+  /** `install` is called with each fetched state that can be stored. */
+  constructor(host: FetchingHost, install: (snapshot: Snapshot) => void) {
     this.#host = host
-    this.#take = take
+    this.#install = install
   }
 
-  /** The newest state that can only be shown. Null if there is none. */
+  /** The newest display-only state. Null if there is none. */
   get lent(): Lent | null {
     return this.#lent
   }
 
-  /** The voters in the newest configuration that the last lender knew. */
+  /** The voters in the newest configuration that the last sender knew. */
   get voters(): readonly Voter[] {
     return this.#voters
   }
 
-  /** Call this repeatedly. */
+  /** Call periodically. Starts a transfer when one is needed, and times out a stalled one. */
   look(): void {
     const { main, options } = this.#host
     const now = options.clock.now()
-    if (main === null || isLed(main) || isMember(configurationOf(main), main.id)) this.#ledAt = null
-    this.#ledAt ??= now
-    if (main === null || now - this.#ledAt < LED_WITHIN || (this.#loan !== null && now - this.#loan.askedAt < PATIENCE)) return
-    if (this.#loan !== null) this.#refuse(this.#loan.from, 'no answer')
-    const from = now < this.#restUntil ? null : this.#newest(main, now)
+    if (main === null || isLed(main) || isMember(configurationOf(main), main.id)) this.#hadLeaderAt = null
+    this.#hadLeaderAt ??= now
+    if (main === null || now - this.#hadLeaderAt < LEADER_WAIT || (this.#transfer !== null && now - this.#transfer.askedAt < CHUNK_TIMEOUT)) return
+    if (this.#transfer !== null) this.#refuse(this.#transfer.from, 'no answer')
+    const from = now < this.#pausedUntil ? null : this.#newest(main, now)
     if (from === null) return
-    this.#loan = { from: from.tab, isForDisplay: !lendsCopies(from), askedAt: now, of: null, pieces: [], length: 0 }
-    this.#ask(this.#loan, 0)
+    this.#transfer = { from: from.tab, isForDisplay: !sendsSnapshots(from), askedAt: now, of: null, pieces: [], length: 0 }
+    this.#requestChunk(this.#transfer, 0)
   }
 
-  /** Handles a frame that brings a piece. */
+  /** Handles a lend frame, which carries one chunk. */
   hear(tab: TabId, frame: Uint8Array): void {
     const read = decodeLend(frame)
     if (!read.ok) return this.#refuse(tab, read.error.type)
-    return read.value.cluster === this.#host.cluster ? this.#received(tab, read.value) : this.#refuse(tab, 'another cluster')
+    return read.value.cluster === this.#host.cluster ? this.#handleChunk(tab, read.value) : this.#refuse(tab, 'another cluster')
   }
 
-  /** The connected tab with the newest state. Null if none is newer than what this tab has. A state to be stored is preferred. */
+  /** The connected tab with the newest state. Null if none is newer than this tab's. Prefers a state that can be stored. */
   #newest(main: RaftNode, now: Millis): PeerTab | null {
     const { routes, reports, cluster } = this.#host
     // The first report is that of the main node, whose log the tab applies.
     const indexOf = ({ tab }: PeerTab): Index => reports.of(tab)[0]?.commitIndex ?? 0
-    const lenders = routes.peers.filter(({ tab, hello }) => hello.cluster === cluster && now >= (this.#shunned.get(tab) ?? 0))
+    const lenders = routes.peers.filter(({ tab, hello }) => hello.cluster === cluster && now >= (this.#backoffUntil.get(tab) ?? 0))
     const newest = (some: readonly PeerTab[], than: Index): PeerTab | null =>
       some.filter((one) => indexOf(one) > than).toSorted((a, b) => indexOf(b) - indexOf(a))[0] ?? null
-    const copy = newest(lenders.filter(lendsCopies), main.commitIndex)
+    const copy = newest(lenders.filter(sendsSnapshots), main.commitIndex)
     return copy ?? (main.log.lastIndex > 0 ? null : newest(lenders, this.#lent?.index ?? 0))
   }
 
-  #ask({ from, isForDisplay, of }: Loan, offset: number): void {
+  #requestChunk({ from, isForDisplay, of }: Transfer, offset: number): void {
     const { cluster, traffic } = this.#host
     if (cluster !== null) traffic.send(from, encodeBorrow({ cluster, index: of?.index ?? 0, offset, isForDisplay }))
   }
 
-  #received(tab: TabId, lend: Lend): void {
-    const loan = this.#loan
-    if (loan === null || loan.from !== tab) return this.#host.traffic.count('lent: not asked for')
-    if (lend.offset === 0) [loan.of, loan.pieces, loan.length] = [lend, [], 0]
-    const { of } = loan
-    const isNext = of !== null && of.index === lend.index && of.size === lend.size && of.hash === lend.hash && loan.length === lend.offset
+  #handleChunk(tab: TabId, lend: Lend): void {
+    const transfer = this.#transfer
+    if (transfer === null || transfer.from !== tab) return this.#host.traffic.count('lent: not asked for')
+    if (lend.offset === 0) [transfer.of, transfer.pieces, transfer.length] = [lend, [], 0]
+    const { of } = transfer
+    const isNext = of !== null && of.index === lend.index && of.size === lend.size && of.hash === lend.hash && transfer.length === lend.offset
     if (!isNext || lend.bytes.length === 0) return this.#refuse(tab, 'out of order')
-    loan.pieces = [...loan.pieces, lend.bytes]
-    loan.length += lend.bytes.length
-    loan.askedAt = this.#host.options.clock.now()
-    return loan.length < lend.size ? this.#ask(loan, loan.length) : this.#whole(loan, lend)
+    transfer.pieces = [...transfer.pieces, lend.bytes]
+    transfer.length += lend.bytes.length
+    transfer.askedAt = this.#host.options.clock.now()
+    return transfer.length < lend.size ? this.#requestChunk(transfer, transfer.length) : this.#complete(transfer, lend)
   }
 
-  #whole({ from, pieces, length }: Loan, { index, hash, voters, covered }: Lend): void {
+  #complete({ from, pieces, length }: Transfer, { index, hash, voters, covered }: Lend): void {
     const bytes = new Uint8Array(length)
     let at = 0
-    for (const piece of pieces) {
-      bytes.set(piece, at)
-      at += piece.length
+    for (const chunk of pieces) {
+      bytes.set(chunk, at)
+      at += chunk.length
     }
     if (hashOf(bytes) !== hash) return this.#refuse(from, 'hash')
     this.#voters = voters
     if (covered === null) this.#lent = { index, from, bytes }
-    else this.#take({ index, ...covered, bytes, hash })
-    this.#loan = null
-    this.#restUntil = this.#host.options.clock.now() + PAUSE + length * PAUSE_PER_BYTE
+    else this.#install({ index, ...covered, bytes, hash })
+    this.#transfer = null
+    this.#pausedUntil = this.#host.options.clock.now() + PAUSE + length * PAUSE_PER_BYTE
   }
 
   #refuse(tab: TabId, why: string): void {
     const { traffic, options } = this.#host
     traffic.count(`lent: ${why}`)
-    if (this.#loan?.from !== tab) return
-    this.#loan = null
-    this.#shunned.set(tab, options.clock.now() + SHUNNED)
+    if (this.#transfer?.from !== tab) return
+    this.#transfer = null
+    this.#backoffUntil.set(tab, options.clock.now() + BACKOFF)
   }
 }
 
-const lendsCopies = ({ hello }: PeerTab): boolean => hello.protocol.max >= LENDS_COPIES
+const sendsSnapshots = ({ hello }: PeerTab): boolean => hello.protocol.max >= SNAPSHOT_PROTOCOL
 
-// Lends what this tab has applied to tabs that have no leader (I9). `borrowing.ts` is the other side.
+// The sending side: serves this tab's applied state to tabs that have no leader (I9).
 
-/** The most pieces that one tab gets in a second. */
-const PIECES_MAX = 64
-/** How long a state is kept after the last piece, so that all pieces are of the same state. */
-const KEPT: Millis = 10_000
+/** Rate limit: chunks per second for each tab. */
+const CHUNKS_PER_SECOND = 64
+/** How long a state stays cached after the last chunk, so that all chunks come from the same state. */
+const CACHE_MS: Millis = 10_000
 
 interface LentState extends Pick<Lend, 'index' | 'hash'> {
   readonly bytes: Uint8Array
@@ -164,14 +165,14 @@ interface LentState extends Pick<Lend, 'index' | 'hash'> {
 export class StateSender {
   readonly #host: HostContext
   #state: LentState | null = null
-  #forget: (() => void) | null = null
+  #cancelEviction: (() => void) | null = null
   #served = { since: -Infinity, pieces: new Map<TabId, number>() }
 
   constructor(host: HostContext) {
     this.#host = host
   }
 
-  /** Handles a frame that asks for a state. */
+  /** Handles a borrow frame, which requests one chunk. */
   hear(tab: TabId, frame: Uint8Array): void {
     const { cluster, traffic } = this.#host
     const read = decodeBorrow(frame)
@@ -182,12 +183,12 @@ export class StateSender {
 
   #lend(tab: TabId, { cluster, index, offset, isForDisplay }: Borrow): void {
     const { main, traffic, options, routes } = this.#host
-    // Where somebody leads, the tab is admitted or refused by the leader (C13).
+    // If there is a leader, the leader admits or refuses the tab (C13).
     if (this.#isTooOld(tab)) return isLed(main) ? traffic.count('lent: too old') : options.transport.refuse(tab, 'protocol')
     if (!this.#mayServe(tab)) return traffic.count('lent: too fast')
     const state = main === null ? null : this.#stateFor(main, index)
     if (main === null || state === null) return traffic.count('lent: nothing to lend')
-    // If the requested state is no longer kept, lend the newest one from its beginning.
+    // If the requested state is no longer cached, send the newest one from its beginning.
     const from = state.index === index && offset < state.bytes.length ? offset : 0
     const bytes = state.bytes.subarray(from, from + LIMITS.chunkBytes)
     const voters = configurationOf(main).voters.map(({ node }) => ({ node, person: routes.personOf(node) }))
@@ -198,7 +199,10 @@ export class StateSender {
     )
   }
 
-  /** Its build cannot read this list, and asks its user to reload once it is refused. A majority may need a voter all the same (C13). */
+  /**
+   * True if the tab's build cannot read this list. A refused tab asks its user to reload. Voters are exempt, because a majority may need
+   * them (C13).
+   */
   #isTooOld(tab: TabId): boolean {
     const { main, routes, options } = this.#host
     const isVoting = main !== null && routes.hostedBy(tab).some((node) => isVoter(configurationOf(main), node))
@@ -210,19 +214,19 @@ export class StateSender {
     if (now - this.#served.since >= 1_000) this.#served = { since: now, pieces: new Map() }
     const pieces = (this.#served.pieces.get(tab) ?? 0) + 1
     this.#served.pieces.set(tab, pieces)
-    return pieces <= PIECES_MAX
+    return pieces <= CHUNKS_PER_SECOND
   }
 
-  /** The state being lent, for as long as somebody reads it; otherwise the newest. */
+  /** The cached state while a transfer is in progress, otherwise the newest. */
   #stateFor(main: RaftNode, index: Index): LentState | null {
     const { clock, replica } = this.#host.options
     if (this.#state === null || (index === 0 && this.#state.index !== replica.lastApplied)) this.#state = this.#newest(main)
-    this.#forget?.()
-    this.#forget = clock.wake(clock.now() + KEPT, () => (this.#state = null))
+    this.#cancelEviction?.()
+    this.#cancelEviction = clock.wake(clock.now() + CACHE_MS, () => (this.#state = null))
     return this.#state
   }
 
-  /** Only what is applied: later entries may never be committed. */
+  /** A snapshot of the applied state only, because later entries may never be committed. */
   #newest({ log, configurations }: RaftNode): LentState | null {
     const { replica } = this.#host.options
     const index = replica.lastApplied

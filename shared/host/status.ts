@@ -7,12 +7,12 @@ import type { Index, Millis } from '../raft/types.ts'
 import type { Host } from './host.ts'
 import type { NodeId, TabId } from './ports.ts'
 
-/** A member of the configuration in force, as the tab's main node sees it. */
+/** A member of the current configuration, as the tab's main node sees it. */
 export interface MemberStatus {
   readonly node: NodeId
   /** False for a learner. */
   readonly voter: boolean
-  /** What the main node knows about it as leader. Null for the node itself, and while it does not lead. */
+  /** The leader's replication progress for this member. Null for the main node itself, and while it is not the leader. */
   readonly progress: ProgressStatus | null
 }
 
@@ -22,17 +22,17 @@ export interface ProgressStatus {
    * snapshot, because the log no longer has the entries.
    */
   readonly state: 'probe' | 'stream' | 'snapshot'
-  /** Its log matches the leader's up to here, and is durable. */
+  /** The member's log matches the leader's and is durable up to this index. */
   readonly matchIndex: Index
-  /** The next entry that it will be sent. */
+  /** The index of the next entry to send to the member. */
   readonly nextIndex: Index
-  /** AppendEntries with entries that are not acked yet. While probing, 1 if a probe is under way. */
+  /** Unacknowledged AppendEntries with entries. While probing, 1 if a probe is in flight. */
   readonly inFlight: number
-  /** About how many bytes of entries they have. */
+  /** Approximate size of the entries in flight. */
   readonly bytesInFlight: number
-  /** How many bytes may be under way. Adjusted by the time that acks take. */
+  /** How many bytes may be in flight. Adapts to the latency of acks. */
   readonly windowBytes: number
-  /** The smoothed time from sending to the answer. It may include a save of the member. Null before the first answer. */
+  /** Smoothed round-trip time, which may include the member's disk write. Null before the first reply. */
   readonly roundTripMs: Millis | null
 }
 
@@ -57,7 +57,7 @@ export interface Status {
   readonly commitIndex: Index
   readonly lastApplied: Index
   readonly hosted: readonly NodeId[]
-  /** Tabs with a link that is up. */
+  /** The connected tabs. */
   readonly peers: readonly { readonly tab: TabId; readonly nodes: readonly NodeId[] }[]
   /** True if this tab and the connected ones host a majority of the voters. */
   readonly majority: boolean
@@ -66,14 +66,11 @@ export interface Status {
   readonly pending: number
   /** Bytes of frames to and from other tabs, for all nodes here, since the page opened. */
   readonly bytes: { readonly sent: number; readonly received: number }
-  /** The mean over AppendEntries with entries to other tabs since the page opened. Null before the first. */
+  /** Mean number of entries per non-empty AppendEntries sent to other tabs since the page opened. Null before the first. */
   readonly entriesPerMessage: number | null
   /** How often the term of the main node rose since the page opened. */
   readonly elections: number
-  /**
-   * How long the last change of leaders took: from the last message of the old one to the first of the next. Null before the first
-   * change.
-   */
+  /** The last failover time: from the old leader's last message to the new leader's first. Null before the first failover. */
   readonly electionMs: Millis | null
 }
 

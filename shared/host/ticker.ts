@@ -1,10 +1,10 @@
-/** Calls things again and again: every so often while the tab is awake, and rarely while it rests. */
+/** Periodic timers that slow down while the tab is idle. */
 import type { Clock, Millis } from './ports.ts'
 
-/** Between two calls while the tab rests. */
-const REST_MS: Millis = 5_000
+/** The interval of every timer while the tab is idle. */
+const IDLE_INTERVAL_MS: Millis = 5_000
 
-/** `late`: how long after its time a call came, as in a suspended or throttled page. */
+/** `late`: how long after its due time the timer fired, for example in a suspended or throttled page. */
 type OnTick = (late: Millis) => void
 
 interface Tick {
@@ -16,32 +16,32 @@ interface Tick {
 export class Ticks {
   readonly #clock: Clock
   readonly #ticks = new Set<Tick>()
-  #rests = false
+  #isIdle = false
 
   constructor(clock: Clock) {
     this.#clock = clock
   }
 
   get areRare(): boolean {
-    return this.#rests
+    return this.#isIdle
   }
 
-  /** The first call comes after this time, too. Returns what ends the calls. */
+  /** Calls `run` at this interval, first after one interval. Returns a function that cancels the timer. */
   every(every: Millis, run: OnTick): () => void {
     const tick: Tick = { every, run, cancel: () => {} }
     this.#ticks.add(tick)
-    this.#plan(tick)
+    this.#schedule(tick)
     return () => {
       tick.cancel()
       this.#ticks.delete(tick)
     }
   }
 
-  /** When the rest ends nothing waits longer than it would have while awake. */
-  rest(rests: boolean): void {
-    if (rests === this.#rests) return
-    this.#rests = rests
-    if (!rests) for (const tick of this.#ticks) this.#plan(tick)
+  /** Switches idle mode. Leaving it reschedules all timers, so that none waits longer than its normal interval. */
+  rest(isIdle: boolean): void {
+    if (isIdle === this.#isIdle) return
+    this.#isIdle = isIdle
+    if (!isIdle) for (const tick of this.#ticks) this.#schedule(tick)
   }
 
   end(): void {
@@ -49,13 +49,13 @@ export class Ticks {
     this.#ticks.clear()
   }
 
-  #plan(tick: Tick): void {
+  #schedule(tick: Tick): void {
     const now = this.#clock.now()
-    // All at the same time, so that the tab wakes once.
-    const at = this.#rests ? (Math.floor(now / REST_MS) + 1) * REST_MS : now + tick.every
+    // Idle timers are aligned, so that the tab wakes once for all of them.
+    const at = this.#isIdle ? (Math.floor(now / IDLE_INTERVAL_MS) + 1) * IDLE_INTERVAL_MS : now + tick.every
     tick.cancel()
     tick.cancel = this.#clock.wake(at, () => {
-      this.#plan(tick)
+      this.#schedule(tick)
       tick.run(this.#clock.now() - at)
     })
   }

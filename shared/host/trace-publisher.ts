@@ -1,4 +1,4 @@
-/** Sends what happens to the nodes of this tab to all tabs with an open cluster panel. No node depends on it. */
+/** Streams the events of this tab's nodes to all tabs with an open cluster panel. Raft does not depend on this. */
 import { LIMITS } from '../limits.ts'
 import { decodeSeen, decodeWatch, encodeSeen, type SeenEvents } from '../wire/trace-frames.ts'
 import type { Event } from '../trace/types.ts'
@@ -9,70 +9,73 @@ import type { Millis, TabId } from './ports.ts'
 import type { IdleTracker } from './idle-tracker.ts'
 import type { Transition } from './transition.ts'
 
-/** Panels are told this often, and rarely while the tab rests. */
-const PAUSE: Millis = 250
-/** An open panel asks again before it was told so often. One that does not is forgotten. */
-const FORGOTTEN = 20
+/** Events are flushed at this interval, or less often while the tab is idle. */
+const FLUSH_INTERVAL: Millis = 250
+/** A subscription expires after this many flushes. An open panel renews it sooner. */
+const FLUSHES_MAX = 20
 const WATCHERS_MAX = 16
-/** More events than a panel could be sent in one pause. */
-const NEWS_MAX = 1_000
+/** Buffer limit: more events than one flush could send. */
+const BUFFER_MAX = 1_000
 
 type WatchedHost = HostContext & { readonly resting: Pick<IdleTracker, 'ticks'>; readonly reports: { soon(): void } }
 
 type Panel = (tab: TabId, seen: SeenEvents) => void
-type EventsToTell = Omit<SeenEvents, 'cluster'>
+type EventBatch = Omit<SeenEvents, 'cluster'>
 
 interface Watcher {
   readonly looking: number
-  /** How often it was told something since it last asked. */
+  /** Flushes since the subscription was last renewed. */
   told: number
-  /** Earlier elections, sent beside new events as far as there is room. */
+  /** Frames of earlier elections, sent with new events when the frame size limit allows. */
   past: readonly Uint8Array[]
 }
 
 export class TracePublisher {
   readonly #host: WatchedHost
-  readonly #logbook: ElectionHistory
+  readonly #electionHistory: ElectionHistory
   readonly #recorder: Recorder
   readonly #watchers = new Map<TabId, Watcher>()
-  /** Null if there were more events than could be sent. */
-  #news: Event[] | null = []
+  /** Events since the last flush. Null if the buffer overflowed. */
+  #buffer: Event[] | null = []
   #endTicks: (() => void) | null = null
-  /** The panel of this tab. It is told about every tab, including this one. */
+  /** This tab's own panel, which receives the events of every tab, including this one. */
   #ownPanel: Panel | null = null
 
   constructor(host: WatchedHost) {
-    const words = (bytes: Uint8Array): string => host.options.words?.(bytes) ?? ''
+    const label = (bytes: Uint8Array): string => host.options.words?.(bytes) ?? ''
     this.#host = host
-    this.#logbook = new ElectionHistory(words, () => host.options.clock.now())
-    this.#recorder = new Recorder(words)
+    this.#electionHistory = new ElectionHistory(label, () => host.options.clock.now())
+    this.#recorder = new Recorder(label)
   }
 
-  /** Called within a node's turn. An error here must not stop the node. */
+  /** Called within a node's step, so it must not throw: that would stop the node. */
   hear(transition: Transition): void {
     try {
-      this.#note(transition)
+      this.#record(transition)
     } catch {
       this.#host.traffic.count('not seen')
     }
   }
 
-  #note(transition: Transition): void {
-    this.#logbook.hear(transition)
+  #record(transition: Transition): void {
+    this.#electionHistory.hear(transition)
     if (this.#watchers.size === 0 && this.#ownPanel === null) return
     const events = this.#recorder.hear(transition, this.#host.options.clock.now())
-    if (this.#news !== null && this.#news.length < NEWS_MAX) this.#news.push(...events)
-    else this.#news = null
+    if (this.#buffer !== null && this.#buffer.length < BUFFER_MAX) this.#buffer.push(...events)
+    else this.#buffer = null
   }
 
-  /** Tells this tab's panel what happens here and in other tabs, until it is closed. The state of this tab comes within this call. */
+  /**
+   * Subscribes this tab's panel to local and remote events, and returns a function that unsubscribes. This tab's state is delivered
+   * synchronously.
+   */
   open(panel: Panel): () => void {
     const { cluster, options } = this.#host
-    this.#tell()
+    this.#flush()
     this.#ownPanel = panel
-    if (cluster !== null) for (const seen of this.#past()) panel(options.tab, { cluster, ...seen })
-    this.#begin()
-    this.#tell()
+    if (cluster !== null) for (const seen of this.#pastElections()) panel(options.tab, { cluster, ...seen })
+    this.#restartStream()
+    this.#flush()
     return () => {
       this.#ownPanel = null
     }
@@ -81,7 +84,7 @@ export class TracePublisher {
   receive(tab: TabId, kind: 'watch' | 'seen', bytes: Uint8Array): void {
     const read = kind === 'watch' ? decodeWatch(bytes) : decodeSeen(bytes)
     if (!read.ok || read.value.cluster !== this.#host.cluster) return this.#host.traffic.count(kind)
-    if ('looking' in read.value) this.#watchedBy(tab, read.value.looking)
+    if ('looking' in read.value) this.#subscribe(tab, read.value.looking)
     else this.#ownPanel?.(tab, read.value)
   }
 
@@ -90,51 +93,51 @@ export class TracePublisher {
     return this.#watchers.has(tab)
   }
 
-  #watchedBy(tab: TabId, looking: number): void {
+  #subscribe(tab: TabId, looking: number): void {
     const known = this.#watchers.get(tab)
     if (known?.looking === looking) {
       known.told = 0
       return
     }
     if (known === undefined && this.#watchers.size >= WATCHERS_MAX) return
-    this.#tell()
-    this.#watchers.set(tab, { looking, told: 0, past: this.#past().flatMap((seen) => this.#frames(seen)) })
+    this.#flush()
+    this.#watchers.set(tab, { looking, told: 0, past: this.#pastElections().flatMap((seen) => this.#frames(seen)) })
     this.#host.reports.soon()
-    this.#begin()
+    this.#restartStream()
   }
 
-  #past(): readonly EventsToTell[] {
-    return this.#logbook.elections.map((events) => ({ of: 'past', until: events.at(-1)!.at, events }))
+  #pastElections(): readonly EventBatch[] {
+    return this.#electionHistory.elections.map((events) => ({ of: 'past', until: events.at(-1)!.at, events }))
   }
 
-  /** A new observer first gets the whole state, then the changes. */
-  #begin(): void {
-    this.#news = this.#portraits()
-    this.#tellOften()
+  /** A new subscriber first gets the full state, then the changes. */
+  #restartStream(): void {
+    this.#buffer = this.#fullState()
+    this.#startFlushing()
   }
 
-  #portraits(): Event[] {
+  #fullState(): Event[] {
     const { hosted, options } = this.#host
     return [...this.#recorder.draw(hosted, options.clock.now())]
   }
 
-  #tellOften(): void {
-    this.#endTicks ??= this.#host.resting.ticks.every(PAUSE, () => {
-      for (const [tab, watcher] of this.#watchers) if (watcher.told++ > FORGOTTEN) this.#watchers.delete(tab)
-      this.#tell()
+  #startFlushing(): void {
+    this.#endTicks ??= this.#host.resting.ticks.every(FLUSH_INTERVAL, () => {
+      for (const [tab, watcher] of this.#watchers) if (watcher.told++ > FLUSHES_MAX) this.#watchers.delete(tab)
+      this.#flush()
       if (this.#watchers.size > 0 || this.#ownPanel !== null) return
       this.#endTicks?.()
       this.#endTicks = null
     })
   }
 
-  #tell(): void {
+  #flush(): void {
     const { cluster, options, traffic } = this.#host
     if (cluster === null || (this.#watchers.size === 0 && this.#ownPanel === null)) return
     let seen = this.#take(options.clock.now())
     let frames = this.#watchers.size === 0 ? [] : this.#frames(seen)
     if (frames.length > 1) {
-      seen = { ...seen, of: 'merged', events: this.#portraits() }
+      seen = { ...seen, of: 'merged', events: this.#fullState() }
       frames = this.#frames(seen)
     }
     this.#ownPanel?.(options.tab, { cluster, ...seen })
@@ -147,14 +150,14 @@ export class TracePublisher {
     }
   }
 
-  #take(until: Millis): EventsToTell {
-    const news = this.#news
-    this.#news = []
-    return news === null ? { of: 'merged', until, events: this.#portraits() } : { of: 'now', until, events: news }
+  #take(until: Millis): EventBatch {
+    const buffered = this.#buffer
+    this.#buffer = []
+    return buffered === null ? { of: 'merged', until, events: this.#fullState() } : { of: 'now', until, events: buffered }
   }
 
-  /** Divides events in halves until each part fits a frame. */
-  #frames(seen: EventsToTell): readonly Uint8Array[] {
+  /** Halves the events recursively until each part fits in a frame. */
+  #frames(seen: EventBatch): readonly Uint8Array[] {
     const { events } = seen
     const frame = encodeSeen({ cluster: this.#host.cluster!, ...seen })
     if (frame.length <= LIMITS.frameBytes || events.length < 2) return [frame]

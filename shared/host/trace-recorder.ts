@@ -11,21 +11,18 @@ import type { Transition } from './transition.ts'
 
 /** Records the nodes of one tab. All times are by that tab's clock; `shifted` converts them. */
 export class Recorder {
-  readonly #words: Words
+  readonly #label: Words
   /** Nodes that were recorded in full once. */
-  readonly #drawn = new Set<NodeId>()
+  readonly #recorded = new Set<NodeId>()
   /** The newest recorded command of each session. */
-  readonly #asked = new Map<string, number>()
+  readonly #lastSeq = new Map<string, number>()
 
-  /** `words` describes the bytes of a command in a word or two. */
-  constructor(words: Words) {
-    this.#words = words
+  /** `label` gives a command a short description. */
+  constructor(label: Words) {
+    this.#label = label
   }
 
-  /**
-   * The events of a transition that happened at `at`: mostly one or none. The first time that a node appears, its whole state is
-   * recorded.
-   */
+  /** The events of a transition that happened at `at`, usually one or none. A node's full state is recorded the first time it appears. */
   hear(transition: Transition, at: Millis): readonly Event[] {
     switch (transition.type) {
       case 'started':
@@ -33,53 +30,53 @@ export class Recorder {
       case 'stepped':
         return this.#stepped(transition, at)
       case 'saved':
-        return turn(transition.node, at, [], transition.sent)
+        return stepEvents(transition.node, at, [], transition.sent)
       case 'left':
-        return turn(transition.node, at, [], transition.said)
+        return stepEvents(transition.node, at, [], transition.said)
       case 'stopped':
-        this.#drawn.delete(transition.node)
+        this.#recorded.delete(transition.node)
         return [{ at, is: 'gone', node: transition.node }]
     }
   }
 
-  /** The whole state of these nodes, for a recording that begins now. */
+  /** Events with the full state of these nodes, for a recording that begins now. */
   draw(nodes: readonly RaftNode[], at: Millis): readonly Event[] {
     return nodes.flatMap((node) => {
-      this.#drawn.add(node.id)
-      return [...turn(node.id, at, [], [], { log: NO_LOG }), ...turn(node.id, at, [], [], portraitOf(node, this.#words))]
+      this.#recorded.add(node.id)
+      return [...stepEvents(node.id, at, [], [], { log: NO_LOG }), ...stepEvents(node.id, at, [], [], portraitOf(node, this.#label))]
     })
   }
 
-  /** A client submitted a command at this node, even if no leader is known. Empty if that was recorded before. */
+  /** Records that a client submitted a command at this node, even if no leader is known. Empty if the command was recorded before. */
   ask(node: NodeId, { header, bytes }: Pick<Command, 'header' | 'bytes'>, at: Millis): readonly Event[] {
     const { session, seq } = header
-    if (seq <= (this.#asked.get(session) ?? 0)) return []
-    this.#asked.set(session, seq)
-    return [{ at, is: 'asked', node, edit: `${session}.${seq}`, text: this.#words(bytes) }]
+    if (seq <= (this.#lastSeq.get(session) ?? 0)) return []
+    this.#lastSeq.set(session, seq)
+    return [{ at, is: 'asked', node, edit: `${session}.${seq}`, text: this.#label(bytes) }]
   }
 
   #stepped({ node, before, after, inputs, output }: Extract<Transition, { type: 'stepped' }>, at: Millis): readonly Event[] {
-    const asked = inputs.flatMap((input) => (input.type === 'proposal' ? input.commands : []))
-    const told = asked.flatMap((command) => this.ask(node, command, at))
+    const commands = inputs.flatMap((input) => (input.type === 'proposal' ? input.commands : []))
+    const submitted = commands.flatMap((command) => this.ask(node, command, at))
     const said = output.send.flatMap((outgoing) => (outgoing.after === null ? [outgoing.message] : []))
     const heard = inputs.flatMap(messageIn)
-    if (!this.#drawn.has(node)) return [...told, ...this.draw([after], at), ...turn(node, at, heard, said)]
-    const { now, isLogAnew } = changesOf(before, after, this.#words)
-    const cleared = isLogAnew ? turn(node, at, [], [], { log: NO_LOG }) : []
-    return [...told, ...cleared, ...turn(node, at, heard, said, now)]
+    if (!this.#recorded.has(node)) return [...submitted, ...this.draw([after], at), ...stepEvents(node, at, heard, said)]
+    const { now, isLogAnew } = changesOf(before, after, this.#label)
+    const cleared = isLogAnew ? stepEvents(node, at, [], [], { log: NO_LOG }) : []
+    return [...submitted, ...cleared, ...stepEvents(node, at, heard, said, now)]
   }
 }
 
-/** The same event by a clock that is ahead by `by`, rounded to a microsecond. */
+/** Converts an event to a clock that is ahead by `by`, rounded to a microsecond. */
 export function shifted(event: Event, by: Millis): Event {
   const at = toMicrosecond(event.at + by)
   return event.is === 'turn' ? { ...event, at, now: atClock(event.now, by) } : { ...event, at }
 }
 
-/** The same portrait by a clock that is ahead by `by`. */
-export function atClock<T extends Partial<NodeView>>(portrait: T, by: Millis): T {
-  const { deadline } = portrait
-  return typeof deadline === 'number' ? { ...portrait, deadline: toMicrosecond(deadline + by) } : portrait
+/** Converts a node view to a clock that is ahead by `by`. */
+export function atClock<T extends Partial<NodeView>>(view: T, by: Millis): T {
+  const { deadline } = view
+  return typeof deadline === 'number' ? { ...view, deadline: toMicrosecond(deadline + by) } : view
 }
 
 function toMicrosecond(time: Millis): Millis {
@@ -93,7 +90,7 @@ function messageIn(input: Input): readonly Message[] {
   return input.type === 'message' ? [input.message] : []
 }
 
-function turn(
+function stepEvents(
   node: NodeId,
   at: Millis,
   heard: readonly Message[],
@@ -101,6 +98,6 @@ function turn(
   now: Extract<Event, { is: 'turn' }>['now'] = {},
 ): readonly Event[] {
   if (heard.length === 0 && said.length === 0 && Object.keys(now).length === 0) return []
-  const notesOf = (messages: readonly Message[]): readonly MessageSummary[] => messages.map(noteOf)
-  return [{ at, is: 'turn', node, heard: notesOf(heard), said: notesOf(said), now }]
+  const summarize = (messages: readonly Message[]): readonly MessageSummary[] => messages.map(noteOf)
+  return [{ at, is: 'turn', node, heard: summarize(heard), said: summarize(said), now }]
 }

@@ -1,4 +1,4 @@
-/** What happens to the nodes of a tab, as one typed stream for observers. No node depends on it. */
+/** The state transitions of a tab's nodes, as one typed stream for observers. Raft does not depend on this. */
 import type { Farewell, Message } from '../raft/messages.ts'
 import { Log } from '../raft/log.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -6,32 +6,32 @@ import type { Input, Output } from '../raft/step.ts'
 import { LIMITS } from '../limits.ts'
 import type { Entry, Index, NodeId, SaveNumber } from '../raft/types.ts'
 
-interface Of {
+interface NodeRef {
   readonly node: NodeId
   readonly incarnation: number
 }
 
 export type Transition =
   /** The node started from its journal. */
-  | (Of & { readonly type: 'started'; readonly after: RaftNode })
-  /** One turn of the core. Messages that need no save were sent in it. */
-  | (Of & {
+  | (NodeRef & { readonly type: 'started'; readonly after: RaftNode })
+  /** One step of the core. Messages that need no save have been sent. */
+  | (NodeRef & {
       readonly type: 'stepped'
       readonly before: RaftNode
-      /** As the core received them. */
+      /** The inputs as the core received them, after admission. */
       readonly inputs: readonly Input[]
       readonly output: Output
       readonly after: RaftNode
     })
-  /** A save is durable, and the messages that waited for it were sent. The core learns of it in a later turn. */
-  | (Of & { readonly type: 'saved'; readonly number: SaveNumber; readonly sent: readonly Message[] })
-  /** This node said farewell for all nodes of its tab. `stopped` follows for each of them. */
+  /** A save is durable, and the messages that waited for it were sent. The core learns of it in a later step. */
+  | (NodeRef & { readonly type: 'saved'; readonly number: SaveNumber; readonly sent: readonly Message[] })
+  /** This node sent the farewell for all nodes of its tab. `stopped` follows for each of them. */
   | { readonly type: 'left'; readonly node: NodeId; readonly said: readonly Farewell[] }
-  | (Of & { readonly type: 'stopped'; readonly why: 'left' | 'storage' | 'broken' | 'copied' | 'disagrees' })
+  | (NodeRef & { readonly type: 'stopped'; readonly why: 'left' | 'storage' | 'broken' | 'copied' | 'disagrees' })
 
 /**
- * A value in a form that JSON can hold: bytes as hexadecimal text, the bytes of a snapshot as their number, maps as pairs, sets as
- * arrays, a log as its last position, infinity as the largest number.
+ * The JSON form of a value: bytes as hexadecimal text, a snapshot's bytes as their length, maps as pairs, sets as arrays, a log as its last
+ * position, infinity as the largest number.
  */
 export type Plain<T> = T extends Uint8Array
   ? string
@@ -46,7 +46,7 @@ export type Plain<T> = T extends Uint8Array
           : T
 
 type WithLog<T extends { readonly after: RaftNode }> = Plain<Omit<T, 'before'>> & {
-  /** The log after this turn: the old log up to `from - 1`, then `entries`. */
+  /** The log after this step: the old log up to `from - 1`, then `entries`. */
   readonly log: { readonly from: Index; readonly entries: readonly Plain<Entry>[] }
 }
 
@@ -66,7 +66,7 @@ export function plainTransition(transition: Transition): PlainTransition {
   return { ...plain(rest), log: changed }
 }
 
-/** The entries that this turn added to the log. They may have replaced others. */
+/** The entries that this step added to the log. They may have replaced others. */
 export function entriesTaken(transition: Transition): readonly Entry[] {
   if (transition.type !== 'stepped') return []
   const { log } = transition.after

@@ -1,7 +1,7 @@
 /**
- * Proposes commands again that a leader cut off this tab's logs (G12). Normally they were never committed, and their clients resend
- * them. But the commit index is stored late (S11): after a reload, an agreed command can look uncommitted, and a leader that was restored
- * from a backup overwrites it. Sessions apply each command once, so proposing one too many is harmless.
+ * Re-proposes commands that a leader truncated from this tab's logs (G12). Normally they were never committed, and their clients resend
+ * them. But the commit index is persisted late (S11): after a reload, an agreed command can look uncommitted, and a leader that was
+ * restored from a backup overwrites it. Sessions deduplicate commands, so an unnecessary proposal is harmless.
  */
 import { LIMITS, TIMES } from '../limits.ts'
 import { leaderOf, type RaftNode } from '../raft/node.ts'
@@ -11,7 +11,7 @@ import type { HostOptions } from './options.ts'
 import type { Millis } from './ports.ts'
 import type { NodeRunner } from './node-runner.ts'
 
-/** A leader may refuse a command for good, for example at a lower level. */
+/** Retries are limited, because a leader may refuse a command permanently, for example at a lower level. */
 const ATTEMPTS_MAX = 30
 
 export class TruncatedCommands {

@@ -3,7 +3,7 @@
 export interface KeepDecision {
   /** True for Keep, false for Stop. */
   readonly on: boolean
-  /** Orders the decisions of one list: the wall time in milliseconds, or more if an earlier decision had that much. */
+  /** Orders the decisions of one list: wall time in milliseconds, raised if necessary to exceed the previous decision's. */
   readonly at: number
 }
 
@@ -16,14 +16,14 @@ export function newest(one: KeepDecision | null, other: KeepDecision | null): Ke
   return one !== null && isNewer(one, other) ? one : other
 }
 
-/** The decision for a press. It is newer than `known`, whatever the clock says. */
+/** The decision for a press of Keep or Stop. It is newer than `known`, even if the clock is behind. */
 export function decide(on: boolean, known: KeepDecision | null, now: number): KeepDecision {
   return { on, at: Math.max((known?.at ?? 0) + 1, Math.floor(now)) }
 }
 
 /**
- * The decision for a tab's request. Null if the request repeats a Stop that is not newer than `known`. A tab cannot choose a number beyond
- * that of a press.
+ * The decision for a tab's request. Null if the request repeats a Stop that is not newer than `known`. A repeated Stop's number is capped
+ * at what a new press would get.
  */
 export function decideOn(
   { on, repeats }: { readonly on: boolean; readonly repeats?: number },

@@ -8,15 +8,15 @@ import { isCopied, type Phase } from '../supervisor/options.ts'
 import { configurationOf, isChangeInFlight, type RaftNode } from '../raft/node.ts'
 import { isVoter } from '../raft/quorum.ts'
 
-/** Why a member should be closed. `copied`: a tab knows a later start of this node, so its folder was restored from a backup. */
+/** Why a member should be closed. `copied`: a tab knows a later incarnation of this node, so its folder was restored from a backup. */
 export type ReasonToClose = StorageError | 'copied' | 'stopped'
 
-/** A database may fail once and answer again. */
-const STORES_WITHIN: Millis = 2_000
-const GO_ON_EVERY: Millis = 1_000
-/** How long a server that ends waits for a tab that can go on. It comes back, and so does its vote. */
+/** Grace period for storage errors, because a database may fail once and then recover. */
+const STORAGE_GRACE: Millis = 2_000
+const FORCE_RETRY_INTERVAL: Millis = 1_000
+/** How long a server that shuts down waits to hand its vote to a tab. Short, because the server and its vote will return. */
 export const HAND_OVER_WITHIN: Millis = 2_000
-/** The same after Stop, when it never comes back. */
+/** How long to wait for the handover after Stop, when the keeper never returns. */
 export const STOP_WITHIN: Millis = 10_000
 
 export interface HeadlessClient {
@@ -29,20 +29,20 @@ export interface HeadlessClient {
 
 export interface HeadlessPorts {
   readonly clock: Clock
-  /** From now on the member's HELLO must say that it is not seen. */
+  /** From now on the member's HELLO must have `seen: false`. */
   beginLeaving(): void
-  /** Says farewell, and releases the links and locks. */
+  /** Sends the farewell, and releases the peer links and locks. */
   leave(): void
   /** Called once, when the member should be closed. It may be opened again, as a page is reloaded. */
-  inTrouble(this: void, trouble: ReasonToClose): void
+  inTrouble(this: void, reason: ReasonToClose): void
 }
 
 export class HeadlessMember<L extends HeadlessClient> {
   readonly client: L
   readonly #ports: HeadlessPorts
   #hasEnded = false
-  #cancelLack: (() => void) | null = null
-  /** Called once the tabs can go on without this node. */
+  #cancelStorageTimer: (() => void) | null = null
+  /** Called once the tabs no longer need this node's vote. */
   #handedOver: (() => void) | null = null
 
   constructor(client: L, ports: HeadlessPorts) {
@@ -50,7 +50,7 @@ export class HeadlessMember<L extends HeadlessClient> {
     this.#ports = ports
   }
 
-  /** Leaves once the connected tabs can go on, or when `timeout` is over. With 0 nothing is handed over. */
+  /** Leaves once the connected tabs no longer need this member, or after `timeout`. With 0 nothing is handed over. */
   async close(timeout: Millis): Promise<void> {
     if (timeout > 0 && isNeeded(this.client.host)) {
       const { clock } = this.#ports
@@ -69,43 +69,43 @@ export class HeadlessMember<L extends HeadlessClient> {
   }
 
   /**
-   * The folder was restored from a backup, and a tab knows a later start of the node in it. That node is retired, and perhaps it was the only
-   * voter. Whoever restored the backup has decided that the others go on without it (G4).
+   * Forces a new cluster as soon as that is possible, unless a leader appears first. Used after a restore from a backup: the restored node
+   * is retired, and may have been the only voter. The restore counts as the operator's decision to continue without it (G4).
    */
   goOn(): void {
     const { clock } = this.#ports
     if (this.#hasEnded || isLed(this.client.host.main)) return
     if (this.client.canForceNewCluster) void this.client.forceNewCluster()
-    clock.wake(clock.now() + GO_ON_EVERY, () => this.goOn())
+    clock.wake(clock.now() + FORCE_RETRY_INTERVAL, () => this.goOn())
   }
 
-  /** Call whenever something in `life` may have changed. */
+  /** Call whenever the client's state may have changed. */
   update(): void {
     if (this.#hasEnded) return
     const { clock } = this.#ports
-    const { lack, phase, host } = this.client
+    const { lack: storageError, phase, host } = this.client
     if (phase.at === 'stopped') this.#fail(isCopied(phase) ? 'copied' : 'stopped')
-    // Nothing could be agreed while this node leads.
-    else if (lack !== null) this.#cancelLack ??= clock.wake(clock.now() + STORES_WITHIN, () => this.#fail(lack))
+    // A leader that cannot store blocks all commits, so a lasting storage error closes the member.
+    else if (storageError !== null) this.#cancelStorageTimer ??= clock.wake(clock.now() + STORAGE_GRACE, () => this.#fail(storageError))
     else {
-      this.#cancelLack?.()
-      this.#cancelLack = null
+      this.#cancelStorageTimer?.()
+      this.#cancelStorageTimer = null
     }
     if (this.#handedOver !== null && !isNeeded(host)) this.#handedOver()
   }
 
-  #fail(trouble: ReasonToClose): void {
+  #fail(reason: ReasonToClose): void {
     this.#end()
-    this.#ports.inTrouble(trouble)
+    this.#ports.inTrouble(reason)
   }
 
   #end(): void {
     this.#hasEnded = true
-    this.#cancelLack?.()
+    this.#cancelStorageTimer?.()
   }
 }
 
-/** True while this member should stay, so that the connected tabs can go on afterwards. */
+/** True while the connected tabs would be unable to continue if this member left. */
 function isNeeded({ main, hosted, routes, options }: Host): boolean {
   if (main === null || routes.peers.length === 0) return false
   if (options.replica.completing !== undefined) return isNeededInRoom(main)
@@ -119,12 +119,12 @@ function hasVote({ id, configurations, commitIndex }: RaftNode): boolean {
 }
 
 /**
- * In a room nobody takes the vote of a member that leaves. It is needed while nobody else has a vote that is committed, or the next leader
- * needs its vote, or its answer to commit its first entry.
+ * In a room, a leaving member's vote is not reassigned. The member is needed until another member's vote is committed, and while the next
+ * leader needs its vote or its ack to commit a first entry.
  */
 function isNeededInRoom(main: RaftNode): boolean {
   const { role } = main
   if (role.name !== 'leader') return main.log.termAt(main.commitIndex) !== main.currentTerm
-  // One of two hands over as soon as it says that it ends (L13), perhaps in this very turn.
+  // A leader with one other voter transfers leadership as soon as it announces its shutdown (L13), perhaps in this same step.
   return configurationOf(main).voters.length <= 2 || isChangeInFlight(main) || role.transfer !== null
 }

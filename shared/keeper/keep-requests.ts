@@ -1,6 +1,6 @@
 /**
- * A tab's side of Keep and Stop (K12). Each press is also its user's decision to go on without the keeper's nodes that are gone for good.
- * A Stop is remembered, and repeated to a server that was restored to a time before it.
+ * A tab's side of Keep and Stop (K12). Each press is also the user's consent to force a new cluster without keeper nodes that are gone
+ * permanently. A Stop is remembered, and repeated to a server that was restored from an older backup.
  */
 import type { Host } from '../host/host.ts'
 import { isLed } from '../host/hosted-nodes.ts'
@@ -10,7 +10,7 @@ import { isQuorum } from '../raft/quorum.ts'
 import type { KeepRequest, KeepStatus, SignalingRefusal } from '../signaling.ts'
 
 export interface RememberedStop {
-  /** See `KeepDecision`. Until the server has answered, the least number that its decision can have. */
+  /** See `KeepDecision`. Until the server has answered, a lower bound for the number of its decision. */
   readonly at: number
   /** The keepers' nodes, for as long as the list may still wait for them. */
   readonly nodes: readonly NodeId[]
@@ -20,18 +20,18 @@ interface KeepRequestsPorts {
   readonly clock: Clock
   readonly client: { readonly host: Host; readonly canForceNewCluster: boolean; forceNewCluster(): Promise<boolean> }
   readonly server: {
-    /** What the server said last. A new object each time that it says something. */
+    /** The server's latest status. Every message from the server yields a new object. */
     readonly keepStatus: KeepStatus
     keep(request: KeepRequest): Promise<SignalingRefusal | null>
   }
   readonly secret: string
-  /** Outlasts the page, and is shared by the tabs of a browser. */
+  /** Persisted across page loads, and shared by the tabs of a browser. */
   readonly stop: { value: RememberedStop | null }
 }
 
 const CHECK_EVERY: Millis = 500
-/** Time for an election among the other tabs, and for links to tabs that have a leader. */
-const GO_ON_AFTER: Millis = 3_000
+/** Delay before forcing a new cluster: time for an election among the other tabs, and for connecting to tabs that have a leader. */
+const FORCE_AFTER: Millis = 3_000
 
 export class KeepRequests {
   readonly #ports: KeepRequestsPorts
@@ -47,12 +47,12 @@ export class KeepRequests {
     this.#ports = ports
   }
 
-  /** True while this tab is about to go on without the nodes that a press has given up. */
+  /** True while this tab may still force a new cluster without the nodes that Keep or Stop abandoned. */
   get isRecovering(): boolean {
     return this.#abandoned.length > 0
   }
 
-  /** `missing`: the nodes of keepers that are not connected. */
+  /** Asks the server to keep the list. `missing`: the nodes of keepers that are not connected. */
   async keep(missing: readonly NodeId[]): Promise<SignalingRefusal | null> {
     const { server, stop } = this.#ports
     const hadList = server.keepStatus.keeps === true
@@ -64,11 +64,11 @@ export class KeepRequests {
     return null
   }
 
-  /** `nodes`: those of the server's keepers, connected or not. */
+  /** Asks the server to stop keeping the list. `nodes`: the nodes of its keepers, connected or not. */
   async stop(nodes: readonly NodeId[]): Promise<SignalingRefusal | null> {
     const { server, stop } = this.#ports
     const least = (server.keepStatus.decidedAt ?? 0) + 1
-    // The page may be closed before the answer.
+    // Remember the Stop first, because the page may close before the reply.
     stop.value = { at: least, nodes }
     this.#replaced = []
     const refusal = await this.#send({ on: false })
@@ -79,14 +79,14 @@ export class KeepRequests {
     return refusal
   }
 
-  /** Call whenever the server may have said something. */
+  /** Call whenever the server's keep status may have changed. */
   update(): void {
     const { server, stop } = this.#ports
     const status = server.keepStatus
     if (status === this.#status || this.#inFlight > 0) return
     this.#status = status
     const remembered = stop.value
-    // An older server does not number its decisions, so nobody knows which one is newer.
+    // An older server does not number its decisions, so its Keep cannot be compared with the remembered Stop.
     if (remembered !== null && status.keeps === true && status.decidedAt !== undefined) {
       if (status.decidedAt > remembered.at) stop.value = null
       else void this.#send({ on: false, repeats: remembered.at }).then(() => this.#check())
@@ -112,7 +112,7 @@ export class KeepRequests {
     return this.#replaced.length > 0 || server.keepStatus.keeps !== false ? this.#replaced : (stop.value?.nodes ?? [])
   }
 
-  /** Goes on if no leader can be elected without the abandoned nodes. Runs until that is done, or no longer needed. */
+  /** Forces a new cluster if no leader can be elected without the abandoned nodes. Repeats until that is done or no longer needed. */
   #check(): void {
     const { clock, client } = this.#ports
     this.#cancelCheck?.()
@@ -124,10 +124,11 @@ export class KeepRequests {
     if (main === null || configurationOf(main).voters.length === 0) return
     const needsThem = !isQuorum(configurationOf(main), (node) => !abandoned.includes(node))
     const areConnected = abandoned.some((node) => routes.tabOf(node) !== null)
-    // After Stop a keeper may get a vote for as long as it is connected. After Keep, one that is back was not lost.
+    // After Stop, a keeper may still become a voter while it is connected. After Keep, a keeper that has reconnected was not lost after
+    // all.
     if (this.#replaced.length > 0 ? !needsThem || (areConnected && isLed(main)) : !needsThem && !areConnected) return this.#finish()
     this.#stuckSince = needsThem && client.canForceNewCluster ? (this.#stuckSince ?? now) : null
-    if (this.#stuckSince === null || now - this.#stuckSince < GO_ON_AFTER) return
+    if (this.#stuckSince === null || now - this.#stuckSince < FORCE_AFTER) return
     this.#stuckSince = null
     void client.forceNewCluster()
   }

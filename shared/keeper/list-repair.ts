@@ -15,7 +15,7 @@ import { rewrite } from '../wire/journal-rewrite.ts'
 
 type RepairPorts = Pick<SupervisorPorts, 'disk' | 'registry'>
 
-/** Where the operator learns of damage. */
+/** Reports damage to the operator. */
 interface DamageReports {
   report(kind: 'damaged-list', why: string, room: string): void
   resolve(kind: 'damaged-list', room: string): void
@@ -95,7 +95,7 @@ export class ListRepair {
   }
 }
 
-/** Reads without writing, because `begin` refuses. */
+/** Reads a journal without writing to it, by returning an error from `begin`. */
 async function readRecords(disk: Disk, node: NodeId): Promise<readonly JournalRecord[]> {
   const read = await disk.open(node, (records) => ({ ok: false, error: records }))
   if (read.ok || read.error.type === 'missing') return []
@@ -112,7 +112,7 @@ function readablePrefix(records: readonly JournalRecord[]): readonly JournalReco
   return 'number' in error ? records.filter(({ number }) => number < error.number) : []
 }
 
-/** This node was never admitted, and the cluster waits for the vote of an earlier node of this folder. That vote will never come. */
+/** True if this node was never admitted, and a voter is an earlier node of this folder that no longer runs. That vote will never come. */
 function hasLostItsVoter({ main, hosted, options, routes }: Host): boolean {
   if (main === null) return false
   const configuration = configurationOf(main)
@@ -122,7 +122,7 @@ function hasLostItsVoter({ main, hosted, options, routes }: Host): boolean {
   )
 }
 
-/** The keeper is a member of a cluster that a tab is in, too. */
+/** True if the keeper is a member of a cluster that also has a connected tab. */
 function hasRejoined({ main, cluster, routes }: Host): boolean {
   const isTabHere = routes.peers.some(({ hello }) => hello.cluster === cluster && hello.device !== 'server')
   return isTabHere && main !== null && isMember(configurationOf(main), main.id)

@@ -1,60 +1,69 @@
-/** Which clusters of the list have a leader, for how long this tab has had none, and to which cluster it moves because of that. */
+/**
+ * Decides when a tab switches to another cluster of its list: tracks which clusters have a leader, how long this tab has been leaderless,
+ * and which tabs hold a copy of the list.
+ */
 import type { Host } from '../host/host.ts'
 import type { Millis, TabId } from '../host/ports.ts'
 import type { PeerTab } from '../host/routes.ts'
 import { UNION_LEVEL } from '../limits.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 
-/** Longer than elections and short interruptions take. */
+/** A tab counts as leaderless after this long, which exceeds elections and short interruptions. */
 export const UNLED_MS: Millis = 10_000
 
-interface Standing {
+interface TabPosition {
   readonly cluster: ClusterId | null
-  /** For how long no leader has been known here. 0 while there is one. */
+  /** How long this tab has been leaderless. 0 while it has a leader. */
   readonly unledFor: Millis
   /** The log names the tab's node as a member, so waiting for a leader makes sense. */
   readonly isAdmitted: boolean
 }
 
 /**
- * The cluster to which this tab should move. Null: stay. Of clusters with a leader, the one with the least id remains, so that all tabs
- * move in the same direction. A tab without a leader moves to any cluster that has one.
+ * The cluster to switch to, or null to stay. Among clusters with a leader the lowest id wins, so that all tabs move in the same direction.
+ * A leaderless tab switches to any cluster that has a leader.
  */
-export function whereTo({ cluster, unledFor, isAdmitted }: Standing, led: readonly ClusterId[]): ClusterId | null {
-  const least = led.filter((other) => other !== cluster).toSorted()[0]
+export function whereTo({ cluster, unledFor, isAdmitted }: TabPosition, withLeader: readonly ClusterId[]): ClusterId | null {
+  const least = withLeader.filter((other) => other !== cluster).toSorted()[0]
   if (least === undefined || cluster === null) return null
   if (unledFor === 0) return least < cluster ? least : null
   return unledFor >= UNLED_MS || !isAdmitted ? least : null
 }
 
 /**
- * The connected tabs that have a leader who can agree on the edits of this one, too. In another cluster, what this tab has must be added
- * first. A tab of an older build may keep that cluster below the level that this needs.
+ * The connected tabs whose leader could also commit this tab's edits. Joining another cluster requires merging this tab's log first, and a
+ * tab with an older build may hold that cluster below the level that merging needs.
  */
 export function ledPeers(host: Host): readonly PeerTab[] {
   const isNew = !hasCopy(host)
   return host.routes.peers.filter(
-    ({ hello: { led, cluster, level = 0 } }) => led === true && (isNew || cluster === host.cluster || level >= UNION_LEVEL),
+    ({ hello: { led: withLeader, cluster, level = 0 } }) => withLeader === true && (isNew || cluster === host.cluster || level >= UNION_LEVEL),
   )
 }
 
-/** A leader that was just seen may be about to be replaced. */
+/** A leader must be reported for this long before it counts, because a new one may soon be replaced. */
 const STEADY_MS: Millis = 1_000
-/** A leader may refuse the link to this tab, for example one of an older build. How long to ignore those who report it. */
-const IN_VAIN_MS: Millis = 600_000
+/**
+ * After a failed switch, how long to ignore the tabs that reported that leader. A leader may refuse this tab's peer link, for example if
+ * its build is older.
+ */
+const IGNORE_MS: Millis = 600_000
 
 interface Attempt {
   readonly at: Millis
-  /** Who reported the leader. */
+  /** The tabs that reported the leader. */
   readonly tabs: ReadonlySet<TabId>
 }
 
 export class ClustersWithLeader {
-  /** Since when each has been reported. */
+  /** When each cluster was first reported to have a leader. */
   #since: ReadonlyMap<ClusterId, Millis> = new Map()
-  readonly #inVain = new Map<ClusterId, Attempt>()
+  readonly #failedAttempts = new Map<ClusterId, Attempt>()
 
-  /** `peers` have a leader. Returns the clusters that have had one for a while, except those that this tab could not join. */
+  /**
+   * `peers` are the tabs that report a leader. Returns the clusters that have had one for a while, except those that this tab failed to
+   * join.
+   */
   look(peers: readonly PeerTab[], now: Millis): readonly ClusterId[] {
     const reported = peers.flatMap(({ hello: { cluster }, tab }) =>
       cluster !== null && !this.#isIgnored(cluster, tab, now) ? [cluster] : [],
@@ -63,93 +72,101 @@ export class ClustersWithLeader {
     return [...this.#since].filter(([, since]) => now - since >= STEADY_MS).map(([one]) => one)
   }
 
-  /** A leader of this cluster was reported only just now, so this tab may still hear from it. */
+  /** True if this cluster's leader was first reported recently, so it may still contact this tab. */
   isFresh(cluster: ClusterId | null, now: Millis): boolean {
     const since = cluster === null ? undefined : this.#since.get(cluster)
     return since !== undefined && now - since < UNLED_MS
   }
 
-  /** This tab found no leader there, though some of these tabs report one. Those that do not are believed when they do. */
+  /**
+   * Records that this tab found no leader in `cluster`, and ignores the tabs that report one now. Later reports from other tabs still
+   * count.
+   */
   leftInVain(cluster: ClusterId, peers: readonly PeerTab[], at: Millis): void {
     const reporters = peers.filter(({ hello }) => hello.led === true && hello.cluster === cluster)
-    this.#inVain.set(cluster, { at, tabs: new Set(reporters.map(({ tab }) => tab)) })
+    this.#failedAttempts.set(cluster, { at, tabs: new Set(reporters.map(({ tab }) => tab)) })
   }
 
   #isIgnored(cluster: ClusterId, tab: TabId, now: Millis): boolean {
-    const attempt = this.#inVain.get(cluster)
-    return attempt !== undefined && attempt.tabs.has(tab) && now - attempt.at < IN_VAIN_MS
+    const attempt = this.#failedAttempts.get(cluster)
+    return attempt !== undefined && attempt.tabs.has(tab) && now - attempt.at < IGNORE_MS
   }
 }
 
-/** The longest pause between two looks, at rest. After a longer one, the tab was frozen or the computer slept, and could hear nobody. */
+/**
+ * The longest normal gap between two ticks, in idle mode. A longer gap means that the tab was frozen or the computer slept, and the excess
+ * does not count as leaderless.
+ */
 const PAUSE_MS: Millis = 5_000
 
 export class LeaderlessTimer {
   #lasts: Millis = 0
-  #lookedAt: Millis = 0
+  #tickedAt: Millis = 0
   /** The value of `lasts` when the tab last tried to leave this cluster. */
   #attemptedAt: Millis = 0
 
-  /** 0 while there is a leader. */
+  /** How long the tab has been leaderless. 0 while there is a leader. */
   get lasts(): Millis {
     return this.#lasts
   }
 
-  /** True if it is time to look for a cluster to go back to. */
+  /** True if it is time to look for a previous cluster to return to. */
   get isAttemptDue(): boolean {
     return this.#lasts - this.#attemptedAt >= UNLED_MS
   }
 
-  /** Call repeatedly. */
-  look(isLed: boolean, now: Millis): void {
-    const passed = Math.min(now - this.#lookedAt, PAUSE_MS)
-    this.#lookedAt = now
-    this.#lasts = isLed ? 0 : this.#lasts === 0 ? 1 : this.#lasts + passed
-    if (isLed) this.#attemptedAt = 0
+  /** Call periodically. */
+  look(hasLeader: boolean, now: Millis): void {
+    const passed = Math.min(now - this.#tickedAt, PAUSE_MS)
+    this.#tickedAt = now
+    this.#lasts = hasLeader ? 0 : this.#lasts === 0 ? 1 : this.#lasts + passed
+    if (hasLeader) this.#attemptedAt = 0
   }
 
-  /** Delays only the next attempt. `lasts` must go on, or "Go on without it" would never be offered beside a connected majority. */
+  /**
+   * Delays only the next attempt. `lasts` must keep counting, or "Go on without it" would never be offered while a majority is connected.
+   */
   attempted(): void {
     this.#attemptedAt = this.#lasts
   }
 
-  /** Counts from the beginning, because the tab is in another cluster. */
+  /** Restarts the count after a cluster switch. */
   begin(): void {
     this.#lasts = this.#attemptedAt = 0
   }
 }
 
-// Who has a copy of the list, by what the connected tabs say.
+// Which tabs hold a copy of the list, according to their HELLOs and reports.
 
-/** The main node may be a newcomer beside one that this tab adopted. */
+/** True if any hosted node has a log. The main node may be a new, empty one next to an adopted node. */
 export function hasCopy({ hosted }: Host): boolean {
   return hosted.some(({ log }) => log.lastIndex > 0)
 }
 
 /**
- * True if a new cluster can begin with what this tab has: its copy, or what was lent to it. A guest cannot begin one, so its copy must not
- * end with its page.
+ * True if this tab has enough to seed a new cluster: its own log, or a display-only state if no connected tab could seed one from a log. A
+ * guest cannot create a cluster, so its copy would otherwise be lost with its page.
  */
 export function canBegin(host: Host): boolean {
   return hasCopy(host) || (host.borrowing.lent !== null && holderOf(host) === null)
 }
 
-/** The tab without a leader that has the most of the list and can store it. */
+/** The leaderless tab with storage that has the longest log. */
 export function holderOf(host: Host): TabId | null {
   return holdersIn(host).find(({ hello }) => hello.votes)?.tab ?? null
 }
 
 /**
- * Where a tab that has nothing can see the list, and begin a new cluster with what it is lent. Null: here, or nowhere. Tabs of other
- * clusters report no log, but a list is above level 1 as soon as all its tabs can be.
+ * For a tab with no log: another cluster in which it could fetch the list and seed a new cluster. Null if that is the current cluster, or
+ * if there is none. Tabs of other clusters do not report their logs, so a level above 1 serves as the sign that a tab has the list.
  */
 export function clusterOfHolder(host: Host): ClusterId | null {
   if (hasCopy(host) || holdersIn(host).length > 0) return null
-  const isHolder = ({ hello: { cluster, led, level = 1 } }: PeerTab): boolean => led === false && level > 1 && cluster !== host.cluster
+  const isHolder = ({ hello: { cluster, led: withLeader, level = 1 } }: PeerTab): boolean => withLeader === false && level > 1 && cluster !== host.cluster
   return host.routes.peers.find(isHolder)?.hello.cluster ?? null
 }
 
-/** The tabs without a leader that have a copy, the longest log first. */
+/** The leaderless tabs that have a log, longest first. */
 function holdersIn({ routes, reports }: Host): readonly PeerTab[] {
   const lengthOf = ({ tab }: PeerTab): number => Math.max(0, ...reports.of(tab).map(({ logLength }) => logLength))
   const holders = routes.peers.filter((peer) => peer.hello.led === false && lengthOf(peer) > 0)

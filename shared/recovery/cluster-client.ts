@@ -1,6 +1,6 @@
 /**
- * The nodes of one tab, across the clusters of a list or room. If there is no leader any more, a person can begin a new cluster. Tabs that
- * meet unite in one cluster, and what was agreed elsewhere is added.
+ * Runs one tab's nodes across the successive clusters of a list or room. When no leader can be elected, the user can force a new cluster.
+ * Tabs of different clusters converge on one when they connect, and what was agreed in the others is merged into it.
  */
 import type { Host } from '../host/host.ts'
 import { isLed } from '../host/hosted-nodes.ts'
@@ -30,95 +30,98 @@ import { storedNodes } from './node-records.ts'
 import type { PeerTab } from '../host/routes.ts'
 
 const TICK_MS: Millis = 500
-const REST_TICK_MS: Millis = 5_000
-/** How long a tab without a copy asks one that has a copy. */
+const IDLE_TICK_MS: Millis = 5_000
+/** How long a tab without a log keeps asking a peer to force a new cluster. */
 const ASKED_MS: Millis = 10_000
 
-/** A checksum that differs again within this time points to a bug in the state machine, which reconciling would repeat for ever. */
+/** A second checksum mismatch within this time points to a bug in the state machine, which reconciling would repeat forever. */
 const MISMATCH_MS: Millis = 600_000
 
 export interface ClusterClientEvents {
   /** Something may have changed. */
   readonly changed: () => void
   /**
-   * The list goes on with the log of another cluster, applied up to this index. Called once for the empty log, then when everything new
-   * is applied.
+   * The tab has switched to the log of another cluster, applied up to this index. Called first with 0, and again when the switch is
+   * complete.
    */
   readonly moved?: ((upTo: Index) => void) | undefined
-  /** What this browser has stored, whenever that is read. */
+  /** Called with this browser's node records whenever they are read. */
   readonly stored?: ((records: readonly NodeRecord[]) => void) | undefined
 }
 
 export class ClusterClient<R, M extends HostedReplica<R>> {
   readonly #options: SupervisorOptions
-  readonly #kind: RecoveryStrategy<R, M>
-  readonly #watch: ClusterClientEvents
-  readonly #moving: ClusterSwitch<R, M>
+  readonly #strategy: RecoveryStrategy<R, M>
+  readonly #events: ClusterClientEvents
+  readonly #switch: ClusterSwitch<R, M>
   #supervisor!: NodeSupervisor<R, M>
-  #copies!: Reconciler<R, M>
+  #reconciler!: Reconciler<R, M>
   #epoch = 0
-  /** As the other tabs know it. */
+  /** The level that was last announced to the other tabs. */
   #level = 0
-  /** A new cluster is being stored here, or the tab looks for a copy to which it can go back. */
+  /** True while the tab is storing a new cluster, or searching for a previous cluster to return to. */
   #isBusy = false
   #hasLeft = false
-  readonly #unled = new LeaderlessTimer()
-  readonly #led = new ClustersWithLeader()
-  /** A person decided here, and that tab has the copy with which to go on. */
+  readonly #leaderless = new LeaderlessTimer()
+  readonly #clustersWithLeader = new ClustersWithLeader()
+  /** The peer that was asked to force a new cluster for this tab's user, because that peer has the log. */
   #asked: { readonly tab: TabId; readonly at: Millis } | null = null
   #cancelTick: (() => void) | null = null
   #mismatchAt: Millis = -Infinity
 
   /** Call `begin` before anything else. */
-  constructor(options: SupervisorOptions, kind: RecoveryStrategy<R, M>, watch: ClusterClientEvents) {
+  constructor(options: SupervisorOptions, strategy: RecoveryStrategy<R, M>, events: ClusterClientEvents) {
     const canReconcile = options.replication.levels.max >= UNION_LEVEL
-    const recovery = canReconcile ? { emptyReplica: () => kind.empty(), mayReconcile: () => this.#mayReconcile() } : undefined
+    const recovery = canReconcile ? { emptyReplica: () => strategy.empty(), mayReconcile: () => this.#mayReconcile() } : undefined
     this.#options = { ...options, transport: new SwitchableTransport(options.transport), asks: () => this.#asked?.tab, recovery }
-    this.#kind = kind
-    this.#watch = watch
-    this.#moving = new ClusterSwitch(() => {
-      watch.moved?.(this.replica.lastApplied)
-      watch.changed()
+    this.#strategy = strategy
+    this.#events = events
+    this.#switch = new ClusterSwitch(() => {
+      events.moved?.(this.replica.lastApplied)
+      events.changed()
     })
   }
 
   async begin(): Promise<this> {
-    const stored = await storedNodes(this.#options, () => this.#kind.empty())
+    const stored = await storedNodes(this.#options, () => this.#strategy.empty())
     const { cluster, epoch } = latest(stored)
     this.#epoch = epoch
-    this.#watch.stored?.(stored)
+    this.#events.stored?.(stored)
     const given = this.#optionsFor(cluster)
-    this.#enter(given, await NodeSupervisor.open(given, this.#content(), this.#watch.changed))
+    this.#enter(given, await NodeSupervisor.open(given, this.#replicaSetup(), this.#events.changed))
     await this.#resume(cluster)
     this.#tick()
     return this
   }
 
-  /** The page was closed while it was moving to this cluster. Its old copy is shown until everything from it has arrived. */
+  /**
+   * Resumes a switch to this cluster that was interrupted by closing the page. The previous cluster's state is shown until it has been
+   * merged.
+   */
   async #resume(cluster: ClusterId | undefined): Promise<void> {
     if (cluster === undefined) return
     const here = { replica: this.#supervisor.replica, isEmpty: !hasCopy(this.host) }
-    const replica = await replicaLeft(this.#options, this.#kind, cluster, this.#copies, here).catch(() => null)
-    if (replica !== null) this.#moving.begin(replica, this.#supervisor, this.#copies)
+    const replica = await replicaLeft(this.#options, this.#strategy, cluster, this.#reconciler, here).catch(() => null)
+    if (replica !== null) this.#switch.begin(replica, this.#supervisor, this.#reconciler)
   }
 
-  /** The replica that people see. While the tab moves to another cluster, this is the old copy, until everything from it has arrived. */
+  /** The replica to display. During a cluster switch this is the previous cluster's, until it has been merged. */
   get replica(): M {
-    return this.#moving.left ?? this.#supervisor.replica
+    return this.#switch.left ?? this.#supervisor.replica
   }
 
-  /** The tab is moving to another cluster. `host` does not belong to the shown list yet. */
+  /** True during a cluster switch, when `host` does not correspond to the displayed replica yet. */
   get isMoving(): boolean {
-    return this.#moving.left !== null
+    return this.#switch.left !== null
   }
 
   get proposals(): Proposals<R> {
     return this.#supervisor.proposals
   }
 
-  /** False while this browser may have something of another cluster that the list does not have yet. */
+  /** False while this browser may have commands from another cluster that are not merged yet. */
   get areCopiesIn(): boolean {
-    return !this.isMoving && this.#copies.areAllIn
+    return !this.isMoving && this.#reconciler.areAllIn
   }
 
   get host(): Host {
@@ -150,9 +153,9 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     return this.#supervisor.enqueue(bytes)
   }
 
-  /** Waits for the first answer of the cluster in which the tab is then. */
-  ask<T>(look: (supervisor: NodeSupervisor<R, M>) => Promise<T>): Promise<T> {
-    return this.#moving.read(this.#supervisor, look)
+  /** Runs a read. If the tab switches clusters meanwhile, the read is repeated there, and the first result wins. */
+  ask<T>(read: (supervisor: NodeSupervisor<R, M>) => Promise<T>): Promise<T> {
+    return this.#switch.read(this.#supervisor, read)
   }
 
   suspended(): void {
@@ -163,18 +166,18 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   leave(): void {
     this.#hasLeft = true
     this.#cancelTick?.()
-    this.#copies.leave()
+    this.#reconciler.leave()
     this.#supervisor.leave()
   }
 
-  /** True if neither this tab nor a connected one has a leader, and one of them has a copy with which to go on. */
+  /** True if neither this tab nor a connected one has a leader, and one of them has a log to seed a new cluster. */
   get canForceNewCluster(): boolean {
-    return this.#canFound || this.#holder !== null
+    return this.#canCreateCluster || this.#holder !== null
   }
 
   /**
-   * A person decided to go on without the missing devices. Returns false if there is no need, or if this browser could not store the new
-   * cluster.
+   * Continues without the missing devices, on the user's decision. Returns false if there is no need, or if this browser could not store
+   * the new cluster.
    */
   async forceNewCluster(): Promise<boolean> {
     const holder = this.#holder
@@ -183,57 +186,57 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
       this.host.announce()
       return true
     }
-    return this.#canFound && this.#createCluster()
+    return this.#canCreateCluster && this.#createCluster()
   }
 
   async #createCluster(): Promise<boolean> {
     this.#isBusy = true
-    const cluster = await foundNext(this.#options, () => this.#kind.empty(), this.host, this.#epoch + 1)
+    const cluster = await foundNext(this.#options, () => this.#strategy.empty(), this.host, this.#epoch + 1)
     this.#isBusy = false
     if (cluster !== null) this.#switchTo(cluster)
     return cluster !== null
   }
 
-  /** If a majority is connected, there will soon be a leader. */
+  /** True if no leader is in sight. With a connected majority, an election first gets time to succeed. */
   get #isStuck(): boolean {
     const { main } = this.host
-    return !this.#isBusy && !isLed(main) && ledPeers(this.host).length === 0 && (!this.status.majority || this.#unled.lasts >= UNLED_MS)
+    return !this.#isBusy && !isLed(main) && ledPeers(this.host).length === 0 && (!this.status.majority || this.#leaderless.lasts >= UNLED_MS)
   }
 
-  get #canFound(): boolean {
+  get #canCreateCluster(): boolean {
     return this.#options.locks !== null && canBegin(this.host) && this.#isStuck
   }
 
-  /** If this tab has nothing, or cannot store it: the connected tab with the most of the list. */
+  /** The connected tab with the longest log, if this tab has no log or no storage to create a cluster itself. */
   get #holder(): TabId | null {
-    return this.#canFound || !this.#isStuck ? null : holderOf(this.host)
+    return this.#canCreateCluster || !this.#isStuck ? null : holderOf(this.host)
   }
 
   #tick(): void {
     const { clock } = this.#options
     if (this.#hasLeft) return
-    this.#cancelTick = clock.wake(clock.now() + (this.host.resting.isResting ? REST_TICK_MS : TICK_MS), () => this.#tick())
+    this.#cancelTick = clock.wake(clock.now() + (this.host.resting.isResting ? IDLE_TICK_MS : TICK_MS), () => this.#tick())
     if (this.#isBusy || this.phase.at === 'stopped' || this.#options.replication.levels.max < UNION_LEVEL) return
     this.#chooseCluster(clock.now())
-    void this.#copies.tick()
+    void this.#reconciler.tick()
   }
 
-  /** Decides whether the tab stays in its cluster, founds another, moves to one that has a leader, or goes back. */
+  /** Decides whether the tab stays in its cluster, creates a new one, switches to one that has a leader, or returns to the previous one. */
   #chooseCluster(now: Millis): void {
     const { main, cluster, hosted } = this.host
-    // G10: it goes on with its log, and then the two clusters unite.
+    // G10: a diverged node's log seeds a new cluster, which then merges with the leader's.
     if (hosted.some(({ isContradicted }) => isContradicted)) return void this.#createCluster()
     this.#announceLevel()
-    refuseOlder(this.host, now)
-    const led = this.#led.look(ledPeers(this.host), now)
-    this.#unled.look(isLed(main), now)
-    const unledFor = this.#unled.lasts
-    if (this.#asked !== null && (unledFor === 0 || now - this.#asked.at >= ASKED_MS)) this.#asked = null
-    if (this.#isAskedToFound) return void this.forceNewCluster()
-    const next = whereTo({ cluster, unledFor, isAdmitted: main !== null && isMember(configurationOf(main), main.id) }, led)
+    refuseOlderBuilds(this.host, now)
+    const led = this.#clustersWithLeader.look(ledPeers(this.host), now)
+    this.#leaderless.look(isLed(main), now)
+    const leaderlessFor = this.#leaderless.lasts
+    if (this.#asked !== null && (leaderlessFor === 0 || now - this.#asked.at >= ASKED_MS)) this.#asked = null
+    if (this.#isAskedToCreate) return void this.forceNewCluster()
+    const next = whereTo({ cluster, unledFor: leaderlessFor, isAdmitted: main !== null && isMember(configurationOf(main), main.id) }, led)
     if (next !== null) return this.#switchTo(next)
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)
-    if (this.#unled.isAttemptDue && !isVoting && !this.#led.isFresh(cluster, now) && this.#options.locks !== null)
+    if (this.#leaderless.isAttemptDue && !isVoting && !this.#clustersWithLeader.isFresh(cluster, now) && this.#options.locks !== null)
       void this.#returnToPrevious()
   }
 
@@ -249,37 +252,37 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     this.#level = level
   }
 
-  /** Somebody decided to go on in a tab that has no copy, and this one has. */
-  get #isAskedToFound(): boolean {
-    return this.#canFound && this.host.routes.peers.some(({ hello }) => hello.asks === this.#options.tab)
+  /** True if a peer without a log has asked this tab to force a new cluster, and this tab can. */
+  get #isAskedToCreate(): boolean {
+    return this.#canCreateCluster && this.host.routes.peers.some(({ hello }) => hello.asks === this.#options.tab)
   }
 
-  /** The leader of this cluster disappeared before this tab could vote in it. */
+  /** Returns to the previous cluster, because this one lost its leader before this tab became a voter. */
   async #returnToPrevious(): Promise<void> {
     const here = this.host.cluster
     this.#isBusy = true
-    const to = await clusterLeft(this.#options, this.host, this.#copies)
+    const to = await clusterLeft(this.#options, this.host, this.#reconciler)
     this.#isBusy = false
-    this.#unled.attempted()
+    this.#leaderless.attempted()
     if (to === null || this.#hasLeft || isLed(this.host.main)) return
-    if (here !== null) this.#led.leftInVain(here, this.host.routes.peers, this.#options.clock.now())
+    if (here !== null) this.#clustersWithLeader.leftInVain(here, this.host.routes.peers, this.#options.clock.now())
     this.#switchTo(to)
   }
 
   #switchTo(cluster: ClusterId): void {
     if (this.#hasLeft) return
     const before = this.#supervisor
-    this.#copies.leave()
+    this.#reconciler.leave()
     this.#epoch++
-    this.#unled.begin()
+    this.#leaderless.begin()
     const options = { ...this.#optionsFor(cluster), isInTouch: true }
     const { hosted: nodes, routes } = before.host
     const hosted = nodes.map((node) => [node.id, { ...logOf(node), incarnation: routes.startedAs(node.id) }] as const)
-    const left = new Map([...this.#copies.ofGuest, ...hosted])
-    this.#watch.moved?.(0)
-    this.#enter(options, NodeSupervisor.follow(before, options, this.#content(), this.#watch.changed), left)
-    this.#moving.begin(before.replica, this.#supervisor, this.#copies)
-    this.#watch.changed()
+    const left = new Map([...this.#reconciler.ofGuest, ...hosted])
+    this.#events.moved?.(0)
+    this.#enter(options, NodeSupervisor.follow(before, options, this.#replicaSetup(), this.#events.changed), left)
+    this.#switch.begin(before.replica, this.#supervisor, this.#reconciler)
+    this.#events.changed()
   }
 
   #optionsFor(cluster: ClusterId | undefined): SupervisorOptions {
@@ -287,36 +290,36 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     return { ...this.#options, cluster, epoch: isAware ? this.#epoch : undefined }
   }
 
-  /** `left`: the nodes that this tab hosted until now. */
+  /** `left`: the logs of the nodes that this tab hosted in the previous cluster. */
   #enter(options: SupervisorOptions, supervisor: NodeSupervisor<R, M>, left: ReadonlyMap<NodeId, LeftLog> = new Map()): void {
     this.#supervisor = supervisor
-    this.#copies = new Reconciler(options, supervisor, this.#kind, left, (stored) => this.#watch.stored?.(stored))
+    this.#reconciler = new Reconciler(options, supervisor, this.#strategy, left, (stored) => this.#events.stored?.(stored))
   }
 
-  #content(): ReplicaSetup<R, M> {
-    const content = this.#kind.content(this.#moving)
-    return { ...content, settled: (command, result) => this.#copies?.settled(command) || content.settled?.(command, result) }
+  #replicaSetup(): ReplicaSetup<R, M> {
+    const setup = this.#strategy.content(this.#switch)
+    return { ...setup, settled: (command, result) => this.#reconciler?.settled(command) || setup.settled?.(command, result) }
   }
 }
 
-// Tabs of older builds that cannot read this list any more. Refused, they ask their users to reload.
+// Refusing tabs whose build is too old to read this list. A refused tab asks its user to reload.
 
-/** Longer than elections take, and shorter than a tab waits for a leader before it moves. */
-const STAYS_UNLED_MS: Millis = 5_000
+/** Longer than an election takes, and shorter than a leaderless tab waits before it switches clusters. */
+const REFUSE_AFTER_MS: Millis = 5_000
 
 /**
- * Call repeatedly. A tab that is refused before it moves here keeps its copy, and its link is not tried again. A tab that votes here is
- * not refused, because a majority may need it (C13).
+ * Call periodically. A tab that is refused before it switches to this cluster keeps its own log, and does not reconnect. A voter of this
+ * cluster is never refused, because a majority may need it (C13).
  */
-function refuseOlder({ main, cluster: here, options, routes }: Host, now: Millis): void {
+function refuseOlderBuilds({ main, cluster: here, options, routes }: Host, now: Millis): void {
   const { replica, transport } = options
   if (main === null || here === null) return
-  const isComing = ({ hello: { cluster, hosted, led, level = 1 }, since }: PeerTab): boolean => {
-    const isUnled = led === false && now - since >= STAYS_UNLED_MS
-    // A tab that has nothing, and waits in another cluster, would never ask for this list.
-    if (!isLed(main)) return cluster !== null && cluster !== here && isUnled && level <= 1
+  const wouldJoin = ({ hello: { cluster, hosted, led, level = 1 }, since }: PeerTab): boolean => {
+    const isLeaderless = led === false && now - since >= REFUSE_AFTER_MS
+    // An empty tab that waits in another cluster would never request this list, so it must be refused here.
+    if (!isLed(main)) return cluster !== null && cluster !== here && isLeaderless && level <= 1
     if (cluster === here) return !hosted.some(({ node }) => isVoter(configurationOf(main), node))
-    return cluster !== null && led !== undefined && (here < cluster || isUnled)
+    return cluster !== null && led !== undefined && (here < cluster || isLeaderless)
   }
-  for (const peer of routes.peers) if (peer.hello.levels.max < replica.level && isComing(peer)) transport.refuse(peer.tab, 'protocol')
+  for (const peer of routes.peers) if (peer.hello.levels.max < replica.level && wouldJoin(peer)) transport.refuse(peer.tab, 'protocol')
 }

@@ -1,68 +1,71 @@
-/** What people see while their tab moves to another cluster: their old copy, until everything from it has arrived. */
+/**
+ * Tracks a tab's switch to another cluster. The previous cluster's replica stays on display, and commands and reads wait, until its log has
+ * been merged.
+ */
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import type { Unreported } from './strategy.ts'
 
 export class ClusterSwitch<R, M extends HostedReplica<R>> implements Unreported {
-  readonly #arrived: () => void
-  #left: M | null = null
+  readonly #onComplete: () => void
+  #previous: M | null = null
   #to: NodeSupervisor<R, M> | null = null
-  /** Not everything that the other cluster agreed on before this tab came has been applied. */
+  /** True until the tab has applied everything that the new cluster agreed before the switch. */
   #isBehind = false
-  /** Reads without an answer. Each asks the cluster in which the list is now. */
+  /** Pending reads. Each function retries one in the current cluster. */
   readonly #reads = new Set<() => void>()
 
-  /** `arrived` is called when the list of the other cluster is shown. */
-  constructor(arrived: () => void) {
-    this.#arrived = arrived
+  /** `onComplete` is called when the new cluster's replica goes on display. */
+  constructor(onComplete: () => void) {
+    this.#onComplete = onComplete
   }
 
-  /** The copy that the tab came with. Null when it is no longer needed. */
+  /** The previous cluster's replica. Null once the switch is complete. */
   get left(): M | null {
-    return this.#left
+    return this.#previous
   }
 
-  /** Whoever brought copies into that cluster before this tab came may be gone again. */
+  /** True while the tab catches up with the new cluster. Tabs that merged their logs into it earlier may have left since. */
   get isBehind(): boolean {
     return this.#isBehind
   }
 
   isNew({ session, seq }: { readonly session: string; readonly seq: number }): boolean {
-    return this.#left === null || this.#left.lastSeq(session) < seq
+    return this.#previous === null || this.#previous.lastSeq(session) < seq
   }
 
   /**
-   * `replica`: what people have seen until now. Commands under way are held back, because they may build on edits that the other cluster
-   * does not have yet.
+   * Starts a switch. `replica` is the one displayed until now. Pending commands are held back, because they may depend on edits that the
+   * new cluster does not have yet.
    */
-  begin(replica: M, to: NodeSupervisor<R, M>, copies: { whenReconciled(): Promise<void> }): void {
-    this.#left ??= replica
+  begin(replica: M, to: NodeSupervisor<R, M>, reconciler: { whenReconciled(): Promise<void> }): void {
+    this.#previous ??= replica
     this.#to = to
     this.#isBehind = true
     to.proposals.hold(true)
     void to.host.reads.linearizable(() => {
       if (this.#to === to) this.#isBehind = false
-      return copies.whenReconciled().then(() => this.#end(to))
+      return reconciler.whenReconciled().then(() => this.#end(to))
     })
   }
 
-  /** Waits for the first answer of the cluster in which the tab is then. */
-  read<T>(shown: NodeSupervisor<R, M>, look: (supervisor: NodeSupervisor<R, M>) => Promise<T>): Promise<T> {
+  /** Runs a read, and repeats it in the new cluster after a switch. The first result wins. */
+  read<T>(shown: NodeSupervisor<R, M>, query: (supervisor: NodeSupervisor<R, M>) => Promise<T>): Promise<T> {
     return new Promise((resolve) => {
-      const ask = (): void => {
-        void look(this.#to ?? shown).then((read) => this.#reads.delete(ask) && resolve(read))
+      const attempt = (): void => {
+        void query(this.#to ?? shown).then((read) => this.#reads.delete(attempt) && resolve(read))
       }
-      this.#reads.add(ask)
-      if (this.#left === null) ask()
+      this.#reads.add(attempt)
+      if (this.#previous === null) attempt()
     })
   }
 
   #end(to: NodeSupervisor<R, M>): void {
     if (this.#to !== to) return
-    this.#left = null
+    this.#previous = null
     to.proposals.hold(false)
-    for (const ask of this.#reads) ask()
+    for (const attempt of this.#reads) attempt()
     to.host.propose()
-    this.#arrived()
+    this.#onComplete()
   }
 }

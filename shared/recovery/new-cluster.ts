@@ -1,4 +1,4 @@
-/** Goes on with a list in its next cluster, whose only voter is in this browser. */
+/** Forces a new cluster for a list, with a node in this browser as its only voter. */
 import type { Host } from '../host/host.ts'
 import { UNION_LEVEL } from '../limits.ts'
 import { configurationOf } from '../raft/node.ts'
@@ -14,37 +14,40 @@ import { nodesThatAre } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 
-/** A state machine that has applied nothing. */
-type Empty = () => HostedReplica<unknown>
+/** Creates a replica that has applied nothing. */
+type CreateReplica = () => HostedReplica<unknown>
 
-/** The next cluster. Null if this browser could not store it. A guest never can: it joins the same cluster again, with a new node. */
-export async function foundNext(options: SupervisorOptions, empty: Empty, host: Host, epoch: number): Promise<ClusterId | null> {
+/**
+ * Creates the next cluster and returns its id, or null if this browser could not store it. A guest cannot create one: it gets the current
+ * id, and rejoins with a new node.
+ */
+export async function foundNext(options: SupervisorOptions, empty: CreateReplica, host: Host, epoch: number): Promise<ClusterId | null> {
   const newest = host.hosted.toSorted((a, b) => compareLogs(b.log, a.log))[0]
   if (options.locks === null) return host.cluster
   if (newest === undefined || host.cluster === null) return null
-  // A node that saw two leaders in one term may have received nothing yet. A new node replaces it.
+  // A node that saw two leaders in one term may have an empty log. Rejoin the same cluster with a new node.
   if (newest.log.lastIndex === 0 && host.borrowing.lent === null) return host.cluster
-  // A leader that contradicts this log is there, so the others stay with it.
+  // If a leader contradicts this log, the other tabs should stay with that leader, so the new id must be greater.
   const isAfter = isMinority(host) || newest.isContradicted
   const cluster = nextCluster(host.cluster, isAfter, () => options.clock.random())
-  // Whoever lent this state has more, perhaps, and adds it later.
+  // The sender of a display-only state may have more, and merges that later.
   const log = newest.log.lastIndex > 0 ? logOf(newest) : { snapshot: host.borrowing.lent, entries: [] }
-  return (await foundAfter(options, empty, log, { cluster, epoch }).catch(() => false)) ? cluster : null
+  return (await createClusterFromLog(options, empty, log, { cluster, epoch }).catch(() => false)) ? cluster : null
 }
 
 /**
- * The nodes of a profile that was copied or restored from a backup never run again. If nothing else of the list is stored here, apart
- * from nodes that have received nothing, it goes on from them in a cluster of its own. Its id is greater, so this browser comes to the
- * others once it meets them. Returns true if it did.
+ * Creates a cluster from the logs of a cloned or restored profile, whose nodes never run again. Does so only if no usable node with a log
+ * is stored. The new id is greater, so this browser joins the other tabs' cluster once it meets them. Returns true if a cluster was
+ * created.
  */
-export async function foundFromCopies(options: SupervisorOptions, empty: Empty, stored: readonly NodeRecord[]): Promise<boolean> {
-  const isHere = nodesThatAre(['usable'], stored).some(({ lastIndex }) => lastIndex > 0)
-  if (options.replication.levels.max < UNION_LEVEL || isHere) return false
-  for (const copy of nodesThatAre(['copied'], stored)) if (await foundFrom(options, empty, copy).catch(() => false)) return true
+export async function foundFromCopies(options: SupervisorOptions, empty: CreateReplica, stored: readonly NodeRecord[]): Promise<boolean> {
+  const hasUsableLog = nodesThatAre(['usable'], stored).some(({ lastIndex }) => lastIndex > 0)
+  if (options.replication.levels.max < UNION_LEVEL || hasUsableLog) return false
+  for (const copy of nodesThatAre(['copied'], stored)) if (await createClusterFromNode(options, empty, copy).catch(() => false)) return true
   return false
 }
 
-async function foundFrom(options: SupervisorOptions, empty: Empty, { node, epoch = 0 }: NodeRecord): Promise<boolean> {
+async function createClusterFromNode(options: SupervisorOptions, empty: CreateReplica, { node, epoch = 0 }: NodeRecord): Promise<boolean> {
   const { clock, disk, locks } = options
   const lock = await locks?.take(nodeLock(node), 0)
   if (!lock) return false
@@ -52,32 +55,32 @@ async function foundFrom(options: SupervisorOptions, empty: Empty, { node, epoch
     const read = await readJournal(disk, node)
     if (!read.ok) return false
     const cluster = nextCluster(read.value.cluster, true, () => clock.random())
-    return await foundAfter(options, empty, storedLog(read.value), { cluster, epoch: epoch + 1 })
+    return await createClusterFromLog(options, empty, storedLog(read.value), { cluster, epoch: epoch + 1 })
   } finally {
     lock.release()
   }
 }
 
 /**
- * The cluster begins with the whole log, committed or not, because nobody may be left who knows what was committed. False if this build cannot
- * apply the log, or if the log is empty.
+ * Seeds a cluster with the whole log, committed or not, because no remaining member may know what was committed. False if the log is empty,
+ * or if this build cannot apply it.
  */
-async function foundAfter(
+async function createClusterFromLog(
   options: SupervisorOptions,
-  empty: Empty,
+  empty: CreateReplica,
   log: StoredLog,
   place: { readonly cluster: ClusterId; readonly epoch: number },
 ): Promise<boolean> {
   const state = afterLog(empty(), log)
   if (state === null) return false
-  // The log may reach further back than the history in the state (O7).
+  // Keep the log's tail, which may reach further back than the history in the state (O7).
   const tail = state.hasHistory ? log.entries.filter(({ index }) => index > state.lastApplied - options.settings.logTail) : []
-  return (await storeFounder(options, place, (minting) => beginWith(options.disk, minting, state, tail)))?.ok === true
+  return (await storeFounder(options, place, (identity) => beginWith(options.disk, identity, state, tail)))?.ok === true
 }
 
 /**
- * The id of a new cluster for this list. It is less than the old one, so that returning tabs come to this cluster. If more than half of
- * the machines are elsewhere, it is greater, because they probably go on by themselves. `random` is in [0, 1).
+ * The id of a new cluster for this list. It is lower than the old id, so that returning tabs join the new cluster. If most machines are
+ * disconnected it is higher, because they probably continue on their own. `random` returns a number in [0, 1).
  */
 export function nextCluster(left: ClusterId, isMinority: boolean, random: () => number): ClusterId {
   const step = 1 + Math.floor(random() * 255)
@@ -86,10 +89,10 @@ export function nextCluster(left: ClusterId, isMinority: boolean, random: () => 
   return digits + Array.from({ length: 24 }, () => Math.floor(random() * 16).toString(16)).join('')
 }
 
-/** True if more machines are missing than are here and connected. They may then go on by themselves. */
+/** True if fewer than half of the voting machines are this one or connected to it. The others may then continue on their own. */
 function isMinority({ main, options, routes }: Host): boolean {
   const members = main === null ? [] : membersOf(configurationOf(main)).filter(({ votes }) => votes)
   const machines = new Set(members.map(({ machine }) => machine))
-  const near = new Set([options.machine, ...routes.peers.map(({ hello }) => hello.machine)])
-  return [...machines].filter((machine) => near.has(machine)).length * 2 < machines.size
+  const reachable = new Set([options.machine, ...routes.peers.map(({ hello }) => hello.machine)])
+  return [...machines].filter((machine) => reachable.has(machine)).length * 2 < machines.size
 }

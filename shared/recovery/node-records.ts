@@ -1,4 +1,7 @@
-/** Keeps this browser's notes of its nodes right: when a list is opened, and when the old copy of one has been merged. */
+/**
+ * Maintains the registry's node records: repairs them when a list is opened, and updates them when a previous cluster's log has been
+ * merged.
+ */
 import type { NodeId } from '../host/ports.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import { stateOf } from '../supervisor/node-state.ts'
@@ -16,15 +19,15 @@ export async function storedNodes(options: SupervisorOptions, empty: () => Hoste
 }
 
 /**
- * A registry that was restored knows neither the logs nor the clusters of its nodes, so an old copy could be opened instead of the newest.
- * The journals know both. Returns true if records were written.
+ * Fills in the records of a rebuilt registry from the journals. Such records have neither log position nor cluster, so a previous cluster's
+ * node could be opened instead of the newest. Returns true if records were written.
  */
 async function completeRestored({ registry, disk }: SupervisorOptions, stored: readonly NodeRecord[]): Promise<boolean> {
   const isRestored = stored.every((record) => stateOf(record, null) === 'unplaced' && record.lastIndex === 0)
   if (stored.length < 2 || !isRestored) return false
   const read = await Promise.all(stored.map(({ node }) => readJournal(disk, node)))
   const journals = read.flatMap((journal) => (journal.ok ? [journal.value] : []))
-  const clusters = inOrder(journals)
+  const clusters = clustersInJoinOrder(journals)
   for (const journal of journals) {
     const { node, cluster, incarnation } = journal
     const record = stored.find((one) => one.node === node)! // Its journal was read because of this record.
@@ -33,27 +36,30 @@ async function completeRestored({ registry, disk }: SupervisorOptions, stored: r
   return journals.length > 0
 }
 
-/** The clusters in the order in which this browser came to them: it creates a node in each. */
-function inOrder(journals: readonly Replayed[]): readonly Replayed['cluster'][] {
+/** The clusters in the order in which this browser joined them, judged by when it created a node in each. */
+function clustersInJoinOrder(journals: readonly Replayed[]): readonly Replayed['cluster'][] {
   const newestFirst = journals.toSorted((a, b) => b.createdAt - a.createdAt)
   return [...new Set(newestFirst.map(({ cluster }) => cluster))].toReversed()
 }
 
-/** The list has everything of this node that its level knows. The journal stays until the level rises, and the page does not return to it. */
+/**
+ * Marks a node as merged as far as the current level allows. Its journal stays until the level rises, and the tab never returns to its
+ * cluster.
+ */
 export async function noteAsMerged(registry: Registry, room: string, node: NodeId): Promise<void> {
   const record = await noteOf(registry, room, node)
   if (record !== undefined && record.isIn !== true) await registry.putNode({ ...record, isIn: true })
 }
 
-/** The journal of this node is deleted. Open conflicts are kept. */
+/** Removes the record of a node whose journal was deleted. Its unresolved conflicts stay. */
 export async function forgetNode(registry: Registry, room: string, node: NodeId): Promise<void> {
-  const noted = await noteOf(registry, room, conflictsOf(node))
-  if (noted?.clashes?.length === 0) await registry.removeNode(noted.node)
-  else if (noted !== undefined) await registry.putNode({ ...noted, isIn: true })
+  const conflicts = await noteOf(registry, room, conflictsOf(node))
+  if (conflicts?.clashes?.length === 0) await registry.removeNode(conflicts.node)
+  else if (conflicts !== undefined) await registry.putNode({ ...conflicts, isIn: true })
   await registry.removeNode(node)
 }
 
-/** The conflicts between the copy of this node and the list have a record of their own, which stays when that of the node goes. */
+/** The key of the record that holds a node's merge conflicts. That record outlives the node's own. */
 export const conflictsOf = (node: NodeId): NodeId => `clashes of ${node}`
 
 export async function noteOf(registry: Registry, room: string, node: NodeId): Promise<NodeRecord | undefined> {

@@ -1,4 +1,4 @@
-/** The copy to which a tab returns, or that it shows while it moves. */
+/** Finds the stored log of a tab's previous cluster, to return to that cluster or to display it during a switch. */
 import type { Host } from '../host/host.ts'
 import type { NodeId } from '../host/ports.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
@@ -11,53 +11,54 @@ import { clusterOfHolder, hasCopy } from './cluster-choice.ts'
 import type { RecoveryStrategy } from './strategy.ts'
 import { afterLog, agreedLog, configurationIn, readJournal } from '../supervisor/stored-log.ts'
 
-interface Locking {
+interface LockProbe {
   /** True if the lock of this node is free or held here. */
   isFree(node: NodeId): Promise<boolean>
 }
 
 /**
- * The newest copy that this browser stored as a voter before it came to this cluster. People saw that copy, and if this tab never becomes
- * a voter here and there is no leader, it returns to it. `isEmpty`: this tab has received nothing here, so the copy of a learner will do.
+ * The newest journal that this browser wrote as a voter of an earlier cluster. The user has seen that state, so the tab returns to it if
+ * the current cluster loses its leader before the tab becomes a voter. `isEmpty`: the tab has no log in the current cluster, so a learner's
+ * journal will do.
  */
 export async function copyLeft(
   { registry, room, disk }: Pick<SupervisorOptions, 'registry' | 'room' | 'disk'>,
   cluster: ClusterId | null,
-  copies: Locking,
+  locks: LockProbe,
   isEmpty: boolean,
 ): Promise<Replayed | null> {
   const records = nodesThatAre(['left', 'unplaced'], await registry.nodes(room), cluster)
   let ofLearner: Replayed | null = null
   for (const { node } of records.toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0))) {
-    if (!(await copies.isFree(node))) continue
+    if (!(await locks.isFree(node))) continue
     const read = await readJournal(disk, node)
     if (!read.ok || read.value.cluster === cluster) continue
-    const inForce = configurationIn(read.value)
-    if (isVoter(inForce, node)) return read.value
-    if (isEmpty && inForce.voters.length > 0) ofLearner ??= read.value
+    const configuration = configurationIn(read.value)
+    if (isVoter(configuration, node)) return read.value
+    if (isEmpty && configuration.voters.length > 0) ofLearner ??= read.value
   }
   return ofLearner
 }
 
 /**
- * The replica of that copy, for a page that opens in another cluster. Null if `here` has everything: then the copy is only older, and what was
- * agreed since would be missing on the page for as long as nobody leads.
+ * The previous cluster's replica, for a page that opens in the middle of a switch. Null if `here` already contains all of it: showing the
+ * older state would hide later edits for as long as there is no leader.
  */
 export async function replicaLeft<R, M extends HostedReplica<R>>(
   options: Pick<SupervisorOptions, 'registry' | 'room' | 'disk'>,
-  kind: Pick<RecoveryStrategy<R, M>, 'empty' | 'hasAll'>,
+  strategy: Pick<RecoveryStrategy<R, M>, 'empty' | 'hasAll'>,
   cluster: ClusterId,
-  copies: Locking,
+  locks: LockProbe,
   here: { readonly replica: M; readonly isEmpty: boolean },
 ): Promise<M | null> {
-  const left = await copyLeft(options, cluster, copies, here.isEmpty)
+  const left = await copyLeft(options, cluster, locks, here.isEmpty)
   const log = left === null ? null : agreedLog(left)
-  const replica = log === null ? null : afterLog(kind.empty(), log)
-  return log === null || replica === null || kind.hasAll(here.replica, { log, replica }) ? null : replica
+  const replica = log === null ? null : afterLog(strategy.empty(), log)
+  return log === null || replica === null || strategy.hasAll(here.replica, { log, replica }) ? null : replica
 }
 
-/** The cluster to which a tab returns that waits in vain for a leader. Null: it stays. */
-export async function clusterLeft(options: SupervisorOptions, host: Host, copies: Locking): Promise<ClusterId | null> {
-  const left = await copyLeft(options, host.cluster, copies, !hasCopy(host)).catch(() => null)
+/** The cluster to which a tab returns after waiting unsuccessfully for a leader. Null if it should stay. */
+export async function clusterLeft(options: SupervisorOptions, host: Host, locks: LockProbe): Promise<ClusterId | null> {
+  const left = await copyLeft(options, host.cluster, locks, !hasCopy(host)).catch(() => null)
   return left?.cluster ?? clusterOfHolder(host)
 }

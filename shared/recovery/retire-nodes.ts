@@ -5,11 +5,11 @@ import type { SupervisorPorts } from '../supervisor/options.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 
 /** How long a browser may take to release the locks of a closed list. */
-const FREED_WITHIN_MS = 1_000
+const LOCK_TIMEOUT_MS = 1_000
 
 /**
- * Call after the tab has left the list. Its stored nodes of `cluster` never run again, and the next start reconciles their logs like
- * those of a cloned profile. Pending edits stay in the outbox, and nodes that other tabs host go on there.
+ * Call after the tab has left the list. Its stored nodes of `cluster` never run again, and the next start reconciles their logs like those
+ * of a cloned profile. Pending edits stay in the outbox, and nodes that other tabs host keep running.
  */
 export async function retireNodes(
   { registry, locks, remembered }: Pick<SupervisorPorts, 'registry' | 'locks' | 'remembered'>,
@@ -19,7 +19,7 @@ export async function retireNodes(
   const stored = nodesThatAre(['usable', 'unplaced'], await registry.nodes(room), cluster)
   await Promise.all(
     stored.map(async (record) => {
-      const lock = await locks?.take(nodeLock(record.node), FREED_WITHIN_MS)
+      const lock = await locks?.take(nodeLock(record.node), LOCK_TIMEOUT_MS)
       if (!lock) return
       await registry.putNode({ ...record, lastTerm: 0, lastIndex: 0, retired: true, isCopied: true })
       lock.release()

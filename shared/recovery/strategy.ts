@@ -1,4 +1,4 @@
-/** What differs between lists and other state machines when a tab goes on in another cluster. */
+/** The parts of switching and merging clusters that depend on the state machine: a list or a room. */
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { StoredSession } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
@@ -6,44 +6,44 @@ import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import type { ReplicaSetup, SupervisorOptions } from '../supervisor/options.ts'
 import type { StoredLog } from '../supervisor/stored-log.ts'
 
-/** What another cluster had, and the state that it gives. */
+/** A log from another cluster, and the replica that results from applying it. */
 export interface Copy<M> {
   readonly log: StoredLog
   readonly replica: M
 }
 
-/** An old copy of this browser, and the place to which it is brought. */
+/** A log from a previous cluster, and the cluster into which it is merged. */
 export interface ReconcileInput<R, M extends HostedReplica<R>> extends Copy<M> {
   readonly node: NodeId
-  /** It was lent to a node that was never admitted, or it is a guest's. */
+  /** The log came from a state transfer to a node that was never admitted, or belongs to a guest. */
   readonly isSecondHand: boolean
   readonly options: SupervisorOptions
   readonly supervisor: NodeSupervisor<R, M>
-  /** When this tab came to the cluster. */
+  /** When this tab joined the current cluster. */
   readonly enteredAt: Millis
-  /** The name of a session that nobody has used. */
+  /** Generates an unused session name. */
   readonly newSession: () => Promise<string>
   /** The commands of this session are dropped if the tab switches to another cluster before they are agreed. */
   readonly bindToCluster: (session: string) => void
 }
 
-/** Events of a log are reported once, though the tab meets them again in another cluster. */
+/** Lets a replica report each command only once, although the tab applies it again in another cluster. */
 export interface Unreported {
   /** False if the command was reported before. */
   isNew(command: { readonly session: string; readonly seq: number }): boolean
-  /** What this cluster had agreed on before the tab came is still arriving. */
+  /** True while the tab is still applying what this cluster agreed before the tab joined. */
   readonly isBehind: boolean
 }
 
 export interface RecoveryStrategy<R, M extends HostedReplica<R>> {
   /** A replica that has applied nothing. */
   empty(): M
-  /** The same for a life, with its special commands. */
-  content(news: Unreported): ReplicaSetup<R, M>
-  /** A command that raises the log time. */
+  /** A new replica with its special commands, for a supervisor. */
+  content(unreported: Unreported): ReplicaSetup<R, M>
+  /** A command that advances the log time. */
   advanceTimeCommand(time: Millis): Uint8Array
   /** True if `now` has everything that this copy has. */
   hasAll(now: M, copy: Copy<M>): boolean
-  /** The commands that bring in what is missing. Empty if nothing is. Null: not yet. */
-  missingCommands(bringing: ReconcileInput<R, M>): Promise<readonly StoredSession[] | null>
+  /** The commands that merge in what is missing. Empty if nothing is missing; null if the caller should try again later. */
+  missingCommands(input: ReconcileInput<R, M>): Promise<readonly StoredSession[] | null>
 }

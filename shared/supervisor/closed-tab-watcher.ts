@@ -1,6 +1,6 @@
 /**
- * When the lock of a tab becomes free, the tab is closed. Other tabs of its machine learn that at once (K6). A lock that is held proves
- * nothing.
+ * Detects at once that another tab of this machine has closed, because its tab lock becomes free (K6). A held lock does not prove that the
+ * tab is running.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { tabLock } from './held-locks.ts'
@@ -8,19 +8,19 @@ import type { Locks } from './ports.ts'
 
 export class ClosedTabWatcher {
   readonly #locks: Locks | null
-  readonly #died: (tab: TabId) => void
+  readonly #onClosed: (tab: TabId) => void
   /** For each tab, a function that stops waiting for its lock. */
   readonly #watched = new Map<TabId, () => void>()
   #count = 0
   #leftAt: Millis = -Infinity
 
-  /** `locks` is null for a guest, who then learns nothing. */
-  constructor(locks: Locks | null, died: (tab: TabId) => void) {
+  /** `locks` is null for a guest, which then detects nothing. */
+  constructor(locks: Locks | null, onClosed: (tab: TabId) => void) {
     this.#locks = locks
-    this.#died = died
+    this.#onClosed = onClosed
   }
 
-  /** When there were last fewer tabs than at the check before. The missing one may be reloading. */
+  /** When the number of watched tabs last dropped. The missing tab may be reloading. */
   get leftAt(): Millis {
     return this.#leftAt
   }
@@ -29,20 +29,20 @@ export class ClosedTabWatcher {
   watch(tabs: readonly TabId[], now: Millis): void {
     if (tabs.length < this.#count) this.#leftAt = now
     this.#count = tabs.length
-    this.#keep(tabs)
+    this.#setWatched(tabs)
   }
 
   end(): void {
-    this.#keep([])
+    this.#setWatched([])
   }
 
-  #keep(tabs: readonly TabId[]): void {
+  #setWatched(tabs: readonly TabId[]): void {
     for (const tab of this.#watched.keys()) if (!tabs.includes(tab)) this.#forget(tab)
     for (const tab of tabs) {
       if (this.#locks === null || this.#watched.has(tab)) continue
       this.#watched.set(
         tab,
-        this.#locks.whenFree(tabLock(tab), () => this.#died(tab)),
+        this.#locks.whenFree(tabLock(tab), () => this.#onClosed(tab)),
       )
     }
   }

@@ -1,23 +1,24 @@
 /**
- * Opens what a link leads to, in a page or on a server: links to the other members, and the life of the nodes here. Both end together.
+ * Opens a share link, in a page or on a server: connects to the other members and starts the client that runs the local nodes. Both are
+ * closed together.
  */
 import type { Host } from '../host/host.ts'
 import type { TabId, Transport } from '../host/ports.ts'
 import { keysOf, type ListKeys } from '../wire/keys.ts'
 import type { SupervisorOptions, SupervisorPorts } from './options.ts'
 
-/** The page or server on which a member runs, and the kind of state machine that it has. */
+/** The environment in which a member runs (a page or a server), and its replication settings. */
 export interface Opening<T> extends Pick<SupervisorOptions, 'build' | 'device' | 'isSeen' | 'replication' | 'settings' | 'shows'> {
-  /** That of the link. */
+  /** The secret in the share link. */
   readonly secret: string
   readonly ports: SupervisorPorts
   newTab(this: void, keys: ListKeys): TabId
   connect(this: void, tab: TabId, keys: ListKeys): T
-  /** Tells the life what happens to the page, and leaves when it closes. Returns what ends the watch. */
+  /** Forwards page lifecycle events to the client, and calls `leave` when the page closes. Returns a function that stops watching. */
   watch(this: void, client: () => RunningMember | null, leave: () => void): () => void
 }
 
-/** The nodes of a member, in whichever cluster they are. */
+/** A member's running nodes, in whichever cluster they currently are. */
 export interface RunningMember {
   readonly host: Host
   suspended(): void
@@ -28,11 +29,11 @@ export interface OpenLink<T, L> {
   readonly room: string
   readonly mesh: T
   readonly client: L
-  /** Says farewell to the others. The locks are released last. */
+  /** Sends the farewell and stops. The locks are released last. */
   leave(this: void): void
 }
 
-/** `begin` opens what is stored. For lists and rooms it calls `ClusterClient.begin` (`copies/lives.ts`). */
+/** `begin` opens the stored nodes. For lists and rooms it calls `ClusterClient.begin`. */
 export async function openLink<T extends Transport & { close(): void }, L extends RunningMember>(
   { secret, ports, newTab, connect, watch, ...about }: Opening<T>,
   begin: (options: SupervisorOptions, mesh: T) => Promise<L>,

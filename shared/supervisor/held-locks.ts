@@ -1,4 +1,4 @@
-/** The names of the locks, and those that this tab holds. */
+/** Lock names, and the set of locks that this tab holds. */
 import type { Millis, NodeId } from '../host/ports.ts'
 import { ownerOf } from '../replica/session-name.ts'
 import type { HeldLock, Locks } from './ports.ts'
@@ -9,10 +9,10 @@ export const tabLock = (tab: string): string => `tab:${tab}`
 export const sessionLock = (session: string): string => `session:${ownerOf(session)}`
 
 export class HeldLocks {
-  /** Null for a guest, who cannot hold any. */
+  /** Null for a guest, which has no locks. */
   readonly locks: Locks | null
   readonly #held = new Map<string, HeldLock>()
-  #isOver = false
+  #isClosed = false
 
   constructor(locks: Locks | null) {
     this.locks = locks
@@ -22,13 +22,13 @@ export class HeldLocks {
     return this.#held.has(name)
   }
 
-  /** Returns false if another document holds the lock for longer than `patience`, or if this tab has closed in the meantime. */
-  async take(name: string, patience: Millis): Promise<boolean> {
-    const lock = (await this.locks?.take(name, patience)) ?? null
+  /** Takes a lock. Returns false if another document holds it for longer than `timeout`, or if this tab has closed in the meantime. */
+  async take(name: string, timeout: Millis): Promise<boolean> {
+    const lock = (await this.locks?.take(name, timeout)) ?? null
     if (lock === null) return false
-    if (this.#isOver) lock.release()
+    if (this.#isClosed) lock.release()
     else this.#held.set(name, lock)
-    return !this.#isOver
+    return !this.#isClosed
   }
 
   release(name: string): void {
@@ -38,7 +38,7 @@ export class HeldLocks {
 
   /** Releases all locks at once and takes no more. */
   releaseAll(): void {
-    this.#isOver = true
+    this.#isClosed = true
     for (const lock of this.#held.values()) lock.release()
     this.#held.clear()
   }

@@ -1,27 +1,27 @@
 /**
- * What this browser's notes say of a node. Several builds have added flags to them, and only this file knows what those mean together.
- * ARCHITECTURE.md says what a tab does with a node in each state.
+ * Derives a node's state from its registry record. Several builds have added flags to the record, and only this file interprets their
+ * combinations. ARCHITECTURE.md says what a tab does with a node in each state.
  */
 import type { ClusterId } from '../wire/envelope.ts'
 import type { NodeRecord } from './ports.ts'
 
 export type NodeState =
-  /** The tab may run it, if no other tab does. */
+  /** The tab may run the node, unless another tab does. */
   | 'usable'
-  /** The note does not say in which cluster it is, as in 0.1.0 and for a new list. Its journal does. */
+  /** The record names no cluster, as in version 0.1.0 and for a new list. The journal does. */
   | 'unplaced'
-  /** It belongs to another cluster of the list, and may have something that the list does not have. */
+  /** The node belongs to another cluster of the list, and its log may need merging. */
   | 'left'
-  /** The same, but the list has everything of it that the level in force knows. */
+  /** The node belongs to another cluster, and its log is merged as far as the current level allows. */
   | 'merged'
-  /** It never runs again, because this profile was copied or restored. It may have something that the list does not have. */
+  /** The node never runs again, because this profile was cloned or restored. Its log may need merging. */
   | 'copied'
-  /** It never runs again. Its journal stays, so that its contents can be saved elsewhere. */
+  /** The node never runs again. Its journal stays, so that its contents can be saved elsewhere. */
   | 'retired'
-  /** This is no node, but the undecided conflicts between the copy of one and the list. */
+  /** The record is not a node: it holds the unresolved conflicts from merging a node's log. */
   | 'conflicts'
 
-/** `here`: the cluster of the tab, or null if it is in none. Not given: any cluster will do. */
+/** `here`: the tab's cluster, or null if it has none. If omitted, any cluster matches. */
 export function stateOf({ retired, isCopied, isIn, cluster, clashes }: NodeRecord, here?: ClusterId | null): NodeState {
   if (clashes !== undefined) return 'conflicts'
   if (isCopied === true) return 'copied'
@@ -36,14 +36,14 @@ export function nodesThatAre(states: readonly NodeState[], records: readonly Nod
   return records.filter((record) => states.includes(stateOf(record, here)))
 }
 
-/** The last cluster of this browser, and in how many it was before. `cluster` is undefined for a list that never went on elsewhere. */
+/** This browser's most recent cluster, and how many it was in before. `cluster` is undefined if all usable nodes are in one cluster. */
 export function latest(records: readonly NodeRecord[]): { readonly cluster: ClusterId | undefined; readonly epoch: number } {
   const usable = nodesThatAre(['usable'], records)
   const newest = usable
     .filter(({ cluster }) => cluster !== undefined)
     .toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0) || b.lastIndex - a.lastIndex)[0]
   const epoch = newest?.epoch ?? 0
-  // Tabs of older builds do not say in which cluster they are. They never left the first one.
+  // Older builds do not record the cluster. Their nodes never left the first one.
   const isOnlyOne = usable.every(({ cluster }) => cluster === newest?.cluster || (epoch === 0 && cluster === undefined))
   return { cluster: isOnlyOne ? undefined : newest?.cluster, epoch }
 }

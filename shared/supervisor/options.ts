@@ -1,4 +1,4 @@
-/** What a life is given, and its states. */
+/** The ports, options and phases of `NodeSupervisor`. */
 import type { Clock, Disk, Millis, NodeId, SaveError, TabId, Transport } from '../host/ports.ts'
 import type { Recovery } from '../host/options.ts'
 import type { PendingCommand } from '../host/proposals.ts'
@@ -16,11 +16,11 @@ export interface SupervisorPorts {
   readonly disk: Disk
   readonly registry: Registry
   readonly outbox: Outbox
-  /** Null if the browser has none. This tab is then a guest, who neither votes nor stores anything. */
+  /** Null if the browser has no Web Locks. The tab is then a guest, which neither votes nor stores anything. */
   readonly locks: Locks | null
   /** Returns a new random id in lower case. */
   readonly randomId: () => string
-  /** Survives a reload of this tab. A duplicated tab starts with the same value. */
+  /** The node that this tab hosted. Survives a reload, and a duplicated tab starts with the same value. */
   readonly remembered: { get(room: string): NodeId | null; set(room: string, node: NodeId | null): void }
 }
 
@@ -30,7 +30,7 @@ export interface SupervisorOptions extends SupervisorPorts {
   readonly transport: Transport
   /** A snapshot is taken after this many bytes of log at least. The default is in LIMITS. */
   readonly snapshotAfter?: number | undefined
-  /** The cluster comes to rest after this time without use: ten seconds. */
+  /** The cluster goes idle after this long without user activity. Default: ten seconds. */
   readonly restAfter?: Millis | undefined
   readonly settings: Settings
   readonly replication: ReplicaSettings
@@ -38,13 +38,13 @@ export interface SupervisorOptions extends SupervisorPorts {
   readonly device?: Device | undefined
   /** The cluster to open. Undefined if this browser knows only one. */
   readonly cluster?: ClusterId | undefined
-  /** A connected tab belongs to that cluster, so join it if nothing of it is stored here. */
+  /** A connected tab belongs to `cluster`, so join it if none of its nodes is stored here. */
   readonly isInTouch?: boolean | undefined
-  /** In how many clusters of the list this browser was before. Undefined if it knows only one. */
+  /** How many clusters of the list this browser was in before. Undefined if it knows only one. */
   readonly epoch?: number | undefined
-  /** The tab that should go on without the missing devices, because somebody without a copy decided so here. */
+  /** The peer that is asked to force a new cluster, because the user decided so in this tab, which has no log. */
   readonly asks?: (() => TabId | undefined) | undefined
-  /** True if the tab is visible to somebody. Call the host's `announce` when this changes. */
+  /** True if the tab is visible. Call the host's `announce` when this changes. */
   readonly isSeen?: (() => boolean) | undefined
   /** See `HostOptions`. */
   readonly shows?: (() => string) | undefined
@@ -52,35 +52,35 @@ export interface SupervisorOptions extends SupervisorPorts {
   readonly recovery?: Recovery | undefined
 }
 
-/** The replica of a life and its special commands. `R` is the type of results. */
+/** A supervisor's replica and its special commands. `R` is the type of results. */
 export interface ReplicaSetup<R, M extends HostedReplica<R>> extends Watch<R> {
-  /** The first state, before any command. */
+  /** The replica in its initial state, before any command. */
   readonly replica: M
-  /** The command that replaces a lost one. */
+  /** A no-op command, which takes the place of a lost one. */
   readonly filler: Uint8Array
   /** The result of a command that is too large for a log entry. */
   readonly tooLong: R
-  /** Describes a command in a word or two. Empty if the bytes are no command. */
+  /** A short label for a command. Empty if the bytes are not a command. */
   readonly wordsOf: (bytes: Uint8Array) => string
 }
 
-/** Events for the owner of the life, besides the general notice that something changed. */
+/** Events for the supervisor's owner, besides the general change notification. */
 export interface Watch<R> {
-  /** The result of an own command, also of one from before a reload. */
+  /** Called with the result of each of this tab's commands, including those from before a reload. */
   readonly settled?: (command: PendingCommand, result: R) => void
-  /** Every transition of every node hosted here, within its turn. Must not call back. */
+  /** Every transition of every node hosted here, within its step. Must not call back. */
   readonly transition?: ((transition: Transition) => void) | undefined
 }
 
 export type Phase =
   /** Reading stored data. */
   | { readonly at: 'opening' }
-  /** Nothing of this list is stored here, and nobody who has it has answered yet. */
+  /** Nothing of this list is stored here, and no tab that has it has answered yet. */
   | { readonly at: 'looking' }
   | { readonly at: 'here' }
   | { readonly at: 'stopped'; readonly why: WhyStopped }
 
-/** Tabs that have refused this one as a copy make no link to it until its page is reloaded. */
+/** True if peers refused this tab as a cloned profile. They do not reconnect until its page is reloaded. */
 export function isCopied(phase: Phase): boolean {
   return phase.at === 'stopped' && phase.why.why === 'copied'
 }
@@ -90,7 +90,7 @@ export type WhyStopped =
   | { readonly why: 'damaged'; readonly node: NodeId; readonly damage: Damage }
   | { readonly why: 'storage'; readonly error: SaveError }
 
-/** The database or the locks do not answer. Nothing may run without them. */
+/** The stop reason for a failure of the database or the locks. No node may run without them. */
 export function unanswered(error: unknown): WhyStopped {
   return { why: 'storage', error: { type: 'aborted', why: String(error) } }
 }

@@ -22,7 +22,7 @@ export const RELOAD_MS = 2_000
 export interface OpenedOrphans {
   /** The nodes that were opened, the one with the newest log first. */
   readonly alive: readonly OpenedNode[]
-  /** A journal is damaged or the disk does not answer. No other node may take its place. */
+  /** Set if a journal is damaged or the disk failed. No other node may then take that node's place. */
   readonly trouble: WhyStopped | null
 }
 
@@ -52,8 +52,8 @@ export class Orphans {
   }
 
   /**
-   * Opens the best orphan, and one that is known to be newer. If no other machine has voters, also those that are needed for a majority and
-   * whose locks are free.
+   * Opens the best orphan, and also one that is known to have a newer log. If all voters belong to this machine, also opens the free ones
+   * that are needed for a majority.
    */
   async openAtStart(machine: string, stored: readonly NodeRecord[]): Promise<AtStart> {
     const { room, remembered } = this.#options
@@ -66,20 +66,20 @@ export class Orphans {
     const newer = usable.filter((record) => compareLogs(record, lastOf(alive.saved)) > 0)
     if (!isAllHere(configuration, machine)) {
       const newest = await this.#openFirst(candidates(newer, null), null)
-      const alsoAlive = await this.#onlyOf(alive.saved.cluster, newest.alive, stored)
-      return { first: { ...newest, alive: byLog([alive, ...alsoAlive]) }, more: null }
+      const alsoOpened = await this.#onlyOf(alive.saved.cluster, newest.alive, stored)
+      return { first: { ...newest, alive: byLog([alive, ...alsoOpened]) }, more: null }
     }
     const hosted = [alive.saved.node]
     const { cluster } = alive.saved
-    const calm = { cluster, votersByAny: [], membersByAny: [], newest: lastOf(alive.saved), isUrgent: false, trustsHeld: true }
-    const more = (): Promise<OpenedOrphans> => this.openNeeded({ configuration, hosted, linked: [], ...calm })
+    const defaults = { cluster, votersByAny: [], membersByAny: [], newest: lastOf(alive.saved), isUrgent: false, trustsHeld: true }
+    const more = (): Promise<OpenedOrphans> => this.openNeeded({ configuration, hosted, linked: [], ...defaults })
     if (newer.length === 0) return { first, more }
-    // Do not show a copy that is known to be old.
+    // Wait for the newer nodes, so that a state known to be stale is never shown.
     const others = await more()
     return { first: { ...others, alive: byLog([alive, ...others.alive]) }, more: null }
   }
 
-  /** Opens voters with free locks, as many as are needed for a majority beside connected nodes and held locks. */
+  /** Opens as many free voters as a majority needs, in addition to connected nodes and those whose locks are held. */
   async openNeeded(needed: Needed): Promise<OpenedOrphans> {
     const { registry, room, locks } = this.#options
     if (locks === null) return NONE
@@ -89,24 +89,24 @@ export class Orphans {
     const opened = await Promise.all(records.map((record) => this.#open(record, 0)))
     const started = opened.flatMap(({ alive }) => alive)
     const alive = needed.cluster === null ? started : await this.#onlyOf(needed.cluster, started, stored)
-    return { alive, trouble: opened.findLast(({ trouble }) => trouble !== null)?.trouble ?? null }
+    return { alive, trouble: opened.findLast(({ trouble: failure }) => failure !== null)?.trouble ?? null }
   }
 
-  /** Nodes of two clusters never run in one tab. */
+  /** Closes the nodes of other clusters again, because nodes of two clusters never run in one tab. */
   async #onlyOf(cluster: ClusterId, started: readonly OpenedNode[], stored: readonly NodeRecord[]): Promise<readonly OpenedNode[]> {
     for (const one of started) if (one.saved.cluster !== cluster) await this.#putBack(one, stored)
     return started.filter(({ saved }) => saved.cluster === cluster)
   }
 
-  /** An older build stored this node and did not say in which cluster it is. */
+  /** Closes a node of another cluster and records its cluster, which an older build left out. */
   async #putBack({ journal, saved: { node, cluster, incarnation } }: OpenedNode, stored: readonly NodeRecord[]): Promise<void> {
     journal.close()
-    // The next page opens the cluster of this tab.
+    // Epoch -1 makes the next page load prefer this tab's cluster.
     await this.#options.registry.putNode({ ...stored.find((one) => one.node === node)!, incarnation, cluster, epoch: -1 })
     this.#held.release(nodeLock(node))
   }
 
-  /** If the list went on in another cluster, the journal of an unplaced node is read first (see old-copies.ts). */
+  /** The records that this tab may open. After a cluster switch that excludes unplaced nodes, whose journals `Reconciler` reads first. */
   #usable(stored: readonly NodeRecord[]): readonly NodeRecord[] {
     const { cluster } = this.#options
     const here = cluster ?? this.#cluster() ?? undefined
@@ -122,14 +122,14 @@ export class Orphans {
   }
 
   /** Takes the lock, then opens the journal. Returns nothing if another tab runs the node or if it is retired. */
-  async #open(record: NodeRecord, patience: Millis): Promise<OpenedOrphans> {
+  async #open(record: NodeRecord, timeout: Millis): Promise<OpenedOrphans> {
     const { disk, registry, locks, randomId, recovery } = this.#options
     const { node } = record
     if (!(await this.#held.take(nodeLock(node), 0))) {
       // If a document answers, it hosts the node, and this tab is a duplicate. If none does, the lock belongs to the document that this
       // page replaces.
-      if (patience === 0 || locks === null || (await locks.ask(node))) return NONE
-      if (!(await this.#held.take(nodeLock(node), patience))) return NONE
+      if (timeout === 0 || locks === null || (await locks.ask(node))) return NONE
+      if (!(await this.#held.take(nodeLock(node), timeout))) return NONE
     }
     const opened = await reopen(disk, node, randomId(), record.incarnation, (saved) =>
       recovery === undefined ? 0 : termsToSkip(saved, this.#options),
@@ -151,7 +151,10 @@ export class Orphans {
     }
   }
 
-  /** The node never runs again. Its journal is kept, so that its contents can be saved elsewhere. A rolled-back one can still be read. */
+  /**
+   * Retires a node with a damaged journal. The journal stays, so that its contents can be saved elsewhere. A rolled-back journal is still
+   * readable, and is reconciled.
+   */
   async #retire(record: NodeRecord, damage: Damage): Promise<OpenedOrphans> {
     const isCopied = damage.type === 'rolled-back' || record.isCopied
     await this.#options.registry.putNode({ ...record, lastTerm: 0, lastIndex: 0, retired: true, isCopied })
@@ -164,7 +167,7 @@ function byLog(nodes: readonly OpenedNode[]): readonly OpenedNode[] {
   return nodes.toSorted((a, b) => compareLogs(lastOf(b.saved), lastOf(a.saved)))
 }
 
-/** What has to be known to choose nodes, from the nodes hosted here. */
+/** The input for choosing orphans, derived from the nodes hosted here. */
 export function neededBy({ cluster, hosted, routes }: Host, { isUrgent, trustsHeld }: AdoptionTimer): Needed {
   // The main node may be new, and know less than a node that was opened later.
   const newest = hosted.toSorted((a, b) => compareLogs(b.log, a.log))[0]

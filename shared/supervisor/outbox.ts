@@ -1,4 +1,4 @@
-/** Commands that closed tabs of this machine left in the outbox (C5). */
+/** Writes this tab's pending commands to the outbox (C18), and takes over those that closed tabs of this machine left there (C5). */
 import type { Millis } from '../host/ports.ts'
 import type { Proposals, CommandStore } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
@@ -8,16 +8,16 @@ import { TIMES } from '../limits.ts'
 import { lackOf, type StorageError } from './storage-errors.ts'
 import { NotStored } from './ports.ts'
 
-/** A tab may close without ever having been connected to this one, so the outbox is checked now and then. */
-const SEEK_MS: Millis = 5_000
+/** The outbox is also polled, because a tab may close without ever having been connected to this one. */
+const POLL_MS: Millis = 5_000
 
-/** The tab that gets the lock of a session completes its commands. */
+/** Takes over the sessions of closed tabs. The tab that gets a session's lock completes its commands. */
 export class AbandonedSessions<R> {
   readonly #options: SupervisorOptions
   readonly #held: HeldLocks
   readonly #proposals: Proposals<R>
   readonly #replica: HostedReplica<R>
-  #soughtAt: Millis = -Infinity
+  #polledAt: Millis = -Infinity
 
   constructor(options: SupervisorOptions, held: HeldLocks, proposals: Proposals<R>, replica: HostedReplica<R>) {
     this.#options = options
@@ -26,69 +26,69 @@ export class AbandonedSessions<R> {
     this.#replica = replica
   }
 
-  /** True if it is time to look for them. `leftAt`: when a tab of this machine was last seen to close. */
+  /** True if it is time to check the outbox. `leftAt`: when a tab of this machine was last seen to close. */
   isDue(now: Millis, leftAt: Millis): boolean {
-    return this.#soughtAt < leftAt || now - this.#soughtAt >= SEEK_MS
+    return this.#polledAt < leftAt || now - this.#polledAt >= POLL_MS
   }
 
   async takeOver(): Promise<void> {
     const { outbox, room, clock } = this.#options
-    this.#soughtAt = clock.now()
+    this.#polledAt = clock.now()
     const taken = new Set<string>()
     try {
       for (const lock of new Set((await outbox.sessions(room)).map(({ session }) => sessionLock(session)))) {
         if (!this.#held.has(lock) && (await this.#held.take(lock, 0))) taken.add(lock)
       }
-      // Read again, because the page may have continued to write until this tab got the lock.
+      // Read again, because the closing page may have kept writing until this tab got the lock.
       const left = taken.size === 0 ? [] : (await outbox.sessions(room)).filter(({ session }) => taken.has(sessionLock(session)))
-      for (const kept of left) {
-        taken.delete(sessionLock(kept.session))
-        this.#proposals.takeOver(kept, this.#replica.lastSeq(kept.session), clock.wall())
+      for (const stored of left) {
+        taken.delete(sessionLock(stored.session))
+        this.#proposals.takeOver(stored, this.#replica.lastSeq(stored.session), clock.wall())
       }
       this.#proposals.expire(this.#replica, clock.now())
     } catch {
-      // The outbox did not answer. This is tried again soon.
+      // The outbox failed. The next poll retries.
     }
     for (const lock of taken) this.#held.release(lock)
   }
 }
 
-// Stores this tab's commands in the outbox until they are agreed, so that they survive a reload or a crash (C18).
+// Persisting this tab's commands until they are agreed, so that they survive a reload or a crash (C18).
 
-/** Nearly every edit is agreed before this time, and is then never written. A page that closes stores the rest at once. */
-const KEEP_MS: Millis = 100
-/** Deleting agreed commands can wait, so that it does not cost a write for each edit. */
+/** Write delay. Nearly every edit is agreed sooner, and is then never written. A closing page writes the rest at once. */
+const WRITE_DELAY_MS: Millis = 100
+/** Deletions of agreed commands are batched for this long, to avoid one write per edit. */
 const SETTLE_MS: Millis = 500
 
-interface Unkept {
+interface UnwrittenCommand {
   readonly session: string
   readonly seq: number
   readonly bytes: Uint8Array
 }
 
-/** Nothing waits for the outbox. A command that is agreed before it is stored has lost nothing. */
+/** Writes commands to the outbox in the background. Proposing never waits for it, because an agreed command no longer needs storing. */
 export class OutboxWriter implements CommandStore {
   readonly #options: Pick<SupervisorOptions, 'outbox' | 'room' | 'clock'>
-  readonly #lacks: (lack: StorageError | null) => void
-  #unkept: Unkept[] = []
+  readonly #onStorageError: (error: StorageError | null) => void
+  #unwritten: UnwrittenCommand[] = []
   /** Writes run one after the other, so that the stored commands have no gaps. */
-  #isKeeping = false
-  /** The newest stored command of each session. A session of another page has none until it is complete. */
-  readonly #kept = new Map<string, number>()
+  #isWriting = false
+  /** The newest stored seq of each session. A session taken over from another page has no entry. */
+  readonly #written = new Map<string, number>()
   readonly #settled = new Map<string, number>()
-  /** For each session, how far the outbox was told that it is settled. */
-  readonly #told = new Map<string, number>()
+  /** For each session, the settled seq last written to the outbox. */
+  readonly #settledWritten = new Map<string, number>()
   #isClearing = false
 
-  constructor(options: Pick<SupervisorOptions, 'outbox' | 'room' | 'clock'>, lacks: (lack: StorageError | null) => void) {
+  constructor(options: Pick<SupervisorOptions, 'outbox' | 'room' | 'clock'>, onStorageError: (error: StorageError | null) => void) {
     this.#options = options
-    this.#lacks = lacks
+    this.#onStorageError = onStorageError
   }
 
   put(session: string, seq: number, bytes: Uint8Array): void {
-    if (!this.#kept.has(session)) this.#kept.set(session, 0)
-    if (this.#unkept.length === 0 && !this.#isKeeping) this.#keepIn(KEEP_MS)
-    this.#unkept.push({ session, seq, bytes })
+    if (!this.#written.has(session)) this.#written.set(session, 0)
+    if (this.#unwritten.length === 0 && !this.#isWriting) this.#scheduleFlush(WRITE_DELAY_MS)
+    this.#unwritten.push({ session, seq, bytes })
   }
 
   settle(session: string, settled: number): void {
@@ -101,62 +101,62 @@ export class OutboxWriter implements CommandStore {
 
   drop(session: string): void {
     const { outbox, room } = this.#options
-    this.#unkept = this.#unkept.filter((one) => one.session !== session)
+    this.#unwritten = this.#unwritten.filter((one) => one.session !== session)
     outbox.drop(room, session).catch(() => {}) // The page that takes the session over will find the command applied.
-    for (const known of [this.#kept, this.#settled, this.#told]) known.delete(session)
+    for (const known of [this.#written, this.#settled, this.#settledWritten]) known.delete(session)
   }
 
-  /** Stores all commands that are not agreed yet, at once. */
+  /** Writes all commands that are not agreed yet, without delay. */
   keep(): void {
     const { outbox, room } = this.#options
-    const due = this.#unkept.filter(({ session, seq }) => seq > (this.#settled.get(session) ?? 0))
-    this.#unkept = []
-    if (due.length === 0) return this.#lacks(null)
-    this.#isKeeping = true
-    const kept = due.map(({ session, seq, bytes }) => {
-      this.#kept.set(session, seq)
+    const due = this.#unwritten.filter(({ session, seq }) => seq > (this.#settled.get(session) ?? 0))
+    this.#unwritten = []
+    if (due.length === 0) return this.#onStorageError(null)
+    this.#isWriting = true
+    const stored = due.map(({ session, seq, bytes }) => {
+      this.#written.set(session, seq)
       return outbox.put(room, session, seq, bytes)
     })
-    void Promise.all(kept).then(
-      () => this.#goOn(null),
+    void Promise.all(stored).then(
+      () => this.#afterWrite(null),
       (error: unknown) => {
         // The commands stay in memory, in order, until they can be stored.
-        this.#unkept = [...due.filter(({ session }) => this.#kept.has(session)), ...this.#unkept]
-        this.#goOn(error)
+        this.#unwritten = [...due.filter(({ session }) => this.#written.has(session)), ...this.#unwritten]
+        this.#afterWrite(error)
       },
     )
-    // The page that takes a session over fills all missing numbers below the newest one, unless they are settled. So say first how far it
-    // is settled.
-    for (const session of new Set(due.map((one) => one.session))) this.#tell(session)
+    // A page that takes a session over fills every missing seq below the newest with a no-op, unless it is settled. So write the settled
+    // seq too.
+    for (const session of new Set(due.map((one) => one.session))) this.#writeSettled(session)
   }
 
-  #goOn(error: unknown): void {
-    this.#isKeeping = false
-    this.#lacks(error instanceof NotStored ? lackOf(error.reason) : null)
-    if (this.#unkept.length > 0) this.#keepIn(error === null ? KEEP_MS : TIMES.storeAgain)
+  #afterWrite(error: unknown): void {
+    this.#isWriting = false
+    this.#onStorageError(error instanceof NotStored ? lackOf(error.reason) : null)
+    if (this.#unwritten.length > 0) this.#scheduleFlush(error === null ? WRITE_DELAY_MS : TIMES.storeAgain)
   }
 
-  #keepIn(ms: Millis): void {
+  #scheduleFlush(ms: Millis): void {
     const { clock } = this.#options
-    clock.wake(clock.now() + ms, () => this.#isKeeping || this.keep())
+    clock.wake(clock.now() + ms, () => this.#isWriting || this.keep())
   }
 
   #clear(): void {
     this.#isClearing = false
-    for (const session of this.#settled.keys()) if (this.#isInOutbox(session)) this.#tell(session)
+    for (const session of this.#settled.keys()) if (this.#isInOutbox(session)) this.#writeSettled(session)
   }
 
-  /** True if the outbox does not know yet how far this session is settled. */
+  /** True if the outbox may still hold commands of this session. */
   #isInOutbox(session: string): boolean {
-    return (this.#kept.get(session) ?? Infinity) > (this.#told.get(session) ?? 0)
+    return (this.#written.get(session) ?? Infinity) > (this.#settledWritten.get(session) ?? 0)
   }
 
-  /** Agreed commands may stay for a while, because the page that takes the session over will find them applied. */
-  #tell(session: string): void {
+  /** Writes a session's settled seq. A failure is harmless: a page that takes the session over finds those commands already applied. */
+  #writeSettled(session: string): void {
     const { outbox, room } = this.#options
     const settled = this.#settled.get(session) ?? 0
-    if (settled <= (this.#told.get(session) ?? 0)) return
-    this.#told.set(session, settled)
-    outbox.settle(room, session, settled).catch(() => this.#told.delete(session)) // The next agreed command tries again.
+    if (settled <= (this.#settledWritten.get(session) ?? 0)) return
+    this.#settledWritten.set(session, settled)
+    outbox.settle(room, session, settled).catch(() => this.#settledWritten.delete(session)) // The next agreed command tries again.
   }
 }

@@ -1,4 +1,4 @@
-/** What a life needs from the browser: locks that are released when a document dies, and stored data. */
+/** What a supervisor needs from the browser: locks that are released when a document dies, the registry and the outbox. */
 import type { MachineId, Millis, NodeId, SaveError } from '../host/ports.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Device } from '../wire/hello.ts'
@@ -10,22 +10,19 @@ export interface HeldLock {
 
 /** Exclusive locks of one machine. The browser releases them when their document dies. They are never stolen. */
 export interface Locks {
-  /** Takes the lock if it is free, or becomes free within `patience` milliseconds. Otherwise null. */
-  take(name: string, patience: Millis): Promise<HeldLock | null>
+  /** Takes the lock if it is free, or becomes free within `timeout` milliseconds. Otherwise resolves with null. */
+  take(name: string, timeout: Millis): Promise<HeldLock | null>
   /** The names of all locks that documents of this machine hold. The answer may be out of date when it arrives. */
   held(): Promise<ReadonlySet<string>>
-  /**
-   * Calls back once when the lock was held by another document and has become free. Does not keep it. Returns a function that stops
-   * waiting.
-   */
+  /** Calls back once when another document releases the lock, without holding on to it. Returns a function that stops waiting. */
   whenFree(name: string, callback: () => void): () => void
   /** True if a running document of this machine answers that it hosts this node. Asked over a BroadcastChannel; no answer means false. */
   ask(node: NodeId): Promise<boolean>
-  /** This document answers for these nodes from now on. */
+  /** Sets the nodes for which this document answers `ask`. */
   answerFor(nodes: readonly NodeId[]): void
 }
 
-/** A list that this browser has opened. `room` is its key. The secret is the 22 characters of its link. */
+/** A list that this browser has opened. `room` is its key. `secret` is the 22 characters in its share link. */
 export interface ListRecord {
   readonly room: string
   readonly secret: string
@@ -34,7 +31,7 @@ export interface ListRecord {
   readonly items: number
   readonly pending: number
   readonly agreedAt: Millis | null
-  /** No other browser ever had it. Missing from builds that do not check this. */
+  /** True if no other browser ever had the list. Absent in records of builds that do not track this. */
   readonly onlyHere?: boolean | undefined
   readonly members?: readonly KnownMember[] | undefined
 }
@@ -44,39 +41,45 @@ export interface KnownMember {
   readonly node: NodeId
   readonly person: Person
   readonly device: Device | null
-  /** When it was last connected, by the wall clock, rounded to a minute. Null if only others have met it. */
+  /** When the node was last connected, by the wall clock, rounded to a minute. Null if it was never connected to this browser. */
   readonly at: Millis | null
-  /** How the page draws that person. Missing from older builds, and until it is settled. */
+  /** The flag that the page draws for this person. Absent in records of older builds, and until the flag is settled. */
   readonly flag?: { readonly hue: string; readonly pattern: string } | undefined
 }
 
-/** A decision for a person. The code that stored it knows its other fields. */
-interface Undecided {
+/** A conflict that the user must resolve. Its other fields are opaque here. */
+interface UnresolvedConflict {
   readonly id: string
 }
 
 /**
- * A node with a journal in this browser, or its undecided conflicts (see open-list/conflicts.ts). `stateOf` in node-state.ts says what the
- * fields mean together. They may be out of date, and the journal is right. But a journal that is older than this record was rolled back.
+ * The record of a node with a journal in this browser, or of its unresolved merge conflicts. `stateOf` in node-state.ts interprets the
+ * fields. They may be stale, and the journal is authoritative. But a journal with an older incarnation than this record was rolled back.
  */
 export interface NodeRecord {
   readonly node: NodeId
   readonly room: string
   readonly lastTerm: number
   readonly lastIndex: number
-  /** The newest start that is known to be durable. */
+  /** The newest incarnation that is known to be durable. */
   readonly incarnation: number
-  /** The journal is damaged or was rolled back. Never host the node again. It is kept so that its contents can be saved elsewhere. */
+  /**
+   * The journal is damaged or was rolled back, so the node must never run again. The journal stays, so that its contents can be saved
+   * elsewhere.
+   */
   readonly retired: boolean
-  /** Retired because this profile was restored or copied. What only its journal has is added to the list, then the journal is deleted. */
+  /** Retired because this profile was restored or cloned. Its log is merged into the current cluster, and then the journal is deleted. */
   readonly isCopied?: boolean | undefined
-  /** The node's cluster. Missing from older builds; then only the journal says it. */
+  /** The node's cluster. Absent in records of older builds, where only the journal has it. */
   readonly cluster?: ClusterId | undefined
-  /** In how many clusters of this list this browser was before. */
+  /** How many clusters of this list this browser was in before. */
   readonly epoch?: number | undefined
-  /** Conflicts with the cluster in which the list went on, until somebody decides. Stored under this name since they were first noted. */
-  readonly clashes?: readonly Undecided[] | undefined
-  /** The list has everything of this node that its level knows. Of conflicts: everything else, so they can be shown. */
+  /** Unresolved conflicts from merging this log into the current cluster. The field's name is part of the stored format. */
+  readonly clashes?: readonly UnresolvedConflict[] | undefined
+  /**
+   * For a node: its log is merged as far as the current level allows. For a conflicts record: the merge is complete, so the conflicts can
+   * be shown.
+   */
   readonly isIn?: boolean | undefined
 }
 
@@ -85,7 +88,7 @@ export interface Person {
   readonly name: string
 }
 
-/** What this browser remembers, in one database for the origin. Every promise resolves when the change is durable. */
+/** This browser's index of lists and nodes, in one database per origin. Every promise resolves when the change is durable. */
 export interface Registry {
   /** Created once for each profile, even if two tabs ask at the same time. */
   machine(): Promise<MachineId>
@@ -110,10 +113,7 @@ export interface OutboxSession {
   readonly commands: readonly { readonly seq: number; readonly command: Uint8Array }[]
 }
 
-/**
- * Registry and Outbox reject with this if the browser did not store something. The request may be repeated, even if it was stored after
- * all.
- */
+/** `Registry` and `Outbox` reject with this when a write fails. The write is safe to repeat, even if it succeeded after all. */
 export class NotStored extends Error {
   readonly reason: SaveError
 
@@ -123,7 +123,10 @@ export class NotStored extends Error {
   }
 }
 
-/** In the database of the origin, not in that of a node. Only the holder of lock `session:<id>` writes to a session. */
+/**
+ * Stores commands that are not agreed yet, in the origin's database rather than a node's. Only the holder of lock `session:<id>` writes to
+ * a session.
+ */
 export interface Outbox {
   sessions(room: string): Promise<readonly OutboxSession[]>
   put(room: string, session: string, seq: number, command: Uint8Array): Promise<void>

@@ -1,17 +1,17 @@
-/** What this browser remembers of a tab's nodes: hints for the next start, for example which journal is the newest. */
+/** Updates the registry records of a tab's nodes. They are hints for the next start, for example about which journal is the newest. */
 import type { Host } from '../host/host.ts'
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { SupervisorOptions } from './options.ts'
 import type { NodeRecord } from './ports.ts'
 
-/** A note costs a write, so they are rare. A page that closes writes the newest at once. */
-const NOTE_MS = 5_000
+/** Minimum interval between writes. A closing page writes at once. */
+const WRITE_INTERVAL_MS = 5_000
 
 export class RegistryWriter {
   readonly #options: Pick<SupervisorOptions, 'registry' | 'room' | 'epoch' | 'recovery'>
   readonly #host: Host
-  readonly #noted = new Map<NodeId, string>()
-  #notedAt: Millis = -Infinity
+  readonly #written = new Map<NodeId, string>()
+  #writtenAt: Millis = -Infinity
 
   constructor(options: Pick<SupervisorOptions, 'registry' | 'room' | 'epoch' | 'recovery'>, host: Host) {
     this.#options = options
@@ -19,8 +19,8 @@ export class RegistryWriter {
   }
 
   look(now: Millis): void {
-    if (now - this.#notedAt < NOTE_MS) return
-    this.#notedAt = now
+    if (now - this.#writtenAt < WRITE_INTERVAL_MS) return
+    this.#writtenAt = now
     this.keep()
   }
 
@@ -33,14 +33,14 @@ export class RegistryWriter {
     }
   }
 
-  /** These are only hints, so the write may fail. Nothing is written without a change. */
+  /** Writes one record if it has changed. Records are only hints, so a failed write is tolerated. */
   note(hint: Omit<NodeRecord, 'room' | 'incarnation'>): void {
     const { registry, room, epoch } = this.#options
     const place = epoch === undefined ? {} : { cluster: this.#host.cluster ?? undefined, epoch }
     const record = { ...hint, room, incarnation: this.#host.routes.startedAs(hint.node), ...place }
     const text = JSON.stringify(record)
-    if (this.#noted.get(record.node) === text) return
-    this.#noted.set(record.node, text)
-    registry.putNode(record).catch(() => this.#noted.delete(record.node))
+    if (this.#written.get(record.node) === text) return
+    this.#written.set(record.node, text)
+    registry.putNode(record).catch(() => this.#written.delete(record.node))
   }
 }

@@ -1,7 +1,7 @@
-/** Remembers why this browser cannot store something now, and for how long. */
+/** Tracks the storage errors that currently block this tab's writers. */
 import type { SaveError } from '../host/ports.ts'
 
-/** `full`: there is no room. `lost`: the browser closed its databases. Both can pass, and stored data is not damaged. */
+/** `full`: the quota is exhausted. `lost`: the browser closed its databases. Both can be temporary, and stored data is not damaged. */
 export type StorageError = Extract<SaveError['type'], 'full' | 'lost'>
 
 export function lackOf(error: SaveError): StorageError | null {
@@ -16,17 +16,17 @@ export class StorageErrors {
     this.#changed = changed
   }
 
-  /** What the page should report. Null while everything can be stored. */
+  /** The error that the page should report. Null while all writes succeed. */
   get worst(): StorageError | null {
     const all = [...this.#known.values()]
-    return all.find((lack) => lack === 'full') ?? all[0] ?? null
+    return all.find((error) => error === 'full') ?? all[0] ?? null
   }
 
-  /** `who` could not store something. Null: it has stored it, or has nothing left to store. */
-  note(who: string, lack: StorageError | null): void {
-    if ((this.#known.get(who) ?? null) === lack) return
-    if (lack === null) this.#known.delete(who)
-    else this.#known.set(who, lack)
+  /** Sets a writer's current error. Null: its write succeeded, or it has nothing left to write. */
+  note(writer: string, error: StorageError | null): void {
+    if ((this.#known.get(writer) ?? null) === error) return
+    if (error === null) this.#known.delete(writer)
+    else this.#known.set(writer, error)
     this.#changed()
   }
 }

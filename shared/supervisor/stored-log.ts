@@ -1,4 +1,4 @@
-/** The log of a node that this tab hosted, or that is stored here, and the state that it gives. */
+/** Reads the log of a hosted or stored node, and replays it into a replica. */
 import type { Disk, NodeId, Result } from '../host/ports.ts'
 import { BEGINNING } from '../raft/log.ts'
 import { configurationsIn } from '../raft/node.ts'
@@ -19,7 +19,7 @@ export function logOf({ snapshot, log }: RaftNode): StoredLog {
   return { snapshot, entries: log.slice(log.base.index + 1) }
 }
 
-/** Reads a journal without changing it: `begin` refuses, so nothing is written. */
+/** Reads a journal without writing to it, by returning an error from `begin`. */
 export async function readJournal(disk: Disk, node: NodeId): Promise<Result<Replayed, Damage | 'missing' | 'unanswered'>> {
   const read = await disk.open(node, (records): Result<never, Result<Replayed, Damage>> => ({ ok: false, error: replay(records) }))
   if (read.ok || read.error.type !== 'refused')
@@ -41,15 +41,15 @@ export function configurationIn({ entries, compaction }: Replayed): Configuratio
   return configurationsIn(entries, compaction?.snapshot).at(-1)?.configuration ?? NO_CONFIGURATION
 }
 
-/** Only what is known to be committed, to be shown as agreed. */
+/** The part of a stored log that is known to be committed, and so can be shown as agreed. */
 export function agreedLog(replayed: Replayed): StoredLog {
   const { snapshot, entries } = storedLog(replayed)
   return { snapshot, entries: entries.filter(({ index }) => index <= replayed.commitIndex) }
 }
 
 /**
- * The state machine after this log, including its last entries: this browser may not know that they are committed, but others may have seen
- * them agreed. Null if this build cannot apply the log, because a newer build wrote it. `empty` has applied nothing yet.
+ * Applies the whole log to `empty`, a fresh replica. That includes entries not known to be committed, because other tabs may have seen them
+ * agreed. Null if this build cannot apply the log, because a newer build wrote it.
  */
 export function afterLog<M extends HostedReplica<unknown>>(empty: M, { snapshot, entries }: StoredLog): M | null {
   if (snapshot !== null && !empty.restore(snapshot.bytes)) return null
@@ -59,7 +59,7 @@ export function afterLog<M extends HostedReplica<unknown>>(empty: M, { snapshot,
   return empty.stop === null ? empty : null
 }
 
-/** A diverged log fails its leader's checksums, and is the very log that has to be reconciled. */
+/** Replaces a checksum entry with a no-op. A diverged log fails its leader's checksums, yet it must be replayed to be reconciled. */
 function withoutChecksum(entry: Entry): Entry {
   return entry.body.type === 'checksum' ? { ...entry, body: { type: 'noop' } } : entry
 }

@@ -1,4 +1,7 @@
-/** Runs the nodes of one list in one tab, from opening to farewell. */
+/**
+ * Supervises a tab's Raft nodes in one cluster: loads stored nodes under their locks, creates a learner if there are none, and stops them
+ * when the tab closes.
+ */
 import { Host } from '../host/host.ts'
 import type { MachineId, Millis, NodeId } from '../host/ports.ts'
 import { Proposals, type Submitted } from '../host/proposals.ts'
@@ -21,7 +24,7 @@ import { patienceOf, AdoptionTimer } from './adoption.ts'
 const TICK_MS = 250
 const SLEPT_MS = 2_500
 
-interface Who {
+interface TabIdentity {
   readonly machine: MachineId
   readonly person: Person
   /** The first session of this page. */
@@ -29,8 +32,10 @@ interface Who {
   readonly held: HeldLocks
 }
 
-/** What is remembered of nodes, read once this tab's own locks are held. These are only hints; the lock of each node decides. */
-type StoredNotes = Promise<readonly [readonly NodeRecord[], ...unknown[]]>
+/**
+ * The registry's node records, resolved once this tab holds its own locks. They are only hints: a node's lock decides which tab runs it.
+ */
+type PendingRecords = Promise<readonly [readonly NodeRecord[], ...unknown[]]>
 
 export class NodeSupervisor<R, M extends HostedReplica<R>> {
   readonly replica: M
@@ -38,36 +43,36 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   readonly host: Host
   readonly #options: SupervisorOptions
   readonly #changed: () => void
-  readonly #who: Who
+  readonly #identity: TabIdentity
   readonly #held: HeldLocks
   readonly #orphans: Orphans
   readonly #store: OutboxWriter
   readonly #sessions: AbandonedSessions<R>
   readonly #tooLong: R
-  readonly #deaths: ClosedTabWatcher
-  readonly #bornAt: Millis
+  readonly #closedTabs: ClosedTabWatcher
+  readonly #openedAt: Millis
   #phase: Phase = { at: 'opening' }
-  readonly #shortage = new AdoptionTimer()
+  readonly #adoptionTimer = new AdoptionTimer()
   #isAdopting = false
-  readonly #notes: RegistryWriter
-  readonly #lacks = new StorageErrors(() => this.#changed())
+  readonly #registryWriter: RegistryWriter
+  readonly #storageErrors = new StorageErrors(() => this.#changed())
   #hasLeft = false
   #hadStored = false
 
-  private constructor(options: SupervisorOptions, who: Who, content: ReplicaSetup<R, M>, changed: () => void) {
-    const { machine, person, session, held } = who
-    const { replica, wordsOf: words } = content
+  private constructor(options: SupervisorOptions, identity: TabIdentity, setup: ReplicaSetup<R, M>, changed: () => void) {
+    const { machine, person, session, held } = identity
+    const { replica, wordsOf: words } = setup
     this.#options = options
     this.#changed = changed
-    this.#who = who
+    this.#identity = identity
     this.#held = held
     this.#orphans = new Orphans(options, this.#held, () => this.host.cluster)
-    this.#deaths = new ClosedTabWatcher(options.locks, (tab) => this.host.handleTabGone(tab, true))
-    this.#bornAt = options.clock.now()
+    this.#closedTabs = new ClosedTabWatcher(options.locks, (tab) => this.host.handleTabGone(tab, true))
+    this.#openedAt = options.clock.now()
     this.replica = replica
-    this.#tooLong = content.tooLong
-    this.#store = new OutboxWriter(options, (lack) => this.#lacks.note('outbox', lack))
-    this.proposals = new Proposals(session, this.#store, content.filler, content.settled, (bytes) => replica.reworded(bytes))
+    this.#tooLong = setup.tooLong
+    this.#store = new OutboxWriter(options, (error) => this.#storageErrors.note('outbox', error))
+    this.proposals = new Proposals(session, this.#store, setup.filler, setup.settled, (bytes) => replica.reworded(bytes))
     this.#sessions = new AbandonedSessions(options, this.#held, this.proposals, replica)
     this.host = new Host(
       options.isInTouch === true ? (options.cluster ?? null) : null,
@@ -76,55 +81,55 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
         changed,
         clusterDiscovered: () => void this.#join(),
         removed: (node) => this.host.remove(node),
-        stopped: (node, stopped) => this.#stopped(node, stopped),
-        waits: (node, lack) => this.#lacks.note(node, lack),
-        transition: content.transition,
+        stopped: (node, stopped) => this.#handleStopped(node, stopped),
+        waits: (node, error) => this.#storageErrors.note(node, error),
+        transition: setup.transition,
       },
     )
-    this.#notes = new RegistryWriter(options, this.host)
+    this.#registryWriter = new RegistryWriter(options, this.host)
   }
 
-  /** Opens a list by its room: from stored data, otherwise from other tabs. Opening never creates a list. */
+  /** Opens a list from stored data, or else from other tabs. Opening never creates a list. */
   static async open<R, M extends HostedReplica<R>>(
     options: SupervisorOptions,
-    content: ReplicaSetup<R, M>,
+    setup: ReplicaSetup<R, M>,
     changed: () => void,
   ): Promise<NodeSupervisor<R, M>> {
     const { registry, locks, room, tab, randomId } = options
     const held = new HeldLocks(locks)
-    // All requests at once, because the browser takes some time for each.
-    const asked = registry.person()
-    const named = asked.then(({ id }) => sessionName(0, ownerFor(id, randomId())))
-    const ownSession = named.then((session) => held.take(sessionLock(session), 0))
+    // Issue all requests in parallel, because each has noticeable latency in a browser.
+    const pendingPerson = registry.person()
+    const pendingSession = pendingPerson.then(({ id }) => sessionName(0, ownerFor(id, randomId())))
+    const ownSession = pendingSession.then((session) => held.take(sessionLock(session), 0))
     const remembered = Promise.all([registry.nodes(room), held.take(tabLock(tab), 0), ownSession])
     remembered.catch(() => {}) // The rejection is handled where this promise is awaited.
-    const [machine, person, session] = await Promise.all([registry.machine(), asked, named]).catch((error: unknown) => {
+    const [machine, person, session] = await Promise.all([registry.machine(), pendingPerson, pendingSession]).catch((error: unknown) => {
       held.releaseAll()
       throw error
     })
-    const supervisor = new NodeSupervisor(options, { machine, person, session, held }, content, changed)
+    const supervisor = new NodeSupervisor(options, { machine, person, session, held }, setup, changed)
     await supervisor.#open(remembered)
     return supervisor
   }
 
   /**
-   * Goes on in another cluster of the same list, with the same links. It takes over what is under way, and new edits begin another
-   * session.
+   * Replaces `before` with a supervisor for another cluster of the same list, over the same peer links. Pending commands are taken over,
+   * and new ones start a new session.
    */
   static follow<R, M extends HostedReplica<R>>(
     before: NodeSupervisor<R, M>,
     options: SupervisorOptions,
-    content: ReplicaSetup<R, M>,
+    setup: ReplicaSetup<R, M>,
     changed: () => void,
   ): NodeSupervisor<R, M> {
     before.leave(false)
-    const { person, held } = before.#who
-    // An older session would count as forgotten in a cluster that has forgotten any. The log time of the new one may be behind, but
-    // commands wait until it has been raised.
+    const { person, held } = before.#identity
+    // Date the session no earlier than the previous cluster's time, or a cluster that has expired sessions could treat it as expired. If
+    // the new cluster's log time is behind, commands wait until it has been advanced.
     const time = Math.max(before.replica.time, birthOf(before.proposals.session))
-    // A new owner name as well: the log time of two clusters may be the same, and then the names of two sessions would be.
+    // Use a new owner name too: two clusters may have the same log time, and the session names would then collide.
     const session = sessionName(time, ownerFor(person.id, options.randomId()))
-    const supervisor = new NodeSupervisor(options, { ...before.#who, session }, content, changed)
+    const supervisor = new NodeSupervisor(options, { ...before.#identity, session }, setup, changed)
     supervisor.proposals.inherit(before.proposals)
     const remembered = Promise.all([options.registry.nodes(options.room), held.take(sessionLock(session), 0)])
     remembered.catch(() => {}) // The rejection is handled where this promise is awaited.
@@ -136,14 +141,14 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     return this.#phase
   }
 
-  /** True if this browser had a copy when the page was opened. */
+  /** True if this browser had stored nodes of the list when the page was opened. */
   get hadStored(): boolean {
     return this.#hadStored
   }
 
-  /** Why edits may now be lost with this tab: the browser cannot store them. Null if it can. */
+  /** Why the browser cannot store edits now, so that they could be lost with this tab. Null while storage works. */
   get lack(): StorageError | null {
-    return this.#lacks.worst
+    return this.#storageErrors.worst
   }
 
   get status(): Status {
@@ -154,26 +159,26 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     return this.enqueue(bytes)?.result ?? Promise.resolve(this.#tooLong)
   }
 
-  /** Null for a command that no entry can hold: its number would never be used, and would block all later ones. */
+  /** Submits a command. Returns null if it is too large for a log entry: its seq would never be applied, and would block all later ones. */
   enqueue(bytes: Uint8Array): Submitted<R> | null {
     if (bytes.length > LIMITS.entryBytes) return null
     this.host.resting.use()
-    const given = this.proposals.enqueue(bytes, this.#options.clock.wall())
+    const submitted = this.proposals.enqueue(bytes, this.#options.clock.wall())
     this.host.propose()
     this.#changed()
-    return given
+    return submitted
   }
 
   suspended(): void {
     this.host.suspended()
   }
 
-  /** Called inside pagehide. The locks are released last. A page that the browser keeps in a cache must not keep its nodes. */
+  /** Called inside pagehide. The locks are released last. A page in the back/forward cache must not hold on to its nodes. */
   leave(isForGood = true): void {
     if (this.#hasLeft) return
     this.#hasLeft = true
-    this.#deaths.end()
-    this.#notes.keep()
+    this.#closedTabs.end()
+    this.#registryWriter.keep()
     const nodes = this.host.hosted
     this.host.leave(isForGood)
     this.#store.keep()
@@ -182,7 +187,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     else for (const { id } of nodes) this.#held.release(nodeLock(id))
   }
 
-  async #open(remembered: StoredNotes): Promise<void> {
+  async #open(remembered: PendingRecords): Promise<void> {
     try {
       await this.#openStored(remembered)
     } catch (error) {
@@ -193,40 +198,40 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.host.resting.ticks.every(TICK_MS, (late) => this.#tick(late))
   }
 
-  async #openStored(remembered: StoredNotes): Promise<void> {
+  async #openStored(remembered: PendingRecords): Promise<void> {
     if (this.#options.locks !== null) {
       const [stored] = await remembered
-      // These two run at the same time. But no stored log is applied before it is known which results somebody here waits for.
+      // Open the nodes and take over sessions in parallel, but apply no stored log until it is known which results are awaited here.
       const { machine } = this.host.options
       const [{ first, more }] = await Promise.all([this.#orphans.openAtStart(machine, stored), this.#takeOverSessions()])
       this.#hadStored = first.alive.length > 0
-      this.#take(first)
+      this.#hostOrphans(first)
       if (more !== null) void this.#adopt(more)
     }
     if (this.#phase.at === 'opening') this.#setPhase({ at: this.host.main === null ? 'looking' : 'here' })
     await this.#join()
   }
 
-  /** A connected tab has this list, and nothing of it is stored here. Creates a node, which the others admit as a learner. */
+  /** Creates a node if a connected tab has this list and nothing of it is stored here. The leader admits the node as a learner. */
   async #join(): Promise<void> {
     const { cluster } = this.host
     if (cluster === null || this.#isAdopting || this.#phase.at !== 'looking' || this.host.main !== null) return
     this.#setPhase({ at: 'here' })
     try {
-      const minted = await mintMember(this.#options, this.#held, this.host.options.machine, cluster)
-      if (minted.ok) this.#host(minted.value)
-      else this.#setPhase({ at: 'stopped', why: { why: 'storage', error: minted.error } })
+      const created = await mintMember(this.#options, this.#held, this.host.options.machine, cluster)
+      if (created.ok) this.#hostNode(created.value)
+      else this.#setPhase({ at: 'stopped', why: { why: 'storage', error: created.error } })
     } catch (error) {
       this.#setPhase({ at: 'stopped', why: unanswered(error) })
     }
   }
 
-  #take({ alive, trouble }: OpenedOrphans): void {
-    for (const one of alive) this.#host(one)
-    if (trouble !== null && this.host.main === null) this.#setPhase({ at: 'stopped', why: trouble })
+  #hostOrphans({ alive, trouble: failure }: OpenedOrphans): void {
+    for (const one of alive) this.#hostNode(one)
+    if (failure !== null && this.host.main === null) this.#setPhase({ at: 'stopped', why: failure })
   }
 
-  #host(alive: OpenedNode): void {
+  #hostNode(alive: OpenedNode): void {
     const { room, remembered } = this.#options
     if (this.#hasLeft) {
       this.#held.release(nodeLock(alive.saved.node))
@@ -234,18 +239,19 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     }
     this.host.add(alive.saved, alive.journal)
     if (this.host.main?.id === alive.saved.node) remembered.set(room, alive.saved.node)
-    this.#answer()
+    this.#updateAnswers()
   }
 
-  readonly #answer = (): void => this.#options.locks?.answerFor(this.host.hosted.map(({ id }) => id))
+  readonly #updateAnswers = (): void => this.#options.locks?.answerFor(this.host.hosted.map(({ id }) => id))
 
-  #stopped(node: NodeId, stopped: WhyStopped): void {
+  #handleStopped(node: NodeId, stopped: WhyStopped): void {
     if (this.#hasLeft) return
     this.#held.release(nodeLock(node))
-    this.#answer()
+    this.#updateAnswers()
     if (stopped.why === 'left') return
-    // It was started elsewhere, so it must not run again under this id. After a broken invariant it may: that step was never saved.
-    if (stopped.why === 'copied') this.#notes.note({ node, lastTerm: 0, lastIndex: 0, retired: true, isCopied: true })
+    // A node that was started elsewhere must never run again under this id. After a broken invariant it may, because that step was never
+    // saved.
+    if (stopped.why === 'copied') this.#registryWriter.note({ node, lastTerm: 0, lastIndex: 0, retired: true, isCopied: true })
     if (this.host.main === null) this.#setPhase({ at: 'stopped', why: stopped })
     else this.#changed()
   }
@@ -254,34 +260,34 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     const { clock } = this.#options
     if (this.#hasLeft) return
     const now = clock.now()
-    // After such a long gap the tab was frozen or throttled, or the computer was suspended.
+    // A tick this late means that the tab was frozen or throttled, or the computer was suspended.
     if (late > SLEPT_MS - TICK_MS) this.host.suspended()
     this.host.tick()
     const { main } = this.host
     if (this.#options.locks === null || (main === null && this.#phase.at !== 'looking')) return
-    const near = this.host.routes.peers.filter(({ hello }) => hello.machine === this.host.options.machine).map(({ tab }) => tab)
-    this.#deaths.watch(near, now)
-    const { leftAt } = this.#deaths
-    // A tab that has just closed may be reloading. Its node and its edits are left to it for a while.
+    const localTabs = this.host.routes.peers.filter(({ hello }) => hello.machine === this.host.options.machine).map(({ tab }) => tab)
+    this.#closedTabs.watch(localTabs, now)
+    const { leftAt } = this.#closedTabs
+    // A tab that has just closed may be reloading, so wait before taking over its node and its commands.
     const sinceOneLeft = now - leftAt
-    if (this.#shortage.isDue(now, this.status, patienceOf(this.host, now - this.#bornAt), sinceOneLeft)) void this.#adopt()
+    if (this.#adoptionTimer.isDue(now, this.status, patienceOf(this.host, now - this.#openedAt), sinceOneLeft)) void this.#adopt()
     if (main === null) return
     if (this.#sessions.isDue(now, leftAt) && sinceOneLeft >= RELOAD_MS) void this.#takeOverSessions()
-    this.#notes.look(now)
+    this.#registryWriter.look(now)
   }
 
-  /** After other tabs of this machine were closed, their nodes are free and needed. */
-  async #adopt(open = () => this.#orphans.openNeeded(neededBy(this.host, this.#shortage))): Promise<void> {
+  /** Opens the nodes that closed tabs of this machine left behind, if they are needed. */
+  async #adopt(open = () => this.#orphans.openNeeded(neededBy(this.host, this.#adoptionTimer))): Promise<void> {
     if (this.#isAdopting) return
     this.#isAdopting = true
     const hadNone = this.host.main === null
     try {
       const opened = await open()
       this.#hadStored ||= hadNone && opened.alive.length > 0
-      this.#take(opened)
+      this.#hostOrphans(opened)
       if (this.#phase.at === 'looking' && this.host.main !== null) this.#setPhase({ at: 'here' })
     } catch {
-      // The browser's database did not answer. This is tried again soon.
+      // The browser's database failed. A later tick retries.
     }
     this.#isAdopting = false
     await this.#join()

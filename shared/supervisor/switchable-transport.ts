@@ -1,4 +1,7 @@
-/** The links of a page. They stay up when the list goes on in another cluster, and the next listener is told about them. */
+/**
+ * A transport whose listener can be replaced. Peer links stay up when the tab switches clusters, and their state is replayed to the new
+ * listener.
+ */
 import type { TabId, Transport, TransportListener } from '../host/ports.ts'
 
 export class SwitchableTransport implements Transport {
@@ -7,7 +10,7 @@ export class SwitchableTransport implements Transport {
   /** The last HELLO of each connected tab. */
   readonly #up = new Map<TabId, Uint8Array>()
   #signaling: 'up' | 'down' = 'down'
-  /** The tab that refused this page because its build is too old. That stays true in every cluster, and no link to it is tried again. */
+  /** The tab that refused this page because its build is too old. The refusal holds in every cluster, and the link is never retried. */
   #refusedBy: TabId | null = null
 
   constructor(transport: Transport) {
@@ -17,9 +20,9 @@ export class SwitchableTransport implements Transport {
   listen(listener: TransportListener): void {
     const isFirst = this.#listener === null
     this.#listener = listener
-    if (isFirst) return this.#transport.listen(this.#relay())
+    if (isFirst) return this.#transport.listen(this.#forwardingListener())
     this.rest([])
-    // Not within this call, because the new listener is still being created.
+    // Replay asynchronously, because the new listener is still being constructed.
     void Promise.resolve().then(() => {
       if (this.#listener !== listener) return
       listener.signaling(this.#signaling)
@@ -65,7 +68,7 @@ export class SwitchableTransport implements Transport {
     this.#transport.close()
   }
 
-  #relay(): TransportListener {
+  #forwardingListener(): TransportListener {
     return {
       up: (tab, hello) => {
         this.#up.set(tab, hello)

@@ -1,6 +1,6 @@
 /**
- * Where the person at a tab is typing, so that others see their flag and caret. It may be lost, is never in the log, and no decision
- * depends on it.
+ * The caret frame: where a tab's user is typing, so that others can draw their flag and caret. It may be lost, is never in the log, and no
+ * decision depends on it.
  */
 import { LIMITS } from '../limits.ts'
 import { checked, cluster, group, orNull, row, text, upTo, type Of } from './codec.ts'
@@ -14,14 +14,14 @@ const CARET = group('', {
   item: checked(text(ITEM_MAX), (item) => {
     if (item === '') refuse('item', 'empty')
   }),
-  /** The position in the item's text, in UTF-16 units. The reader may have another text by now. */
+  /** The position in the item's text, in UTF-16 units. The receiver's text may differ. */
   at: upTo(LIMITS.itemText),
 })
 export type Caret = Of<typeof CARET>
 
 const EDITING = group('', {
   cluster,
-  /** Null once nobody types there any more. */
+  /** Null once the user has stopped editing. */
   caret: orNull(row('caret', CARET)),
 })
 export type EditingFrame = Of<typeof EDITING>

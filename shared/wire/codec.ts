@@ -8,13 +8,13 @@
  */
 import * as field from './fields.ts'
 
-/** One or several fields of a packed array. */
+/** The format of one or more consecutive fields of a packed array. */
 export interface Format<T> {
-  /** How many fields. */
+  /** The number of fields. */
   readonly size: number
   readonly like: Like
   put(to: unknown[], value: T): void
-  /** Reads the fields from place `at` on, or throws `Unreadable`, which calls them `name`. */
+  /** Reads the fields from index `at` on. Throws `Unreadable` with `name` as the field's name. */
   take(from: readonly unknown[], at: number, name: string): T
 }
 
@@ -22,7 +22,7 @@ export type Of<F> = F extends Format<infer T> ? T : never
 type Fields = Readonly<Record<string, Format<unknown>>>
 export type Row<F extends Fields> = { readonly [K in keyof F]: Of<F[K]> }
 
-/** Describes a format to tests. `own` is one that is written by hand. */
+/** Describes a format's structure, so that tests can generate values. `own` is a hand-written format. */
 export type Like =
   | { readonly is: 'number' | 'text' | 'bytes'; readonly from?: number; readonly most: number }
   | { readonly is: 'time' | 'bool' | 'id' | 'cluster' | 'own' }
@@ -50,19 +50,19 @@ export const bool = one({ is: 'bool' }, field.bool)
 export const id = one({ is: 'id' }, field.id)
 export const cluster = one({ is: 'cluster' }, field.cluster, field.clusterBytes)
 
-export function upTo(most: number): Format<number> {
-  return one({ is: 'number', most }, (value, name) => field.upTo(value, name, most))
+export function upTo(max: number): Format<number> {
+  return one({ is: 'number', most: max }, (value, name) => field.upTo(value, name, max))
 }
 
-export function text(most: number): Format<string> {
-  return one({ is: 'text', most }, (value, name) => field.text(value, name, most))
+export function text(max: number): Format<string> {
+  return one({ is: 'text', most: max }, (value, name) => field.text(value, name, max))
 }
 
-export function bytes(most: number): Format<Uint8Array> {
-  return one({ is: 'bytes', most }, (value, name) => field.bytesUpTo(value, name, most))
+export function bytes(max: number): Format<Uint8Array> {
+  return one({ is: 'bytes', most: max }, (value, name) => field.bytesUpTo(value, name, max))
 }
 
-/** Packed as its position in the list. Only add at the end. */
+/** An enumeration, packed as the value's position in `choices`. Only add choices at the end. */
 export function oneOf<const T>(choices: readonly T[]): Format<T> {
   return one(
     { is: 'choice', of: choices },
@@ -71,7 +71,7 @@ export function oneOf<const T>(choices: readonly T[]): Format<T> {
   )
 }
 
-/** Takes no field: the value is known. */
+/** A constant, which takes up no field. */
 export function always<const T>(value: T): Format<T> {
   return { size: 0, like: { is: 'choice', of: [value] }, put: () => {}, take: () => value }
 }
@@ -85,10 +85,10 @@ export function orNull<T>(of: Format<T>): Format<T | null> {
   }
 }
 
-/** An array of at most `most` values. Those of several fields follow each other in it. */
-export function list<T>(of: Format<T>, most: number): Format<readonly T[]> {
+/** An array of at most `max` values. The fields of multi-field values are flattened into it. */
+export function list<T>(of: Format<T>, max: number): Format<readonly T[]> {
   const read = (value: unknown, name: string): readonly T[] => {
-    const all = field.list(value, name, most * of.size)
+    const all = field.list(value, name, max * of.size)
     if (all.length % of.size !== 0) field.refuse(name, 'not complete')
     const values: T[] = []
     for (let at = 0; at < all.length; at += of.size) values.push(of.take(all, at, name))
@@ -102,7 +102,7 @@ export function list<T>(of: Format<T>, most: number): Format<readonly T[]> {
   return one({ is: 'list', of }, read, pack)
 }
 
-/** Several fields that follow each other. `prefix` begins their names in refusals. */
+/** Several consecutive fields. `prefix` is prepended to their names in errors. */
 export function group<F extends Fields>(prefix: string, fields: F): Format<Row<F>> {
   const parts = Object.entries(fields).map(([key, of]) => ({ key, of, name: prefix + key }))
   return {
@@ -123,7 +123,7 @@ export function group<F extends Fields>(prefix: string, fields: F): Format<Row<F
   }
 }
 
-/** An array of its own with exactly these fields. */
+/** A nested array with exactly these fields. */
 export function row<T>(name: string, of: Format<T>): Format<T> {
   return one(
     { is: 'row', of },
@@ -132,7 +132,7 @@ export function row<T>(name: string, of: Format<T>): Format<T> {
   )
 }
 
-/** `check` refuses values that are wrong as a whole. */
+/** Adds a validation of the whole value. `check` rejects a value by calling `refuse`. */
 export function checked<T>(of: Format<T>, check: (value: T) => void): Format<T> {
   const take = (from: readonly unknown[], at: number, name: string): T => {
     const value = of.take(from, at, name)
@@ -142,7 +142,7 @@ export function checked<T>(of: Format<T>, check: (value: T) => void): Format<T> 
   return { ...of, like: { is: 'checked', of, check }, take }
 }
 
-/** The fields of a value, after those of `head`. */
+/** Appends the fields of a value to `head`, and returns that array. */
 export function packed<T>(of: Format<T>, value: T, ...head: unknown[]): readonly unknown[] {
   of.put(head, value)
   return head

@@ -11,7 +11,7 @@ export function packCommand(value: unknown): Uint8Array {
   return pack([COMMAND_VERSION, value])
 }
 
-/** Never throws. */
+/** Decodes a command's value. Never throws. */
 export function unpackCommand(bytes: Uint8Array): Result<unknown, WireError> {
   return reading(bytes, LIMITS.entryBytes, readCommand)
 }

@@ -8,7 +8,7 @@ import { bool, checked, group, id, list, packed, positive, row, type Format } fr
 import * as field from './fields.ts'
 import { fields, refuse, uint, Unreadable } from './fields.ts'
 
-/** Of one entry: [version, kind, term, time, session, seq, settled, payload, null]. */
+/** The version of the entry format: [version, kind, term, time, session, seq, settled, payload, null]. */
 const ENTRY_VERSION = 1
 const ENTRY_FIELDS = 9
 /** The size of an array of entries is limited by its bytes. This limit only matters for entries without content. */
@@ -48,8 +48,8 @@ function packEntry(entry: Entry): readonly unknown[] {
 }
 
 /**
- * Reads entries that follow `previous`. Terms start at `previousTerm` or above, never fall, and end at `lastTerm` or below
- * (Log Matching, 5.3: a term's leader only adds entries of its own term to a log that holds older ones).
+ * Reads entries that follow `previous`. Terms must start at `previousTerm` or above, never decrease, and end at `lastTerm` or below (Log
+ * Matching, §5.3: a leader only appends entries of its own term to a log that holds older ones).
  */
 export function readEntries(value: unknown, previous: Index, previousTerm: Term, lastTerm: Term): readonly Entry[] {
   const all = field.list(value, 'entries', ENTRIES_MAX)

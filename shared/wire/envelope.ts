@@ -1,7 +1,7 @@
 /**
- * A frame is what one tab sends another over a link in one go: a kind byte, a version byte, the 16 bytes of the cluster, and then
- * messages, each with a zero byte, four bytes of length (big endian) and its content. The layout is not MessagePack, so that one
- * unreadable message does not spoil the others.
+ * Frames of Raft messages. Layout: a kind byte, a version byte, the 16 bytes of the cluster id, and then the messages, each with a zero
+ * byte, four bytes of length (big endian) and its content. The layout is not MessagePack, so that one unreadable message does not spoil the
+ * others.
  */
 import { LIMITS } from '../limits.ts'
 import type { Message } from '../raft/messages.ts'
@@ -37,57 +37,57 @@ export function encodeFrames(cluster: ClusterId, messages: readonly Message[]): 
   const put = (message: Message): void => {
     const bytes = encodeMessageBriefly(message)
     const more = MESSAGE_HEAD_BYTES + bytes.length
-    if (HEAD_BYTES + more > LIMITS.messageBytes) return halves(message, bytes.length).forEach(put)
+    if (HEAD_BYTES + more > LIMITS.messageBytes) return splitPropose(message, bytes.length).forEach(put)
     if (end + more > LIMITS.messageBytes) {
-      frames.push(cutOut(cluster, end))
+      frames.push(finishFrame(cluster, end))
       end = HEAD_BYTES
     }
-    lay(end, bytes)
+    writeMessage(end, bytes)
     end += more
   }
   messages.forEach(put)
-  if (end > HEAD_BYTES) frames.push(cutOut(cluster, end))
+  if (end > HEAD_BYTES) frames.push(finishFrame(cluster, end))
   return frames
 }
 
-/** For messages that are known to fit one frame. */
+/** Encodes messages that are known to fit in one frame. */
 export function encodeFrame(cluster: ClusterId, messages: readonly Message[]): Uint8Array {
   const frames = encodeFrames(cluster, messages)
-  if (frames.length > 1) throw new Error(`one frame of ${frames.length}`)
-  return frames[0] ?? cutOut(cluster, HEAD_BYTES)
+  if (frames.length > 1) throw new Error(`expected one frame, got ${frames.length}`)
+  return frames[0] ?? finishFrame(cluster, HEAD_BYTES)
 }
 
-/** Only a Propose has no size limit of its own. Two halves, in the same order, have the same effect. */
-function halves(message: Message, bytes: number): readonly Message[] {
+/** Splits an oversized Propose, the only message without a size limit of its own. The two halves, in order, have the same effect. */
+function splitPropose(message: Message, bytes: number): readonly Message[] {
   if (message.type !== 'Propose' || message.commands.length < 2) throw new Error(`a ${message.type} of ${bytes} bytes`)
   const half = message.commands.length >> 1
   return [message.commands.slice(0, half), message.commands.slice(half)].map((commands) => ({ ...message, commands }))
 }
 
 /** The frame is built in this shared buffer and copied once it is complete, because allocating buffers is slow. */
-let sheet = new Uint8Array(64 * 1024)
+let scratch = new Uint8Array(64 * 1024)
 
-function lay(at: number, bytes: Uint8Array): void {
+function writeMessage(at: number, bytes: Uint8Array): void {
   const { length } = bytes
   const end = at + MESSAGE_HEAD_BYTES + length
-  if (end > sheet.length) {
+  if (end > scratch.length) {
     const larger = new Uint8Array(2 * end)
-    larger.set(sheet.subarray(0, at))
-    sheet = larger
+    larger.set(scratch.subarray(0, at))
+    scratch = larger
   }
-  sheet[at] = 0
-  sheet[at + 1] = length >>> 24
-  sheet[at + 2] = length >>> 16
-  sheet[at + 3] = length >>> 8
-  sheet[at + 4] = length
-  sheet.set(bytes, at + MESSAGE_HEAD_BYTES)
+  scratch[at] = 0
+  scratch[at + 1] = length >>> 24
+  scratch[at + 2] = length >>> 16
+  scratch[at + 3] = length >>> 8
+  scratch[at + 4] = length
+  scratch.set(bytes, at + MESSAGE_HEAD_BYTES)
 }
 
-function cutOut(cluster: ClusterId, end: number): Uint8Array {
-  sheet[0] = FRAME_KINDS.indexOf('messages')
-  sheet[1] = FRAME_VERSION
-  sheet.set(clusterBytes(cluster), 2)
-  return sheet.slice(0, end)
+function finishFrame(cluster: ClusterId, end: number): Uint8Array {
+  scratch[0] = FRAME_KINDS.indexOf('messages')
+  scratch[1] = FRAME_VERSION
+  scratch.set(clusterBytes(cluster), 2)
+  return scratch.slice(0, end)
 }
 
 /**

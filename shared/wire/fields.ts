@@ -19,7 +19,7 @@ export function refuse(field: string, why: string): never {
   throw new Unreadable({ type: 'bad-field', field, why })
 }
 
-/** Unpacks and reads. Bugs of this program are not caught. */
+/** Unpacks `bytes` and decodes them with `read`. Returns `Unreadable` as an error result; other exceptions are bugs and propagate. */
 export function reading<T>(bytes: Uint8Array, maxBytes: number, read: (value: unknown) => T): Result<T, WireError> {
   const value = unpack(bytes, maxBytes)
   if (!value.ok) return value
@@ -31,7 +31,7 @@ export function reading<T>(bytes: Uint8Array, maxBytes: number, read: (value: un
   }
 }
 
-/** Exactly this many fields. A changed format gets a new version. */
+/** An array of exactly `count` fields. A changed format gets a new version. */
 export function fields(value: unknown, field: string, count: number): readonly unknown[] {
   if (!Array.isArray(value)) refuse(field, 'not an array')
   if (value.length !== count) refuse(field, `has ${value.length} fields, not ${count}`)
@@ -148,7 +148,10 @@ function isSame(one: Uint8Array, other: Uint8Array): boolean {
   return true
 }
 
-/** Must not be changed. Ids come from this program or were checked when they were read, so an invalid one is a bug. */
+/**
+ * The bytes of a cluster id. The result is cached, so do not modify it. Ids are generated here or were validated when read, so an invalid
+ * one is a bug.
+ */
 export function clusterBytes(cluster: ClusterId): Uint8Array {
   if (cluster === last?.text) return last.bytes
   assert(cluster.length === 2 * CLUSTER_BYTES, 'a cluster id has 32 hexadecimal digits')

@@ -10,12 +10,15 @@ export type FrameKind = (typeof FRAME_KINDS)[number]
 
 interface Framed<T> {
   readonly encode: (value: T, version?: number) => Uint8Array
-  /** Never throws. Byte strings are views of `bytes`. */
+  /** Decodes a frame. Never throws. Byte strings in the result are views of `bytes`. */
   readonly decode: (bytes: Uint8Array) => Result<T, WireError>
 }
 
-/** `most`: the most bytes after the kind. `versions` begin with version 1. The last one is written unless another is asked for. */
-export function framed<T>(name: FrameKind, most: number, ...versions: readonly Format<T>[]): Framed<T> {
+/**
+ * Defines a frame's codec. `maxBytes` excludes the kind byte. `versions` lists the formats from version 1 on; `encode` defaults to the
+ * last.
+ */
+export function framed<T>(name: FrameKind, maxBytes: number, ...versions: readonly Format<T>[]): Framed<T> {
   const kind = FRAME_KINDS.indexOf(name)
   return {
     encode: (value, version = versions.length) => {
@@ -27,7 +30,7 @@ export function framed<T>(name: FrameKind, most: number, ...versions: readonly F
     },
     decode: (bytes) => {
       if (bytes[0] !== kind) return reject({ type: 'unknown', what: 'frame', got: bytes[0] ?? -1 })
-      return reading(bytes.subarray(1), most, (value) => {
+      return reading(bytes.subarray(1), maxBytes, (value) => {
         const got = uint(Array.isArray(value) ? value[0] : null, 'version')
         const of = versions[got - 1]
         if (of === undefined) throw new Unreadable({ type: 'version', got })

@@ -1,4 +1,7 @@
-/** The only file that uses the hash library. `crypto.subtle` does not exist on plain http, and it is asynchronous. */
+/**
+ * Checksums and key derivation. Uses a hash library, because `crypto.subtle` is asynchronous and missing on plain http. No other file
+ * imports that library.
+ */
 import { hkdf } from '@noble/hashes/hkdf.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { utf8ToBytes } from '@noble/hashes/utils.js'
@@ -12,8 +15,8 @@ export function checksum(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * The checksum of a journal record, with the same length and purpose. It is fast, because every save computes one and a start checks them
- * all.
+ * The checksum of a journal record. Same length and purpose as `checksum`, but faster, because every save computes one and every start
+ * checks them all.
  */
 export function recordSum(bytes: Uint8Array): Uint8Array {
   const hash = hashOf(bytes)

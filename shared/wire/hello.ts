@@ -1,4 +1,4 @@
-/** HELLO: what a tab says about itself when a link comes up, and again whenever it changes (K3, N2). */
+/** HELLO: a tab's description of itself, sent when a peer link comes up and again whenever it changes (K3, N2). */
 import { LIMITS } from '../limits.ts'
 import { bool, checked, cluster, group, id, list, oneOf, orNull, packed, positive, row, text, uint } from './codec.ts'
 import type { Format, Of, Row } from './codec.ts'
@@ -14,7 +14,7 @@ const HOSTED = group('hosted.', {
   node: id,
   /** How often the node was started. Its creation is the first start. */
   incarnation: positive,
-  /** Random for each start. The same incarnation with another nonce means a copied profile. */
+  /** Random for each start. The same incarnation with another nonce means a cloned profile. */
   nonce: id,
 })
 export type HostedNode = Of<typeof HOSTED>
@@ -23,7 +23,7 @@ export const HELLO = group('', {
   /** The wire protocols that this build supports. Two tabs can talk if their ranges overlap. */
   protocol: levels,
   build: text(BUILD_MAX),
-  /** Null while the tab belongs to no cluster: it has opened a link and is looking for the others. */
+  /** Null while the tab belongs to no cluster: it has opened a share link and is looking for peers. */
   cluster: orNull(cluster),
   tab: id,
   machine: id,
@@ -37,36 +37,38 @@ export const HELLO = group('', {
   }),
 })
 
-/** Follow `late`. Each is null or missing if unknown. Values that only newer builds know are unknown, too. */
-const MORE = {
-  /** Helps people to tell tabs apart. */
+/** Optional fields, which follow `late`. Each is null or missing if unknown. A value that only newer builds know is read as unknown. */
+const OPTIONAL = {
+  /** Helps users tell tabs apart. */
   device: oneOf(['phone', 'tablet', 'computer', 'server']),
-  /** The tab is visible to somebody. */
+  /** True if the tab is visible. */
   seen: bool,
-  /** Its main node knows a leader. Sent by builds that can unite two clusters of a list. */
+  /** True if the tab's main node knows a leader. Sent only by builds that can merge two clusters of a list. */
   led: bool,
-  /** Asks this tab, which has the list, to go on with it in another cluster. A person without a copy decided so. */
+  /** The tab that is asked to force a new cluster, because the sender's user decided so and the sender has no log. */
   asks: text(LIMITS.helloBytes),
-  /** Somebody uses the tab, or nobody has for a while; `resting`: its nodes rest, too. Left out by builds that never rest. */
+  /**
+   * `active`: the tab is in use. `idle`: unused for a while. `resting`: its nodes are in idle mode too. Absent in builds without idle mode.
+   */
   activity: oneOf(['active', 'idle', 'resting']),
-  /** The level in force in its list. Sent together with `led`. */
+  /** The current level of the sender's cluster. Sent together with `led`. */
   level: uint,
-  /** What an app shows of the person at this tab, in a form of its own. Missing for lists. */
+  /** The app's presence data for this tab's user, in the app's own format. Absent for lists. */
   shows: text(LIMITS.helloBytes),
 }
-type More = Row<typeof MORE>
-const MORE_FIELDS = Object.entries(MORE) as readonly [keyof More, Format<unknown>][]
+type OptionalFields = Row<typeof OPTIONAL>
+const OPTIONAL_FIELDS = Object.entries(OPTIONAL) as readonly [keyof OptionalFields, Format<unknown>][]
 
 /** `late`: the tab's timers are late, so leadership should not be handed to it. */
-export type Hello = Of<typeof HELLO> & { readonly late: boolean } & { readonly [K in keyof More]?: More[K] | undefined }
-export type Device = More['device']
-export type Activity = More['activity']
+export type Hello = Of<typeof HELLO> & { readonly late: boolean } & { readonly [K in keyof OptionalFields]?: OptionalFields[K] | undefined }
+export type Device = OptionalFields['device']
+export type Activity = OptionalFields['activity']
 
 /** At most LIMITS.helloBytes, given a person's name within LIMITS.listName and 64 hosted nodes with ids of 32 characters. */
 export function encodeHello(hello: Hello): Uint8Array {
-  const last = MORE_FIELDS.findLastIndex(([key]) => hello[key] !== undefined)
-  const more = MORE_FIELDS.slice(0, last + 1).flatMap(([key, of]) => (hello[key] === undefined ? [null] : packed(of, hello[key])))
-  return pack([...packed(HELLO, hello, HELLO_VERSION), hello.late, ...more])
+  const last = OPTIONAL_FIELDS.findLastIndex(([key]) => hello[key] !== undefined)
+  const optional = OPTIONAL_FIELDS.slice(0, last + 1).flatMap(([key, of]) => (hello[key] === undefined ? [null] : packed(of, hello[key])))
+  return pack([...packed(HELLO, hello, HELLO_VERSION), hello.late, ...optional])
 }
 
 /** Never throws. Fields after the known ones are ignored, so that a newer build can still be told that the protocols do not match. */
@@ -79,14 +81,14 @@ function readHello(value: unknown): Hello {
   version(value[0], HELLO_VERSION)
   const count = 1 + HELLO.size
   const hello = HELLO.take(fields(value.slice(0, count), 'hello', count), 1, 'hello')
-  const more = MORE_FIELDS.map(([key, of], k) => [key, known(of, value, count + 1 + k)]).filter(([, one]) => one !== undefined)
-  // Missing from older builds.
+  const optional = OPTIONAL_FIELDS.map(([key, of], k) => [key, readOptional(of, value, count + 1 + k)]).filter(([, one]) => one !== undefined)
+  // Older builds do not send `late`.
   const late = value.length > count && bool.take(value, count, 'late')
-  return { ...hello, late, ...(Object.fromEntries(more) as Partial<More>) }
+  return { ...hello, late, ...(Object.fromEntries(optional) as Partial<OptionalFields>) }
 }
 
-function known(of: Format<unknown>, all: readonly unknown[], at: number): unknown {
-  // Most HELLOs lack some fields, and an exception takes longer than all the rest.
+function readOptional(of: Format<unknown>, all: readonly unknown[], at: number): unknown {
+  // Test for null first: most HELLOs lack some fields, and one exception costs more than decoding all the rest.
   if ((all[at] ?? null) === null) return undefined
   try {
     return of.take(all, at, '')

@@ -15,10 +15,10 @@ import { reject, type Result, type WireError } from './result.ts'
 import { covered } from './snapshot.ts'
 
 const RECORD_VERSION = 1
-/** Far more than one save can have, and little enough to be read without stalling a page. */
+/** Far more than one save can hold, yet small enough to read without stalling a page. */
 const RECORD_BYTES_MAX = 64 * 1024 * 1024
 const WHY_MAX = 200
-/** Number, kind and version. */
+/** The fields that begin every record: number, kind and version. */
 const HEAD_FIELDS = 3
 
 const IDENTITY = {
@@ -31,7 +31,7 @@ const IDENTITY = {
   nonce: id,
 }
 
-const first = checked(positive, (incarnation) => {
+const firstIncarnation = checked(positive, (incarnation) => {
   if (incarnation !== 1) refuse('incarnation', 'of a birth is 1')
 })
 
@@ -44,8 +44,8 @@ const HARD_STATE = {
 
 /** A kind is stored as its position here. Only add at the end. */
 export const RECORDS = {
-  /** Record 1. Its entries begin at index 1. A node that joins has none. */
-  birth: withEntries(group('', { kind: always('birth'), ...IDENTITY, incarnation: first, ...HARD_STATE }), () => 0),
+  /** Record 1, written when the node is created. Its entries begin at index 1. A joining node has none. */
+  birth: withEntries(group('', { kind: always('birth'), ...IDENTITY, incarnation: firstIncarnation, ...HARD_STATE }), () => 0),
   /** A page opened the journal. `incarnation` is one more than before. */
   start: group('', { kind: always('start'), incarnation: positive, nonce: id }),
   /** Replaces the log from `from` on. If the log did not change, `from` is the last index + 1. */
@@ -65,8 +65,8 @@ export const RECORDS = {
   /** The node was removed or its journal was damaged. It never runs again. */
   retired: group('', { kind: always('retired'), why: text(WHY_MAX) }),
   /**
-   * A rewrite after a snapshot. Everything before it in the journal is void, including late writes. The pieces of the snapshot follow, and
-   * then saves with the entries after `base`, all in the same transaction. `size` and `hash` are those of the whole snapshot.
+   * A rewrite after a snapshot. It invalidates all earlier records, including late writes. The snapshot's chunks follow, and then saves
+   * with the entries after `base`, all in the same transaction. `size` and `hash` are those of the whole snapshot.
    */
   compacted: checked(
     group('', {
@@ -99,7 +99,7 @@ export type SaveRecord = Of<typeof RECORDS.save>
 export type Base = Of<typeof RECORDS.base>
 export type Compacted = Of<typeof RECORDS.compacted>
 
-/** The record ends with entries that follow `previous`. */
+/** Extends a record format with log entries that follow the index `previous`. */
 function withEntries<T extends { readonly term: Term }>(
   of: Format<T>,
   previous: (record: T) => Index,
@@ -114,7 +114,7 @@ function withEntries<T extends { readonly term: Term }>(
     take(from, at, name) {
       const record = of.take(from, at, name)
       const entries = readEntries(from[at + of.size], previous(record), 0, record.term)
-      // Copying the record instead would take as long as reading it.
+      // Mutate the record, because copying it would take as long as decoding it.
       return Object.assign(record, { entries })
     },
   }
@@ -122,7 +122,7 @@ function withEntries<T extends { readonly term: Term }>(
 
 export type RecordError = WireError | { readonly type: 'checksum' }
 
-/** The bytes for key `number` of a journal, in a buffer of their own. Throws if no start could read them. */
+/** Encodes the record with key `number`, in a buffer of its own. Throws if the result could not be decoded again. */
 export function encodeRecord(number: number, content: RecordContent): Uint8Array {
   const value = packed<RecordContent>(RECORDS[content.kind], content, number, KINDS.indexOf(content.kind), RECORD_VERSION)
   assertReadable(value)
@@ -141,16 +141,16 @@ function assertReadable(value: unknown): void {
   }
 }
 
-/** Never throws. Byte strings in entries are views of `bytes`. */
+/** Verifies and decodes a record. Never throws. Byte strings in entries are views of `bytes`. */
 export function decodeRecord(number: number, bytes: Uint8Array): Result<RecordContent, RecordError> {
   const packed = bytes.subarray(CHECKSUM_BYTES)
-  if (!isSound(bytes, packed)) return reject({ type: 'checksum' })
+  if (!hasValidChecksum(bytes, packed)) return reject({ type: 'checksum' })
   const read = reading(packed, RECORD_BYTES_MAX, readContent)
   if (read.ok && read.value.number !== number) return reject({ type: 'bad-field', field: 'number', why: `is ${read.value.number}` })
   return read.ok ? { ok: true, value: read.value.content } : read
 }
 
-function isSound(bytes: Uint8Array, packed: Uint8Array): boolean {
+function hasValidChecksum(bytes: Uint8Array, packed: Uint8Array): boolean {
   if (bytes.length < CHECKSUM_BYTES) return false
   const sum = recordSum(packed)
   for (let k = 0; k < CHECKSUM_BYTES; k++) if (sum[k] !== bytes[k]) return false
@@ -167,7 +167,7 @@ function readContent(value: unknown): { readonly number: number; readonly conten
   return { number, content: of.take(fields(value, kind, HEAD_FIELDS + of.size), HEAD_FIELDS, kind) }
 }
 
-/** True if the journal begins anew with this record. This is only a quick look; `decodeRecord` checks it. */
+/** True if the bytes look like a `compacted` record. Peeks only at the header; `decodeRecord` validates the record. */
 export function saysCompacted(bytes: Uint8Array): boolean {
   const at = CHECKSUM_BYTES
   // Only this kind has more than 15 fields, and therefore a long array header.

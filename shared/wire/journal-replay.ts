@@ -1,4 +1,4 @@
-/** Reads a whole journal into the durable state of a node, and writes the record of a start (J3, J4). Pure and synchronous. */
+/** Replays a journal into a node's durable state, and builds the records that a start adds (J3, J4). Pure and synchronous. */
 import { LIMITS } from '../limits.ts'
 import { unreachable } from '../assert.ts'
 import { hashOf } from '../raft/hash.ts'
@@ -27,31 +27,31 @@ interface RawRecord {
 export interface Replayed extends Whole {
   /** How many records were read. */
   readonly records: number
-  /** The number of the last one. */
+  /** The number of the last record. */
   readonly last: number
 }
 
 /** Why a journal cannot be trusted. The id of the node is then retired: it is never used again with an empty journal. */
 export type Damage =
   | { readonly type: 'empty' }
-  /** A record is missing between others, or the first one is neither a birth nor a rewrite. */
+  /** A record is missing between others, or the first one is neither a `birth` record nor a rewrite. */
   | { readonly type: 'gap'; readonly expected: number; readonly got: number }
   | { readonly type: 'unreadable'; readonly number: number; readonly error: RecordError }
   /** Each record is valid, but no correct node writes them in this order. */
   | { readonly type: 'contradiction'; readonly number: number; readonly why: string }
-  /** Valid, but older than a start that the browser remembers. The node would not know what it promised since. */
+  /** The journal is valid, but older than an incarnation in the registry. The node would have forgotten its votes and acks since then. */
   | { readonly type: 'rolled-back'; readonly incarnation: number; readonly remembered: number }
   /** The node was removed for good. */
   | { readonly type: 'retired'; readonly number: number; readonly why: string }
 
 /**
- * Takes records in order of number, at about 10 microseconds for a record with one entry. Records before the newest compaction are
- * ignored: they were deleted with it, so any that are left are late writes of a dead host or the first record of that start.
+ * Replays records in order of number, at about 10 microseconds per single-entry record. Records before the newest compaction are ignored:
+ * it deleted them, so any that remain are late writes of a dead host or the first record of that start.
  */
-export function replay(found: readonly RawRecord[]): Result<Replayed, Damage> {
-  const records = found.slice(
+export function replay(stored: readonly RawRecord[]): Result<Replayed, Damage> {
+  const records = stored.slice(
     Math.max(
-      found.findLastIndex(({ bytes }) => saysCompacted(bytes)),
+      stored.findLastIndex(({ bytes }) => saysCompacted(bytes)),
       0,
     ),
   )
@@ -67,7 +67,7 @@ export function replay(found: readonly RawRecord[]): Result<Replayed, Damage> {
     if (damage !== null) return reject(damage)
   }
   const last = first.number + records.length - 1
-  if (isOwing(state)) return reject({ type: 'contradiction', number: last, why: 'a rewrite without its end' })
+  if (isRewriteIncomplete(state)) return reject({ type: 'contradiction', number: last, why: 'a rewrite without its end' })
   const { owed: _, base: __, installing: ___, ...rest } = state
   const commitIndex = Math.max(Math.min(state.commitIndex, lastIndex(state)), state.compaction?.snapshot.index ?? 0)
   return accept({ ...rest, commitIndex, records: records.length, last })
@@ -88,16 +88,16 @@ interface ReplayState {
   readonly base: Position
   /** Null until all bytes of the snapshot were read. */
   compaction: Whole['compaction']
-  readonly installing: Installing | null
+  readonly installing: PartialSnapshot | null
   readonly entries: Entry[]
   /**
-   * The last index that a rewrite announced. The saves that follow must reach it before any other record. 0 once they did; after that the
-   * log may be cut like any other.
+   * The last index that a rewrite announced. The saves that follow must reach it before any other record. 0 once they have; the log may
+   * then be truncated as usual.
    */
   owed: Index
 }
 
-interface Installing {
+interface PartialSnapshot {
   readonly record: Compacted
   readonly bytes: Uint8Array
   filled: number
@@ -108,11 +108,11 @@ function lastIndex({ base, entries }: ReplayState): Index {
 }
 
 /** True while a rewrite is incomplete. */
-function isOwing(state: ReplayState): boolean {
-  return lastIndex(state) < state.owed || isFilling(state)
+function isRewriteIncomplete(state: ReplayState): boolean {
+  return lastIndex(state) < state.owed || isSnapshotIncomplete(state)
 }
 
-function isFilling({ installing, compaction }: ReplayState): boolean {
+function isSnapshotIncomplete({ installing, compaction }: ReplayState): boolean {
   return installing !== null && compaction === null
 }
 
@@ -141,15 +141,15 @@ function open({ number, bytes }: RawRecord): Result<ReplayState, Damage> {
   }
 }
 
-function stateOf(content: Birth | Base | Compacted, owed: Index): ReplayState {
+function stateOf(content: Birth | Base | Compacted, rewriteEnd: Index): ReplayState {
   const { cluster, node, machine, createdAt, incarnation, nonce, term, votedFor, commitIndex } = content
   const isCompacted = content.kind === 'compacted'
   const base = isCompacted ? content.base : BEGINNING
   const installing = isCompacted ? { record: content, bytes: new Uint8Array(content.size), filled: 0 } : null
   const entries = isCompacted ? [] : [...content.entries]
   const identity = { cluster, node, machine, createdAt, incarnation, nonce }
-  const state = { ...identity, term, votedFor, commitIndex, base, compaction: null, installing, entries, owed }
-  payOff(state)
+  const state = { ...identity, term, votedFor, commitIndex, base, compaction: null, installing, entries, owed: rewriteEnd }
+  checkRewriteEnd(state)
   return state
 }
 
@@ -157,12 +157,12 @@ function advance(state: ReplayState, number: number, bytes: Uint8Array): Damage 
   const read = decodeRecord(number, bytes)
   if (!read.ok) return { type: 'unreadable', number, error: read.error }
   const content = read.value
-  const isNext = content.kind === (isFilling(state) ? 'piece' : 'save')
-  if (isOwing(state) && !isNext) return { type: 'contradiction', number, why: 'a rewrite without its end' }
+  const isNext = content.kind === (isSnapshotIncomplete(state) ? 'piece' : 'save')
+  if (isRewriteIncomplete(state) && !isNext) return { type: 'contradiction', number, why: 'a rewrite without its end' }
   switch (content.kind) {
     case 'piece': {
-      const wrong = fill(state, content.bytes)
-      return wrong === null ? null : { type: 'contradiction', number, why: wrong }
+      const problem = addChunk(state, content.bytes)
+      return problem === null ? null : { type: 'contradiction', number, why: problem }
     }
     case 'birth':
     case 'base':
@@ -180,9 +180,9 @@ function advance(state: ReplayState, number: number, bytes: Uint8Array): Damage 
     case 'retired':
       return { type: 'retired', number, why: content.why }
     case 'save': {
-      const wrong = whatIsWrong(state, content)
-      if (wrong !== null) return { type: 'contradiction', number, why: wrong }
-      take(state, content)
+      const problem = validateSave(state, content)
+      if (problem !== null) return { type: 'contradiction', number, why: problem }
+      applySave(state, content)
       return null
     }
     default:
@@ -190,13 +190,13 @@ function advance(state: ReplayState, number: number, bytes: Uint8Array): Damage 
   }
 }
 
-function whatIsWrong(state: ReplayState, save: SaveRecord): string | null {
+function validateSave(state: ReplayState, save: SaveRecord): string | null {
   const { entries, base } = state
   if (save.term < state.term) return 'the term falls'
   if (save.term === state.term && state.votedFor !== null && save.votedFor !== state.votedFor) return 'two votes in one term'
   if (save.from > lastIndex(state) + 1) return 'entries are missing'
   if (save.from <= base.index) return 'entries from before the snapshot'
-  if (isOwing(state) && save.from !== lastIndex(state) + 1) return 'a rewrite without its end'
+  if (isRewriteIncomplete(state) && save.from !== lastIndex(state) + 1) return 'a rewrite without its end'
   const before = save.from === base.index + 1 ? base : entries[save.from - base.index - 2]
   const first = save.entries[0]
   if (before !== undefined && first !== undefined && first.term < before.term) return 'a term in the log falls'
@@ -209,21 +209,21 @@ function whatIsWrong(state: ReplayState, save: SaveRecord): string | null {
   return null
 }
 
-function take(state: ReplayState, save: SaveRecord): void {
+function applySave(state: ReplayState, save: SaveRecord): void {
   state.term = save.term
   state.votedFor = save.votedFor
   state.commitIndex = save.commitIndex
   state.entries.length = save.from - state.base.index - 1
   for (const entry of save.entries) state.entries.push(entry)
-  payOff(state)
+  checkRewriteEnd(state)
 }
 
-function payOff(state: ReplayState): void {
+function checkRewriteEnd(state: ReplayState): void {
   if (lastIndex(state) >= state.owed) state.owed = 0
 }
 
 /** Adds the next bytes of the snapshot. Returns what is wrong with them, or null. */
-function fill(state: ReplayState, piece: Uint8Array): string | null {
+function addChunk(state: ReplayState, piece: Uint8Array): string | null {
   const { installing } = state
   if (installing === null || state.compaction !== null) return 'a piece of no snapshot'
   const { record, bytes } = installing
@@ -253,10 +253,10 @@ export function beginStart(
   remembered = 0,
   termsToSkip: (saved: Replayed) => number = () => 0,
 ): (records: readonly RawRecord[]) => Result<Started, Damage> {
-  return (found) => {
-    const replayed = replay(found)
+  return (stored) => {
+    const replayed = replay(stored)
     if (!replayed.ok) return replayed
-    // Check this before writing. A new start would hide that others are missing.
+    // Check before writing, because a new start record would hide that earlier ones are missing.
     const { incarnation } = replayed.value
     if (incarnation < remembered) return reject({ type: 'rolled-back', incarnation, remembered })
     const skipped = termsToSkip(replayed.value)
@@ -269,7 +269,7 @@ export function beginStart(
     return accept({
       records,
       replace,
-      state: { ...state, records: replace ? records.length : found.length + records.length, last: state.last + records.length },
+      state: { ...state, records: replace ? records.length : stored.length + records.length, last: state.last + records.length },
     })
   }
 }

@@ -1,4 +1,4 @@
-/** Replaces all records of a journal by a few that have the same meaning. */
+/** Rewrites a journal as a few records that describe the same state. */
 import { unreachable } from '../assert.ts'
 import type { Compaction, Entry, Index, MachineId, NodeId, Term } from '../raft/types.ts'
 import type { ClusterId } from './fields.ts'
@@ -18,26 +18,26 @@ export interface Whole {
   readonly term: Term
   readonly votedFor: NodeId | null
   readonly commitIndex: Index
-  /** What replaced the first entries of the log. Null if the log is complete. */
+  /** The snapshot that replaced the first entries of the log. Null if the log is complete. */
   readonly compaction: Compaction | null
   /** The entries after the base of the compaction. */
   readonly entries: readonly Entry[]
 }
 
-/** The records of a new journal, from this number on. They are valid only together. */
+/** The records of a rewritten journal, numbered from `number`. They are valid only together. */
 export function rewrite(state: Whole, number: number): readonly Uint8Array[] {
   const all = chunks(state.entries)
   const { term, votedFor, commitIndex } = state
-  const begun = state.compaction === null ? [beginWithout(state, all.shift() ?? [])] : beginWith(state, state.compaction)
+  const head = state.compaction === null ? [baseRecord(state, all.shift() ?? [])] : snapshotRecords(state, state.compaction)
   const saves = all.map((entries): RecordContent => ({ kind: 'save', term, votedFor, commitIndex, from: entries[0]!.index, entries }))
-  return [...begun, ...saves].map((content, k) => encodeRecord(number + k, content))
+  return [...head, ...saves].map((content, k) => encodeRecord(number + k, content))
 }
 
-function beginWithout(state: Whole, entries: readonly Entry[]): RecordContent {
+function baseRecord(state: Whole, entries: readonly Entry[]): RecordContent {
   return { ...state, kind: 'base', lastIndex: state.entries.length, entries }
 }
 
-function beginWith(state: Whole, { snapshot, base }: Compaction): readonly RecordContent[] {
+function snapshotRecords(state: Whole, { snapshot, base }: Compaction): readonly RecordContent[] {
   const { bytes, hash, ...covered } = snapshot
   const lastIndex = base.index + state.entries.length
   const first: RecordContent = { ...state, kind: 'compacted', lastIndex, base, covered, size: bytes.length, hash }
@@ -61,7 +61,7 @@ function chunks(entries: readonly Entry[]): Entry[][] {
   return all
 }
 
-/** At least the size of the packed entry. */
+/** An upper bound for the size of the packed entry. */
 function sizeOf({ body }: Entry): number {
   switch (body.type) {
     case 'command':

@@ -30,7 +30,7 @@ import { checkPiece, checkPlace, placed } from './snapshot.ts'
 
 const ADDRESS = { from: id, to: id, term: uint }
 
-// These two are written by hand, because they are most of the traffic, and flags at their end may be missing.
+// These two formats are hand-written, because they are most of the traffic and their trailing flags are optional.
 const APPEND_ENTRIES: Format<AppendEntries> = { size: 10, like: { is: 'own' }, put: putAppend, take: takeAppend }
 const APPEND_REPLY: Format<AppendEntriesReply> = { size: 7, like: { is: 'own' }, put: putReply, take: takeReply }
 
@@ -64,7 +64,7 @@ export const MESSAGES: { readonly [T in Message['type']]: Format<Extract<Message
       if (new Set(nodes.map(({ node }) => node)).size < nodes.length) refuse('nodes', 'names a node twice')
     }),
     successors: list(id, LIMITS.membersMax),
-    append: orNull(one({ is: 'row', of: APPEND_ENTRIES }, readOwed, packMessage)),
+    append: orNull(one({ is: 'row', of: APPEND_ENTRIES }, readFarewellAppend, packMessage)),
   }),
   ReadIndex: group('', { type: always('ReadIndex'), ...ADDRESS, id: uint }),
   ReadIndexReply: group('', { type: always('ReadIndexReply'), ...ADDRESS, id: uint, index: orNull(uint) }),
@@ -104,7 +104,7 @@ export function encodeMessage(message: Message): Uint8Array {
   return pack(packMessage(message))
 }
 
-/** The same, in a shared buffer. Copy it before anything else is packed. */
+/** Like `encodeMessage`, but into a shared buffer. Copy the result before anything else is packed. */
 export function encodeMessageBriefly(message: Message): Uint8Array {
   return packBriefly(packMessage(message))
 }
@@ -124,11 +124,11 @@ function readMessage(value: unknown): Message {
   const type = MESSAGE_TYPES[code]
   if (type === undefined) throw new Unreadable({ type: 'unknown', what: 'message', got: code })
   const { size, like } = MESSAGES[type]
-  // The others check their length themselves.
+  // Hand-written formats check their own length.
   return MESSAGES[type].take(like.is === 'own' ? value : fields(value, type, 1 + size), 1, type)
 }
 
-function readOwed(value: unknown): AppendEntries {
+function readFarewellAppend(value: unknown): AppendEntries {
   const message = readMessage(value)
   if (message.type !== 'AppendEntries') refuse('append', 'not AppendEntries')
   return message
@@ -190,7 +190,7 @@ function takeReply(from: readonly unknown[]): AppendEntriesReply {
   }
 }
 
-/** One number is a match index. Three numbers say where to look next. */
+/** One number is a match index. Three numbers are a rejection, with a hint for where to probe next. */
 function readAppendResult(value: unknown): AppendResult {
   const all = field.list(value, 'result', 3)
   if (all.length === 1) return { success: true, matchIndex: field.uint(all[0], 'matchIndex') }
@@ -223,7 +223,7 @@ function fieldsAndMore(value: unknown, field: string, count: number, more: numbe
   return Array.isArray(value) && value.length > count && value.length <= count + more ? value : fields(value, field, count)
 }
 
-/** Only messages without entries may go unanswered. */
+/** Reads the `quiet` flag (no reply needed), which is valid only on messages without entries. */
 function readQuiet(value: unknown, entries: readonly Entry[], isLast: boolean): boolean {
   if (value === undefined || (value === false && !isLast)) return false
   if (value !== true) refuse('quiet', 'not true')
@@ -236,19 +236,21 @@ function readRests(value: unknown): { readonly rests?: true } {
   return value === true ? { rests: true } : {}
 }
 
-// What each protocol added. 4: no change to messages, but its tabs report what happens to their nodes (lab.ts). 5: `rests` in AppendEntries
-// and their replies. 6: no change to messages, but its tabs know where others type (editing.ts). 7: no change to messages, but its tabs
-// lend a state that can be stored (lending.ts). 8: `prevLogTime` in AppendEntries, and checksum frames (checksum-frame.ts).
-
-const MAY_REST = 5
+// What each protocol version added:
+// 4: trace frames for cluster panels.
+// 5: `rests` in AppendEntries and its reply.
+// 6: caret frames.
+// 7: state transfer with a snapshot that can be stored.
+// 8: `prevLogTime` in AppendEntries, and checksum frames.
+const IDLE_PROTOCOL = 5
 /** From this protocol on, tabs detect divergence by `prevLogTime` and by checksum frames. */
 export const DIVERGENCE_PROTOCOL = 8
 
-/** The message for a tab whose newest protocol is `newest`. Older builds refuse a message with fields that they do not know. */
+/** Strips the fields that a tab with protocol `newest` does not know, because older builds reject messages with unknown fields. */
 export function inProtocol<M extends Message>(message: M, newest: number): M {
   if (newest >= DIVERGENCE_PROTOCOL || !('prevLogTime' in message || 'rests' in message)) return message
   const older = { ...message } as M & { prevLogTime?: unknown; rests?: unknown }
   delete older.prevLogTime
-  if (newest < MAY_REST) delete older.rests
+  if (newest < IDLE_PROTOCOL) delete older.rests
   return older
 }

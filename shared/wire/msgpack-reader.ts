@@ -6,21 +6,20 @@
 /** How deep arrays and maps may be nested. A frame of entries with configurations needs six. */
 export const DEPTH_MAX = 16
 
-/** Says why the bytes are not a value that we accept. */
+/** Thrown for bytes that are not an acceptable value. The message says why. */
 export class Malformed extends Error {}
 
-/** Exists in browsers and in Node, but not in the types of the language. */
+/** `TextDecoder` exists in browsers and in Node, but not in the ECMAScript type library. */
 declare const TextDecoder: new (
   label: string,
   options?: { readonly fatal: boolean; readonly ignoreBOM: boolean },
 ) => { decode(bytes: Uint8Array): string }
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-/** One character for every byte. For bytes below 0x80 it is the right one. */
+/** Decodes each byte to one character, which is correct for ASCII. */
 const BYTEWISE = new TextDecoder('windows-1252')
 /**
- * This many bytes are decoded at once, and short texts are cut out of the result. A decoder call for each text would take most of the
- * time.
+ * This many bytes are decoded at once, and short strings are sliced from the result. One decoder call per string would dominate the time.
  */
 const WINDOW = 4_096
 
@@ -132,8 +131,8 @@ class Reader {
     const at = this.#take(size)
     const end = at + size
     const bytes = this.#bytes
-    for (let k = at; k < end; k++) if (bytes[k]! >= 0x80) return this.#beyondAscii(at, end)
-    if (size > WINDOW) return this.#beyondAscii(at, end)
+    for (let k = at; k < end; k++) if (bytes[k]! >= 0x80) return this.#utf8(at, end)
+    if (size > WINDOW) return this.#utf8(at, end)
     if (end > this.#windowEnd) {
       this.#windowAt = at
       this.#windowEnd = Math.min(at + WINDOW, bytes.length)
@@ -142,7 +141,7 @@ class Reader {
     return this.#window.slice(at - this.#windowAt, end - this.#windowAt)
   }
 
-  #beyondAscii(from: number, to: number): string {
+  #utf8(from: number, to: number): string {
     try {
       return UTF8.decode(this.#bytes.subarray(from, to))
     } catch {

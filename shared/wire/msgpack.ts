@@ -1,4 +1,4 @@
-/** MessagePack. Only this file uses the library, and only for packing. Bytes from outside are read by reader.ts, which is stricter. */
+/** MessagePack. Only this file uses the library, and only for packing. Incoming bytes are read by msgpack-reader.ts, which is stricter. */
 import { Encoder } from '@msgpack/msgpack'
 import { DEPTH_MAX, Malformed, readValue } from './msgpack-reader.ts'
 import { accept, reject, type Result, type WireError } from './result.ts'
@@ -7,7 +7,7 @@ import { accept, reject, type Result, type WireError } from './result.ts'
 const PLAIN = {
   tryToEncode: () => null,
   decode: () => {
-    throw new Error('extensions are not spoken here')
+    throw new Error('MessagePack extensions are not supported')
   },
 }
 
@@ -21,7 +21,7 @@ export function pack(value: unknown): Uint8Array {
   return encoder.encode(value)
 }
 
-/** The same, in the encoder's own buffer. Copy it before anything else is packed. */
+/** Like `pack`, but into the encoder's own buffer. Copy the result before anything else is packed. */
 export function packBriefly(value: unknown): Uint8Array {
   return encoder.encodeSharedRef(value)
 }

@@ -12,7 +12,7 @@ export function reject<E>(error: E): { readonly ok: false; readonly error: E } {
   return { ok: false, error }
 }
 
-/** Why bytes were refused. For counts by `type` and for logs, not for people. */
+/** Why bytes were rejected. Meant for counters by `type` and for logs, not for users. */
 export type WireError =
   /** More bytes than allowed. */
   | { readonly type: 'too-large'; readonly bytes: number; readonly limit: number }

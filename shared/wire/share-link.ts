@@ -1,4 +1,4 @@
-/** The link of a list. It has the edit secret in its fragment, which browsers never send to a server. */
+/** A list's share link. The edit secret is in the URL fragment, which browsers never send to a server. */
 import { base64urlnopad } from '@scure/base'
 
 const SECRET_BYTES = 16
@@ -12,12 +12,15 @@ export function mintSecret(random: Uint8Array): EditSecret {
   return toBase64url(random)
 }
 
-/** A practice list is recognised by its link, so no other list can become one. Its secret has 80 random bits. */
+/**
+ * Creates the secret of a practice list, with a fixed prefix and 80 random bits. The prefix identifies practice lists, so no other list can
+ * become one.
+ */
 export function mintPracticeSecret(random: Uint8Array): EditSecret {
   return PRACTICE + mintSecret(random).slice(PRACTICE.length)
 }
 
-/** Faults can be caused only in practice lists. */
+/** True for a practice list, the only kind in which faults can be injected. */
 export function isPractice(secret: EditSecret): boolean {
   return secret.startsWith(PRACTICE)
 }

@@ -1,4 +1,4 @@
-/** What a snapshot covers, in the same format for messages and for the journal, and the state of a replica as bytes. */
+/** Snapshot formats: the metadata, shared by messages and the journal, and a replica's state as bytes. */
 import { LIMITS } from '../limits.ts'
 import { checked, group, positive, uint, type Of } from './codec.ts'
 import { configuration } from './entries.ts'
@@ -8,10 +8,10 @@ import type { Result, WireError } from './result.ts'
 
 const SNAPSHOT_VERSION = 1
 
-/** The configuration in force at the last entry that a snapshot covers, and its index. */
+/** The configuration at the last entry that a snapshot covers, and that configuration's index. */
 export const placed = group('snapshot.configuration.', { index: uint, configuration })
 
-/** The last entry that it covers, and the configuration there. */
+/** The last entry that a snapshot covers, and the configuration there. */
 export const covered = checked(group('snapshot.', { index: positive, term: uint, time: uint, configuration: placed }), checkPlace)
 export type Covered = Of<typeof covered>
 
@@ -19,7 +19,7 @@ export function checkPlace({ index, configuration: at }: { readonly index: numbe
   if (at.index > index) refuse('snapshot.configuration.index', `more than ${index}`)
 }
 
-/** A piece must lie within its snapshot. */
+/** Rejects a chunk that does not lie within its snapshot. */
 export function checkPiece({ size, offset, bytes }: { readonly size: number; readonly offset: number; readonly bytes: Uint8Array }): void {
   if (offset > size) refuse('offset', `more than ${size}`)
   if (bytes.length > size - offset) refuse('bytes', `more than ${size - offset} bytes`)
@@ -32,7 +32,7 @@ export function packState(value: unknown): Uint8Array {
   return bytes
 }
 
-/** Never throws. The replica checks the value. */
+/** Unpacks a snapshot's value, which the replica then validates. Never throws. */
 export function unpackState(bytes: Uint8Array): Result<unknown, WireError> {
   return reading(bytes, LIMITS.snapshotBytes, (value) => {
     version(Array.isArray(value) ? value[0] : null, SNAPSHOT_VERSION)

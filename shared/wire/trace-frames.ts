@@ -1,5 +1,5 @@
 /**
- * Frames for cluster panels: a tab asks to watch, the others send what happens to their nodes, and on practice lists the panel sends
+ * Frames for cluster panels: a tab subscribes (watch), its peers send their nodes' events (seen), and on practice lists the panel injects
  * faults. They are for display; no decision depends on them.
  */
 import { LIMITS } from '../limits.ts'
@@ -32,15 +32,15 @@ import { CELLS_MAX } from '../trace/node-view.ts'
 import { MESSAGE_TYPES } from './messages.ts'
 
 const EVENTS_MAX = 2_000
-const WORDS = list(id, 1_000)
+const IDS = list(id, 1_000)
 const SLOW_MAX: Millis = 10_000
 
 const WATCH = group('', {
   cluster,
-  /** A new number each time that a panel opens, because it then needs the whole state first. */
+  /** Changes each time a panel opens, which makes the peer send its full state first. */
   looking: uint,
 })
-/** Repeated for as long as the panel is open. */
+/** A panel's subscription, repeated for as long as the panel is open. */
 export type WatchRequest = Of<typeof WATCH>
 
 const FAULTS = {
@@ -54,7 +54,7 @@ const FAULTS = {
   /** The percentage of frames from this tab that are lost. */
   lose: upTo(100),
 }
-/** The faults of a tab in a practice list. They replace its earlier ones. */
+/** The faults injected into a tab of a practice list. They replace its earlier ones. */
 export type TabFaults = Row<typeof FAULTS>
 
 /** `by`: the person whose panel causes the faults. */
@@ -64,31 +64,31 @@ export type FaultsFrame = Of<typeof FAULTS_FRAME>
 const SEEN_HEAD = group('', {
   cluster,
   /**
-   * `now`: everything since the last frame. `merged`: there was too much, so only the current state of each node. `past`: an earlier
+   * `now`: all events since the last frame. `merged`: there were too many, so only the current state of each node. `past`: an earlier
    * election.
    */
   of: oneOf(['now', 'merged', 'past']),
   /** Everything up to this moment is included. */
   until: millis,
 })
-/** What happened to the nodes of a tab, by its own clock. */
+/** The events of a tab's nodes, timed by that tab's clock. */
 export type SeenEvents = Of<typeof SEEN_HEAD> & { readonly events: readonly Event[] }
 
-/** The head, the ids that occur, and the events. Deeds are not sent: the tab that carried them out knows them. */
+/** The header, the table of ids, and the events. User actions are not sent, because the tab that performed them already has them. */
 const SEEN: Format<SeenEvents> = {
   size: SEEN_HEAD.size + 2,
   like: { is: 'own' },
   put(to, seen) {
-    const words = new IdTable([])
-    const told = seen.events.filter((event) => event.is !== 'deed')
-    const events = packed(list(eventFormat(words), EVENTS_MAX), told)
+    const ids = new IdTable([])
+    const sendable = seen.events.filter((event) => event.is !== 'deed')
+    const events = packed(list(eventFormat(ids), EVENTS_MAX), sendable)
     SEEN_HEAD.put(to, seen)
-    to.push(words.all, ...events)
+    to.push(ids.all, ...events)
   },
   take(from, at, name) {
     const head = SEEN_HEAD.take(from, at, name)
-    const words = new IdTable(WORDS.take(from, at + SEEN_HEAD.size, 'words'))
-    return { ...head, events: list(eventFormat(words), EVENTS_MAX).take(from, at + SEEN_HEAD.size + 1, 'events') }
+    const ids = new IdTable(IDS.take(from, at + SEEN_HEAD.size, 'words'))
+    return { ...head, events: list(eventFormat(ids), EVENTS_MAX).take(from, at + SEEN_HEAD.size + 1, 'events') }
   },
 }
 
@@ -101,49 +101,49 @@ export const { encode: encodeFaults, decode: decodeFaults } = framed('faults', L
 type SeenEvent = Exclude<Event, { readonly is: 'deed' }>
 
 const EVENTS = ['turn', 'asked', 'gone'] as const
-const NOTES_MAX = 1_000
-/** The length of a message's key, and of an edit's name. */
+const SUMMARIES_MAX = 1_000
+/** The maximum length of a message's key and of an edit's name. */
 const NAME_MAX = 80
 const CELL_TEXT_MAX = 80
 
 /** The table of ids in a frame. */
 class IdTable {
   readonly all: string[]
-  readonly #places = new Map<string, number>()
+  readonly #positions = new Map<string, number>()
 
   constructor(all: readonly string[]) {
     this.all = [...all]
   }
 
-  place(word: string): number {
-    const known = this.#places.get(word)
+  place(idRef: string): number {
+    const known = this.#positions.get(idRef)
     if (known !== undefined) return known
-    this.#places.set(word, this.all.length)
-    return this.all.push(word) - 1
+    this.#positions.set(idRef, this.all.length)
+    return this.all.push(idRef) - 1
   }
 }
 
-/** Events whose ids are in this table. Packing adds them to it. */
-function eventFormat(words: IdTable): Format<SeenEvent> {
-  const word = one<string>(
+/** The format of events that refer to ids by their position in `ids`. Packing adds missing ids to the table. */
+function eventFormat(ids: IdTable): Format<SeenEvent> {
+  const idRef = one<string>(
     { is: 'own' },
-    (place) => (typeof place === 'number' ? words.all[place] : undefined) ?? refuse('word', 'not in the table'),
-    (id) => words.place(id),
+    (place) => (typeof place === 'number' ? ids.all[place] : undefined) ?? refuse('word', 'not in the table'),
+    (id) => ids.place(id),
   )
-  const note = group('note.', {
+  const summary = group('note.', {
     type: oneOf(MESSAGE_TYPES),
-    from: word,
-    to: word,
+    from: idRef,
+    to: idRef,
     term: uint,
     key: text(NAME_MAX),
     entries: uint,
-    /** Not an answer, negative, positive. */
+    /** Null if the message is not a reply, otherwise whether the reply is positive. */
     yes: oneOf([null, false, true]),
   })
-  const notes = list(row('note', note), NOTES_MAX)
-  const head = { at: millis, node: word }
+  const summaries = list(row('note', summary), SUMMARIES_MAX)
+  const head = { at: millis, node: idRef }
   const kinds = {
-    turn: group('event.', { is: always('turn'), ...head, heard: notes, said: notes, now: changes(word) }),
+    turn: group('event.', { is: always('turn'), ...head, heard: summaries, said: summaries, now: changes(idRef) }),
     asked: group('event.', { is: always('asked'), ...head, edit: text(NAME_MAX), text: text(CELL_TEXT_MAX) }),
     gone: group('event.', { is: always('gone'), ...head }),
   } satisfies { readonly [K in SeenEvent['is']]: Format<Extract<SeenEvent, { readonly is: K }>> }
@@ -154,20 +154,20 @@ function eventFormat(words: IdTable): Format<SeenEvent> {
   return one({ is: 'own' }, read, (event) => packed<SeenEvent>(kinds[event.is], event, EVENTS.indexOf(event.is)))
 }
 
-/** What changed of a portrait: position and value in turn. */
-function changes(word: Format<string>): Format<Partial<NodeView>> {
+/** The changed fields of a node view, as alternating field position and value. */
+function changes(idRef: Format<string>): Format<Partial<NodeView>> {
   const cell = group('cell.', {
     term: uint,
     kind: oneOf(['noop', 'configuration', 'command', 'level', 'checksum']),
     edit: orNull(text(NAME_MAX)),
     text: text(CELL_TEXT_MAX),
   })
-  const nodes = list(word, LIMITS.membersMax)
+  const nodes = list(idRef, LIMITS.membersMax)
   const parts = Object.entries({
     role: oneOf(['follower', 'pre-candidate', 'candidate', 'leader']),
     term: uint,
-    votedFor: orNull(word),
-    leader: orNull(word),
+    votedFor: orNull(idRef),
+    leader: orNull(idRef),
     votes: nodes,
     deadline: orNull(millis),
     log: row('log', group('log.', { first: uint, cells: list(row('cell', cell), CELLS_MAX) })),

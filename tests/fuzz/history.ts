@@ -1,4 +1,4 @@
-/** A random journal that a correct node could write, and the state that it describes, computed by the writer and not by the reader. */
+/** Generates random valid journals, each with its expected state. That state is computed independently of the replay code. */
 import type { Entry, Index } from '../../shared/raft/types.ts'
 import { encodeRecord, type Base, type Birth, type RecordContent } from '../../shared/wire/journal-record.ts'
 import { prng as prngOf, type Prng } from './prng.ts'
@@ -40,7 +40,7 @@ export function histories(seed: number, count: number): readonly History[] {
   return times(count, () => anyHistory(prng))
 }
 
-/** A birth, or a rewrite in up to three records. */
+/** Adds the first records: a `birth` record, or a rewrite. */
 function begin(prng: Prng, contents: RecordContent[]): { readonly first: number; readonly state: Mutable<History['state']> } {
   const term = prng.below(5)
   const entries = entriesAfter(prng, 0, 0, term, prng.below(5))
@@ -96,7 +96,7 @@ function next(prng: Prng, state: Mutable<History['state']>): RecordContent {
     Math.min(state.commitIndex, entries.length) + 1 + prng.below(entries.length - Math.min(state.commitIndex, entries.length) + 1)
   const fresh = entriesAfter(prng, from - 1, entries[from - 2]?.term ?? 0, state.term, prng.below(3))
   state.entries = [...entries.slice(0, from - 1), ...fresh]
-  // A leader that is ahead may have told a higher index than this log has.
+  // Advance the commit index to a random index within the log.
   state.commitIndex = Math.max(state.commitIndex, prng.below(state.entries.length + 1))
   const { term, votedFor, commitIndex } = state
   return { kind: 'save', term, votedFor, commitIndex, from, entries: fresh }

@@ -1,4 +1,4 @@
-/** Records and whole journals: valid, damaged, out of order or mixed. The result must be a consistent state or a reason. */
+/** Fuzzes records and whole journals: valid, damaged, reordered or mixed. The result must be a consistent state or a typed error. */
 import { describe, expect, test } from 'vitest'
 import { recordSum } from '../../shared/wire/hash.ts'
 import { decodeRecord, encodeRecord, type RecordContent } from '../../shared/wire/journal-record.ts'
@@ -9,8 +9,8 @@ import { damaged, outcomeOf, type Fuzzed } from './formats.ts'
 import { anyHistory, histories, type History, type Written } from './history.ts'
 import { INPUTS, PATIENCE, rounds, same } from './rounds.ts'
 
-/** Adds a correct checksum, so that only the reader of the fields can detect the damage. */
-function sealed(bytes: Uint8Array): Uint8Array {
+/** Adds a correct checksum, so that only field validation can detect the damage. */
+function withChecksum(bytes: Uint8Array): Uint8Array {
   if (bytes.length < 8) return bytes
   const copy = bytes.slice()
   copy.set(recordSum(copy.subarray(8)), 0)
@@ -18,29 +18,29 @@ function sealed(bytes: Uint8Array): Uint8Array {
 }
 
 const RECORD: Fuzzed<RecordContent> = {
-  name: 'with a good checksum',
+  name: 'with a recomputed checksum',
   seed: 31,
   share: 0.5,
   good: Object.values(RECORDS).map((content) => encodeRecord(7, content)),
   decode: (bytes) => decodeRecord(7, bytes),
   encode: (content) => encodeRecord(7, content),
   head: 8,
-  dress: sealed,
+  dress: withChecksum,
   refusals: ['malformed', 'bad-field', 'unknown', 'version'],
 }
 
 const TORN: Fuzzed<RecordContent> = {
   ...RECORD,
-  name: 'as the disk has them',
+  name: 'with its original checksum',
   seed: 32,
   share: 0.2,
   dress: (bytes) => bytes,
   refusals: ['checksum'],
 }
 
-/** Each has about four records and is read three times: unchanged, for a start, and again after it. */
+/** The number of journals. Each has about four records and is read three times: unchanged, for a start, and again after it. */
 const JOURNALS = (INPUTS * 0.3) / 10
-const LENDERS = histories(33, 100)
+const OTHER_JOURNALS = histories(33, 100)
 
 interface Case {
   readonly damage: Damage
@@ -50,7 +50,7 @@ interface Case {
 
 const DAMAGES = ['none', 'cut', 'missing', 'swapped', 'twice', 'flipped', 'mended', 'lent', 'retired'] as const
 type Damage = (typeof DAMAGES)[number]
-/** Damage that must always be detected, and the result. Other damage may be consistent by chance. */
+/** The kinds of damage that must always be detected, with the expected result. Other damage may be consistent by chance. */
 const CERTAIN: Readonly<Partial<Record<Damage, string>>> = {
   none: 'accepted',
   missing: 'gap',
@@ -88,9 +88,9 @@ function damagedBy(damage: Damage, records: readonly Written[], prng: Prng): rea
       return records.with(at, { number, bytes: bytes.with(bit >> 3, bytes[bit >> 3]! ^ (1 << (bit & 7))) })
     }
     case 'mended':
-      return records.with(at, { number, bytes: sealed(mutate(bytes, prng.pick(records).bytes, prng)) })
+      return records.with(at, { number, bytes: withChecksum(mutate(bytes, prng.pick(records).bytes, prng)) })
     case 'lent':
-      return records.with(at, { number, bytes: encodeRecord(number, prng.pick(prng.pick(LENDERS).contents)) })
+      return records.with(at, { number, bytes: encodeRecord(number, prng.pick(prng.pick(OTHER_JOURNALS).contents)) })
     case 'retired':
       return [...records.slice(0, at), { number, bytes: encodeRecord(number, { kind: 'retired', why: 'removed' }) }]
     default:
@@ -102,35 +102,35 @@ function outcome({ damage, history, records }: Case): string {
   const result = replay(records)
   const started = beginStart('fresh')(records)
   if (started.ok !== result.ok) throw new Error('a start and a replay disagree')
-  const told = result.ok ? 'accepted' : result.error.type
+  const actual = result.ok ? 'accepted' : result.error.type
   const certain = CERTAIN[damage]
-  if (certain !== undefined && told !== certain) throw new Error(`${damage}: ${told}`)
-  if (result.ok) hangsTogether(result.value)
-  if (started.ok) startsAgain(records, started.value.records, started.value.state)
+  if (certain !== undefined && actual !== certain) throw new Error(`${damage}: ${actual}`)
+  if (result.ok) checkConsistent(result.value)
+  if (started.ok) checkRestart(records, started.value.records, started.value.state)
   if (damage === 'none' && result.ok) {
     const { incarnation, nonce, term, votedFor, commitIndex, entries } = result.value
-    if (!same({ incarnation, nonce, term, votedFor, commitIndex, entries }, history.state)) throw new Error('adds up to another state')
+    if (!same({ incarnation, nonce, term, votedFor, commitIndex, entries }, history.state)) throw new Error('replay gives a different state than was written')
   }
-  return told
+  return actual
 }
 
-function hangsTogether({ entries, term, commitIndex }: Replayed): void {
-  if (commitIndex > entries.length) throw new Error('commits what it has not')
+function checkConsistent({ entries, term, commitIndex }: Replayed): void {
+  if (commitIndex > entries.length) throw new Error('commitIndex is beyond the log')
   for (const [k, entry] of entries.entries()) {
     if (entry.index !== k + 1) throw new Error('an entry out of place')
     if (entry.term < (entries[k - 1]?.term ?? 0) || entry.term > term) throw new Error('terms that fall')
   }
 }
 
-function startsAgain(before: readonly Written[], added: readonly Uint8Array[], state: Replayed): void {
+function checkRestart(before: readonly Written[], added: readonly Uint8Array[], state: Replayed): void {
   const number = before.at(-1)!.number + 1
   const again = replay([...before, ...added.map((bytes, k) => ({ number: number + k, bytes }))])
-  if (!again.ok || !same(again.value, state)) throw new Error('a start that the next does not read')
+  if (!again.ok || !same(again.value, state)) throw new Error('the records of a start do not replay to its state')
 }
 
-describe('J4 W1: records of a journal', () => {
+describe('J4 W1: journal fuzzing', () => {
   test.each<Fuzzed<RecordContent>>([RECORD, TORN])(
-    '$name',
+    'a damaged record $name decodes to a value or a typed error',
     (format) => {
       const times = INPUTS * format.share
       const make = damaged(format)
@@ -143,7 +143,7 @@ describe('J4 W1: records of a journal', () => {
   )
 
   test(
-    'whole journals: what is missing, swapped, there twice or flipped is always noticed, and what is left whole is read as written',
+    'replay detects every missing, swapped, duplicated or corrupted record, and reads an intact journal as written',
     () => {
       let records = 0
       const make = (prng: Prng): Case => {

@@ -1,4 +1,4 @@
-/** Values that a page, a stranger or a faulty server may send: valid ones with small random changes. */
+/** Signaling payloads for fuzzing: valid ones with small random changes, as a faulty client or server might send them. */
 import { LIMITS } from '../../shared/limits.ts'
 import type { Prng } from './prng.ts'
 
@@ -7,7 +7,7 @@ const TURN = { urls: ['turn:turn.example.net:3478', 'stun:stun.example.net'], us
 
 export type Kind = 'join' | 'signal-request' | 'signal' | 'tab' | 'joined' | 'ice'
 
-/** Some accepted values for each reader. */
+/** Valid samples for each payload parser. */
 export const GOOD: Readonly<Record<Kind, readonly unknown[]>> = {
   join: [
     { room: ID, tab: ID, token: ID },
@@ -71,17 +71,17 @@ export function anyOdd(prng: Prng): unknown {
 /** Applies up to two changes, at any depth. */
 export function bent(good: unknown, prng: Prng): unknown {
   let value = good
-  for (let left = prng.below(3); left > 0; left--) value = accident(value, prng)
+  for (let left = prng.below(3); left > 0; left--) value = mutateOnce(value, prng)
   return value
 }
 
-function accident(value: unknown, prng: Prng): unknown {
+function mutateOnce(value: unknown, prng: Prng): unknown {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array || value instanceof ArrayBuffer || prng.below(8) === 0)
     return typeof value === 'string' && prng.below(2) === 0 ? misspelled(value, prng) : anyOdd(prng)
   if (Array.isArray(value)) {
     const at = prng.below(value.length)
     if (value.length === 0 || prng.below(3) === 0) return value.toSpliced(at, prng.below(2), anyOdd(prng))
-    return value.with(at, accident(value[at], prng))
+    return value.with(at, mutateOnce(value[at], prng))
   }
   const entries = Object.entries(value)
   if (entries.length === 0) return anyOdd(prng)
@@ -93,7 +93,7 @@ function accident(value: unknown, prng: Prng): unknown {
     case 1:
       return Object.fromEntries([...entries, [prng.pick(['more', 'toString', 'ok', 'length']), anyOdd(prng)]])
     default:
-      return Object.fromEntries(entries.with(at, [key, accident(inner, prng)]))
+      return Object.fromEntries(entries.with(at, [key, mutateOnce(inner, prng)]))
   }
 }
 

@@ -1,4 +1,4 @@
-/** Random changes of bytes, from a seed. A failure prints the seed and the round, which reproduce it. */
+/** A seeded PRNG, and random mutations of bytes and values. A failure prints the seed and the round, which reproduce it. */
 export interface Prng {
   /** In [0, 1). */
   next(): number
@@ -26,20 +26,20 @@ export function prng(seed: number): Prng {
   }
 }
 
-/** Header bytes with a special meaning: lengths of every width, extensions, the unused byte, nil, nesting. */
-const TELLING = [
+/** MessagePack header bytes with a special meaning: lengths of every width, extensions, the unused byte, nil, nesting. */
+const SPECIAL_BYTES = [
   0x00, 0x7f, 0x80, 0x81, 0x90, 0x91, 0x9f, 0xa0, 0xbf, 0xc0, 0xc1, 0xc4, 0xc6, 0xc7, 0xc9, 0xca, 0xcb, 0xcf, 0xd3, 0xd4, 0xd8, 0xdb, 0xdc,
   0xdd, 0xdf, 0xff,
 ]
 
-/** One to four small changes to valid bytes, some with pieces of `other`. */
+/** Applies one to four small changes to valid bytes, some of which splice in parts of `other`. */
 export function mutate(good: Uint8Array, other: Uint8Array, prng: Prng): Uint8Array {
   let bytes = good
-  for (let k = 0, times = 1 + prng.below(4); k < times; k++) bytes = accident(bytes, other, prng)
+  for (let k = 0, times = 1 + prng.below(4); k < times; k++) bytes = mutateOnce(bytes, other, prng)
   return bytes
 }
 
-function accident(bytes: Uint8Array, other: Uint8Array, prng: Prng): Uint8Array {
+function mutateOnce(bytes: Uint8Array, other: Uint8Array, prng: Prng): Uint8Array {
   const at = prng.below(bytes.length)
   const [before, byte, after] = [bytes.subarray(0, at), bytes[at] ?? 0, bytes.subarray(at + 1)]
   switch (prng.below(7)) {
@@ -48,7 +48,7 @@ function accident(bytes: Uint8Array, other: Uint8Array, prng: Prng): Uint8Array 
     case 1:
       return join(before, prng.bytes(1), after)
     case 2:
-      return join(before, Uint8Array.of(prng.pick(TELLING)), after)
+      return join(before, Uint8Array.of(prng.pick(SPECIAL_BYTES)), after)
     case 3:
       return before.slice()
     case 4:

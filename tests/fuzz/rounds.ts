@@ -23,7 +23,7 @@ export class Outcomes {
   }
 }
 
-/** Makes one input and processes it. Throws if the result is neither a value nor a refusal. */
+/** One fuzzing round: `make` generates an input, and `outcome` classifies the result or throws if it is wrong. */
 export interface Round<T> {
   readonly make: (prng: Prng) => T
   readonly outcome: (input: T) => string
@@ -31,13 +31,13 @@ export interface Round<T> {
 
 export function rounds<T>(seed: number, times: number, { make, outcome }: Round<T>): Outcomes {
   const outcomes = new Outcomes()
-  const rolls = prng(seed + 1_000 * SEED)
+  const random = prng(seed + 1_000 * SEED)
   for (let round = 0; round < times; round++) {
-    const input = make(rolls)
+    const input = make(random)
     try {
       outcomes.add(outcome(input))
     } catch (error) {
-      throw new Error(`FUZZ_SEED=${SEED} seed ${seed} round ${round}: ${shown(input)}`, { cause: error })
+      throw new Error(`FUZZ_SEED=${SEED} seed ${seed} round ${round}: ${formatInput(input)}`, { cause: error })
     }
   }
   return outcomes
@@ -56,6 +56,6 @@ export function same(one: unknown, other: unknown): boolean {
   )
 }
 
-function shown(input: unknown): string {
+function formatInput(input: unknown): string {
   return JSON.stringify(input, (_key, value: unknown) => (value instanceof Uint8Array ? Buffer.from(value).toString('hex') : value))
 }

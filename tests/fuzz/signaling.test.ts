@@ -1,4 +1,4 @@
-/** Everything that sockets and servers may send is read or refused, and no order of events leaves a seat or a room behind. */
+/** Fuzzes signaling: every payload is parsed or rejected, and no order of events leaks a room or a room slot. */
 import { describe, expect, test, vi } from 'vitest'
 import { join, leave, route, tabCount, type Rooms, type Seat } from '../../server/signaling/rooms.ts'
 import { LIMITS } from '../../shared/limits.ts'
@@ -34,15 +34,15 @@ const READERS = {
   ice: readIceServer,
 } satisfies Readonly<Record<Kind, (value: unknown) => unknown>>
 
-describe('N5: the words between tabs and the signaling server', () => {
-  test.each(Object.keys(READERS) as Kind[])('%s', (name) => {
+describe('N5: signaling payload parsers', () => {
+  test.each(Object.keys(READERS) as Kind[])('a mutated %s payload is rejected, or parsed to a bounded and stable value', (name) => {
     const read: (value: unknown) => unknown = READERS[name]
     const outcome = (value: unknown): string => {
       const first = read(value)
       if (first === null) return 'refused'
       // Reading the result again gives the same value, so nothing unchecked is in it.
-      if (!same(read(first), first)) throw new Error('what was accepted is not the same again')
-      if (!isBounded(first)) throw new Error('larger than anything may be')
+      if (!same(read(first), first)) throw new Error('an accepted value changed when parsed again')
+      if (!isBounded(first)) throw new Error('an accepted value exceeds the limits')
       if (readRefusal(first) !== null) return REFUSALS.includes(readRefusal(first)!) ? 'a refusal' : 'no refusal of ours'
       return 'accepted'
     }
@@ -60,7 +60,7 @@ function isBounded(value: unknown): boolean {
   return (!Array.isArray(value) || value.length <= LIMITS.roomTabs) && Object.values(value).every(isBounded)
 }
 
-/** Few names, so that they collide. */
+/** Small limits and few names, so that events collide. */
 const ROOM_LIMITS = { rooms: 3, roomTabs: 4 }
 const NAMES = ['a', 'b', 'c', 'd', 'e', 'f'] as const
 
@@ -74,67 +74,67 @@ function anyEvent(prng: Prng): Event {
   return { type: kind < 4 ? 'leave' : 'route', seat, to: prng.pick(NAMES) }
 }
 
-describe('N5: the rooms of the server', () => {
-  test('after any events no room is empty, too full or one too many, and everybody is told what is so', () => {
+describe('N5: signaling rooms', () => {
+  test("random joins, leaves and routes never leave a room empty or over a limit, and every result matches the rooms' state", () => {
     const rooms: Rooms = new Map()
-    const outcomes = rounds(42, INPUTS * 0.4, { make: anyEvent, outcome: (event) => happens(rooms, event) })
+    const outcomes = rounds(42, INPUTS * 0.4, { make: anyEvent, outcome: (event) => applyEvent(rooms, event) })
     const expected = ['joined', 'replaced', 'tab-taken', 'room-full', 'too-many-rooms', 'left', 'not there', 'routed', 'nobody']
     expect(outcomes.missing(expected)).toEqual([])
   })
 })
 
-function happens(rooms: Rooms, event: Event): string {
+function applyEvent(rooms: Rooms, event: Event): string {
   const { seat } = event
   const before = tabCount(rooms)
-  const sits = rooms.get(seat.room)?.get(seat.tab) ?? null
-  const told =
-    event.type === 'join' ? enters(rooms, seat, sits) : event.type === 'leave' ? goes(rooms, seat, sits) : asks(rooms, seat, event.to)
-  const change = told === 'joined' ? 1 : told === 'left' ? -1 : 0
-  if (tabCount(rooms) !== before + change) throw new Error(`${told}, yet ${tabCount(rooms)} after ${before}`)
+  const occupant = rooms.get(seat.room)?.get(seat.tab) ?? null
+  const result =
+    event.type === 'join' ? applyJoin(rooms, seat, occupant) : event.type === 'leave' ? applyLeave(rooms, seat, occupant) : applyRoute(rooms, seat, event.to)
+  const change = result === 'joined' ? 1 : result === 'left' ? -1 : 0
+  if (tabCount(rooms) !== before + change) throw new Error(`${result}, yet ${tabCount(rooms)} after ${before}`)
   if (rooms.size > ROOM_LIMITS.rooms) throw new Error('a room too many')
   for (const seats of rooms.values()) if (seats.size === 0 || seats.size > ROOM_LIMITS.roomTabs) throw new Error(`a room of ${seats.size}`)
-  return told
+  return result
 }
 
-function enters(rooms: Rooms, seat: Seat, sits: Seat | null): string {
+function applyJoin(rooms: Rooms, seat: Seat, occupant: Seat | null): string {
   const decision = join(rooms, seat, ROOM_LIMITS)
   if (decision.type === 'refused') return decision.refusal
-  if (decision.replaced !== sits || (sits !== null && sits.token !== seat.token)) throw new Error('took the place of another')
-  if (decision.others.some(({ tab, room }) => tab === seat.tab || room !== seat.room)) throw new Error('told of itself or of strangers')
-  return sits === null ? 'joined' : 'replaced'
+  if (decision.replaced !== occupant || (occupant !== null && occupant.token !== seat.token)) throw new Error('took the place of another')
+  if (decision.others.some(({ tab, room }) => tab === seat.tab || room !== seat.room)) throw new Error('the peer list contains the joining tab or a tab of another room')
+  return occupant === null ? 'joined' : 'replaced'
 }
 
-function goes(rooms: Rooms, seat: Seat, sits: Seat | null): string {
+function applyLeave(rooms: Rooms, seat: Seat, occupant: Seat | null): string {
   const left = leave(rooms, seat)
-  if (sits?.socket !== seat.socket) {
-    if (left.length > 0) throw new Error('a ghost took somebody away')
+  if (occupant?.socket !== seat.socket) {
+    if (left.length > 0) throw new Error('a socket that is not in the room removed a tab')
     return 'not there'
   }
   return 'left'
 }
 
-function asks(rooms: Rooms, seat: Seat, to: string): string {
+function applyRoute(rooms: Rooms, seat: Seat, to: string): string {
   const found = route(rooms, seat, to)
-  if (found !== null && (found.room !== seat.room || found.tab !== to)) throw new Error('led astray')
+  if (found !== null && (found.room !== seat.room || found.tab !== to)) throw new Error('routed to the wrong tab')
   return found === null ? 'nobody' : 'routed'
 }
 
-describe('N5: real sockets', () => {
+describe('N5: signaling server over real sockets', () => {
   const EVENTS = ['join', 'signal', 'joined', 'constructor', '__proto__', 'toString', 'x'.repeat(300), ''] as const
   const PER_SOCKET = 500
 
-  test('thousands of events of any shape are each answered, and other clients notice nothing', async () => {
+  test('the server answers each of thousands of malformed events, and other clients are unaffected', async () => {
     const generous = { perSecond: 1e9, burst: 1e9 }
     const { port, counts } = await start({ malformed: Infinity, signals: generous })
     const [a, b] = [using(await joined(port, 'a')), using(await joined(port, 'b'))]
-    const rolls = prngOf(43)
+    const random = prngOf(43)
     const answers: string[] = []
     for (let socket = 0; socket < 8; socket++) {
-      const wild = using(await connect(port))
+      const faulty = using(await connect(port))
       const asked = Array.from({ length: PER_SOCKET }, () => {
-        const known = rolls.pick(['join', 'signal-request'] as const)
-        const event = rolls.below(4) > 0 ? (known === 'join' ? 'join' : 'signal') : rolls.pick(EVENTS)
-        return wild.ask(event, bent(rolls.pick(GOOD[known]), rolls), ...(rolls.below(8) === 0 ? [anyOdd(rolls)] : []))
+        const known = random.pick(['join', 'signal-request'] as const)
+        const event = random.below(4) > 0 ? (known === 'join' ? 'join' : 'signal') : random.pick(EVENTS)
+        return faulty.ask(event, bent(random.pick(GOOD[known]), random), ...(random.below(8) === 0 ? [anyOdd(random)] : []))
       })
       answers.push(...(await Promise.all(asked)).map(kindOf))
     }
@@ -148,7 +148,7 @@ describe('N5: real sockets', () => {
   })
 })
 
-/** Throws for anything that is not one of our answers. */
+/** Classifies the server's reply. Throws if it is neither a success nor a known refusal. */
 function kindOf(answer: unknown): string {
   const refusal = readRefusal(answer)
   if (refusal !== null && (answer as { refusal: unknown }).refusal === refusal) return refusal

@@ -1,4 +1,4 @@
-/** Random valid values of every format, made from its declaration and fast enough for a million. */
+/** Generates random valid values of any format from its declaration, fast enough for a million inputs. */
 import type { AppendEntries, AppendEntriesReply, Message } from '../../shared/raft/messages.ts'
 import type { Body, Command, Configuration, Entry, Index, Levels, Member, Term } from '../../shared/raft/types.ts'
 import type { Format } from '../../shared/wire/codec.ts'
@@ -18,8 +18,8 @@ export function any<T>(format: Format<T>, prng: Prng): T {
   return valueOf(format, prng) as T
 }
 
-/** Formats that are written by hand, or of which few random values are valid. */
-const OWN = new Map<Format<unknown>, (prng: Prng) => unknown>([
+/** Custom generators, for formats that are hand-written or that reject most random values. */
+const CUSTOM = new Map<Format<unknown>, (prng: Prng) => unknown>([
   [command, anyCommand],
   [levels, anyLevels],
   [configuration, anyConfiguration],
@@ -28,7 +28,7 @@ const OWN = new Map<Format<unknown>, (prng: Prng) => unknown>([
 ])
 
 function valueOf(format: Format<unknown>, prng: Prng): unknown {
-  const own = OWN.get(format)
+  const own = CUSTOM.get(format)
   if (own !== undefined) return own(prng)
   const { like } = format
   switch (like.is) {
@@ -84,7 +84,7 @@ function accepted(of: Format<unknown>, check: (value: unknown) => void, prng: Pr
   throw new Error('a format without values')
 }
 
-/** With another value for the refused field of a group. A whole new value would take longer. */
+/** Regenerates only the rejected field of a group, which is faster than generating a whole new value. */
 function changed(of: Format<unknown>, value: unknown, refused: readonly string[], prng: Prng): unknown {
   const { like } = of
   if (like.is === 'row') return changed(like.of, value, refused, prng)
@@ -104,7 +104,7 @@ export function anyId(prng: Prng): string {
   return id
 }
 
-/** Numbers of every width that the formats have. */
+/** A log-uniform number, so that every encoded width occurs. */
 function number(prng: Prng, most = UINT_MAX): number {
   return Math.floor((most + 1) ** prng.next() - 1)
 }
@@ -144,7 +144,7 @@ function anyBody(prng: Prng): Body {
   }
 }
 
-/** After `previous`, with terms that rise from `low` to at most `high`. */
+/** Random entries that follow the index `previous`, with terms that rise from `low` to at most `high`. */
 export function entriesAfter(prng: Prng, previous: Index, low: Term, high: Term, count: number): readonly Entry[] {
   let term = low
   return times(count, (k) => {
@@ -160,16 +160,16 @@ function anyAppend(prng: Prng): AppendEntries {
   const entries = entriesAfter(prng, prevLogIndex, prevLogTerm, term, prng.below(4))
   const matches = [...new Set(times(prng.below(6), () => anyId(prng)))].map((node) => [node, number(prng)] as const)
   const where = { from: anyId(prng), to: anyId(prng), term, prevLogIndex, prevLogTerm, entries, leaderCommit: number(prng) }
-  const said = { sentAt: millis(prng), matches, pace: number(prng), quiet: entries.length === 0 && bool(prng) }
-  return { type: 'AppendEntries', ...where, ...said, ...(bool(prng) ? { rests: true } : {}) }
+  const rest = { sentAt: millis(prng), matches, pace: number(prng), quiet: entries.length === 0 && bool(prng) }
+  return { type: 'AppendEntries', ...where, ...rest, ...(bool(prng) ? { rests: true } : {}) }
 }
 
 function anyReply(prng: Prng): AppendEntriesReply {
   const prevLogIndex = number(prng)
   const hint = { prevLogIndex, hintIndex: Math.floor(prng.next() * (prevLogIndex + 1)), hintTerm: number(prng) }
   const result = bool(prng) ? ({ success: true, matchIndex: number(prng) } as const) : ({ success: false, ...hint } as const)
-  const said = { sentAt: millis(prng), commitIndex: number(prng), result, pace: number(prng), ...(bool(prng) ? { rests: true } : {}) }
-  return { type: 'AppendEntriesReply', from: anyId(prng), to: anyId(prng), term: number(prng), ...said }
+  const rest = { sentAt: millis(prng), commitIndex: number(prng), result, pace: number(prng), ...(bool(prng) ? { rests: true } : {}) }
+  return { type: 'AppendEntriesReply', from: anyId(prng), to: anyId(prng), term: number(prng), ...rest }
 }
 
 export function anyMessage(prng: Prng): Message {

@@ -1,6 +1,6 @@
 /**
- * Bytes from anybody: random ones, damaged valid ones, wrong lengths, and valid ones with one bad field. Each gives a value or a typed
- * refusal. An accepted value is packed and read again, with the same result.
+ * Fuzzes the decoders with random bytes, damaged samples, wrong lengths and single bad fields. Each input must give a value or a typed
+ * error, and an accepted value must survive a round trip.
  */
 import { describe, expect, test } from 'vitest'
 import { packCommand, unpackCommand } from '../../shared/wire/commands.ts'
@@ -43,10 +43,10 @@ const FRAME: Fuzzed<Frame> = {
   seed: 2,
   share: 0.25,
   good: Object.values(MESSAGES).map((message) => encodeFrame(CLUSTER, [MESSAGES['TimeoutNow']!, message])),
-  // Messages that were refused are not included.
+  // Drops the errors of rejected messages, which a round trip cannot reproduce.
   decode: (bytes) => {
     const frame = decodeFrame(bytes)
-    if (frame.ok && frame.value.messages.length + frame.value.refused.length !== partsOf(bytes)) throw new Error('a part was passed over')
+    if (frame.ok && frame.value.messages.length + frame.value.refused.length !== messageCount(bytes)) throw new Error('a message of the frame was skipped')
     return frame.ok ? { ok: true, value: { ...frame.value, refused: [] } } : frame
   },
   encode: ({ cluster, messages }) => encodeFrame(cluster, messages),
@@ -64,7 +64,7 @@ const FAREWELLS: Fuzzed<Frame> = {
 }
 
 const HELLOS: Fuzzed<Parameters<typeof encodeHello>[0]> = {
-  name: 'HELLO',
+  name: 'HELLO frames',
   seed: 4,
   share: 0.15,
   good: [encodeHello(HELLO), encodeHello({ ...HELLO, cluster: null, hosted: [] })],
@@ -85,9 +85,9 @@ const REPORTS: Fuzzed<Parameters<typeof encodeReport>[0]> = {
   refusals: ['malformed', 'bad-field', 'unknown', 'version'],
 }
 
-/** In addition to the million. */
+/** The formats above share all of `INPUTS`. This one and the following ones get additional inputs. */
 const LENT: Fuzzed<Parameters<typeof encodeLend>[0]> = {
-  name: 'what is lent',
+  name: 'lend frames',
   seed: 8,
   share: 0.1,
   good: [encodeLend(LEND), encodeLend({ ...LEND, voters: [] }), encodeLend({ ...LEND, covered: null })],
@@ -98,7 +98,7 @@ const LENT: Fuzzed<Parameters<typeof encodeLend>[0]> = {
 }
 
 const SEEN_EVENTS: Fuzzed<Parameters<typeof encodeSeen>[0]> = {
-  name: 'what is seen of nodes',
+  name: 'trace frames',
   seed: 9,
   share: 0.1,
   good: [encodeSeen(SEEN), ...SEEN.events.map((event) => encodeSeen({ ...SEEN, events: [event] }))],
@@ -110,7 +110,7 @@ const SEEN_EVENTS: Fuzzed<Parameters<typeof encodeSeen>[0]> = {
 
 const WATCHES: Fuzzed<Parameters<typeof encodeWatch>[0]> = {
   ...SEEN_EVENTS,
-  name: 'who looks on',
+  name: 'watch frames',
   seed: 10,
   share: 0.02,
   good: [encodeWatch(WATCH)],
@@ -120,7 +120,7 @@ const WATCHES: Fuzzed<Parameters<typeof encodeWatch>[0]> = {
 
 const FAULTS_OF_PRACTICE: Fuzzed<Parameters<typeof encodeFaults>[0]> = {
   ...SEEN_EVENTS,
-  name: 'faults of practice lists',
+  name: 'fault frames',
   seed: 11,
   share: 0.05,
   good: [encodeFaults(FAULTS), encodeFaults({ ...FAULTS, cut: [], paused: true })],
@@ -130,7 +130,7 @@ const FAULTS_OF_PRACTICE: Fuzzed<Parameters<typeof encodeFaults>[0]> = {
 
 const CARETS: Fuzzed<Parameters<typeof encodeEditing>[0]> = {
   ...SEEN_EVENTS,
-  name: 'where others type',
+  name: 'caret frames',
   seed: 12,
   share: 0.05,
   good: [encodeEditing(EDITING), encodeEditing({ ...EDITING, caret: null })],
@@ -148,9 +148,9 @@ const CHECKSUMS: Fuzzed<Parameters<typeof encodeChecksum>[0]> = {
   encode: encodeChecksum,
 }
 
-/** In addition to the million: the parts of all of these, and the contents of an entry. */
+/** The contents of an entry, and below it plain MessagePack, on which all formats build. */
 const COMMAND: Fuzzed<unknown> = {
-  name: 'bytes of commands',
+  name: 'commands',
   seed: 6,
   share: 0.1,
   good: [packCommand(['add', 'milk', null]), packCommand({ do: 'edit', text: '\u{feff}ö🐚', at: [1, -7, 0.5] })],
@@ -161,7 +161,7 @@ const COMMAND: Fuzzed<unknown> = {
 }
 
 const PLAIN: Fuzzed<unknown> = {
-  name: 'MessagePack',
+  name: 'MessagePack values',
   seed: 7,
   share: 0.1,
   good: [...MESSAGE.good, ...HELLOS.good, ...COMMAND.good],
@@ -171,7 +171,7 @@ const PLAIN: Fuzzed<unknown> = {
   refusals: ['malformed'],
 }
 
-describe('W1: any bytes end in a value or a typed refusal', () => {
+describe('W1: decoder fuzzing', () => {
   const formats = [
     MESSAGE,
     FRAME,
@@ -189,12 +189,12 @@ describe('W1: any bytes end in a value or a typed refusal', () => {
   ] as readonly Fuzzed<unknown>[]
 
   test.each(formats)(
-    '$name',
+    'damaged $name decode to a value or a typed error',
     (format) => {
       const times = INPUTS * format.share
       const make = damaged(format)
       const outcomes = rounds(format.seed, times, { make, outcome: (bytes) => outcomeOf(format, bytes) })
-      // Each check must both accept and refuse some inputs.
+      // The fuzzer is only meaningful if the decoder both accepts and rejects some inputs.
       expect(outcomes.of('accepted')).toBeGreaterThan(times / 1_000)
       if (times >= 50_000) expect(outcomes.missing(format.refusals)).toEqual([])
     },
@@ -202,18 +202,18 @@ describe('W1: any bytes end in a value or a typed refusal', () => {
   )
 
   test(
-    'fragments',
+    'parseFragment returns a valid secret or null for damaged URL fragments',
     () => {
       const good = 'AAECAwQFBgcICQoLDA0ODw'
-      const make = (rolls: Prng): string => {
-        const bytes = mutate(Buffer.from(`#${good}/cluster`), Buffer.from(good), rolls)
-        return Buffer.from(bytes).toString(rolls.below(2) === 0 ? 'utf8' : 'latin1')
+      const make = (random: Prng): string => {
+        const bytes = mutate(Buffer.from(`#${good}/cluster`), Buffer.from(good), random)
+        return Buffer.from(bytes).toString(random.below(2) === 0 ? 'utf8' : 'latin1')
       }
       const outcomes = rounds(8, INPUTS / 10, {
         make,
         outcome: (text) => {
           const link = parseFragment(text)
-          if (link !== null && !isSecret(link.secret)) throw new Error('a secret that is none')
+          if (link !== null && !isSecret(link.secret)) throw new Error('accepted an invalid secret')
           return link === null ? 'refused' : 'accepted'
         },
       })
@@ -223,7 +223,7 @@ describe('W1: any bytes end in a value or a typed refusal', () => {
     PATIENCE,
   )
 
-  test('W1: lengths that lie reserve no memory', () => {
+  test('W1: unpack allocates no memory for a length header that exceeds the input', () => {
     const claim = [0xdd, 0x01, 0xff, 0xff, 0xff]
     const bombs = [0xdb, 0xc6, 0xdf, 0xdd].flatMap((head) =>
       [1, 4, 16].map((deep) => Uint8Array.from([...Array.from({ length: deep - 1 }, () => claim).flat(), head, ...claim.slice(1), 0xc0])),
@@ -238,7 +238,7 @@ describe('W1: any bytes end in a value or a typed refusal', () => {
 })
 
 /** How many messages fill a frame exactly. -1 if there is no such number. */
-function partsOf(bytes: Uint8Array): number {
+function messageCount(bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   let parts = 0
   let at = 18

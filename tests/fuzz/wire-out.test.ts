@@ -1,4 +1,4 @@
-/** Everything that we may send is read unchanged at the other end. */
+/** Round-trip fuzzing: every valid value decodes to what was encoded. */
 import { describe, expect, test } from 'vitest'
 import type { Message } from '../../shared/raft/messages.ts'
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
@@ -12,20 +12,20 @@ import type { Prng } from './prng.ts'
 import { INPUTS, PATIENCE, rounds, same } from './rounds.ts'
 import { any, anyFrame, anyHello, anyMessage } from './values.ts'
 
-/** What cores say that keep their whole logs. */
-const SAID = MESSAGE_TYPES.filter((type) => !type.startsWith('InstallSnapshot'))
+/** The message types that nodes send when they never compact their logs. */
+const EXPECTED_TYPES = MESSAGE_TYPES.filter((type) => !type.startsWith('InstallSnapshot'))
 
-function arrives(sent: unknown, read: Result<unknown, unknown>): void {
+function expectRoundTrip(sent: unknown, read: Result<unknown, unknown>): void {
   if (!read.ok) throw new Error(`refused: ${JSON.stringify(read.error)}`)
-  if (!same(read.value, sent)) throw new Error('arrives as another')
+  if (!same(read.value, sent)) throw new Error('the value changed in a round trip')
 }
 
-describe('W1 W2: every message arrives as it was sent', () => {
+describe('W1 W2: round-trip fuzzing', () => {
   test(
-    'messages',
+    'random messages of every type survive a round trip',
     () => {
       const outcome = (message: Message): string => {
-        arrives(message, decodeMessage(encodeMessage(message)))
+        expectRoundTrip(message, decodeMessage(encodeMessage(message)))
         return message.type
       }
       const outcomes = rounds(21, INPUTS * 0.6, { make: anyMessage, outcome })
@@ -35,10 +35,10 @@ describe('W1 W2: every message arrives as it was sent', () => {
   )
 
   test(
-    'frames of several',
+    'random frames with several messages survive a round trip',
     () => {
       const outcome = (frame: ReturnType<typeof anyFrame>): string => {
-        arrives({ ...frame, refused: [] }, decodeFrame(encodeFrame(frame.cluster, frame.messages)))
+        expectRoundTrip({ ...frame, refused: [] }, decodeFrame(encodeFrame(frame.cluster, frame.messages)))
         return 'arrived'
       }
       expect(rounds(22, INPUTS * 0.1, { make: anyFrame, outcome }).of('arrived')).toBe(INPUTS * 0.1)
@@ -47,10 +47,10 @@ describe('W1 W2: every message arrives as it was sent', () => {
   )
 
   test(
-    'HELLO',
+    'random HELLOs survive a round trip',
     () => {
       const outcome = (hello: ReturnType<typeof anyHello>): string => {
-        arrives(hello, decodeHello(encodeHello(hello)))
+        expectRoundTrip(hello, decodeHello(encodeHello(hello)))
         return hello.cluster === null ? 'looking' : 'member'
       }
       const outcomes = rounds(23, INPUTS * 0.15, { make: anyHello, outcome })
@@ -60,10 +60,10 @@ describe('W1 W2: every message arrives as it was sent', () => {
   )
 
   test(
-    'reports',
+    'random reports survive a round trip',
     () => {
       const outcome = (report: Report): string => {
-        arrives(report, decodeReport(encodeReport(report)))
+        expectRoundTrip(report, decodeReport(encodeReport(report)))
         return report.nodes.length === 0 ? 'empty' : 'of some'
       }
       expect(rounds(24, INPUTS * 0.15, { make: (prng) => any(REPORT, prng), outcome }).missing(['empty', 'of some'])).toEqual([])
@@ -72,12 +72,12 @@ describe('W1 W2: every message arrives as it was sent', () => {
   )
 
   test(
-    'records of a journal, under their own number only',
+    'random journal records survive a round trip, and fail to decode under another record number',
     () => {
       const make = (prng: Prng): RecordContent => any<RecordContent>(prng.pick(Object.values(RECORDS)), prng)
       const outcome = (content: RecordContent): string => {
         const bytes = encodeRecord(7, content)
-        arrives(content, decodeRecord(7, bytes))
+        expectRoundTrip(content, decodeRecord(7, bytes))
         if (decodeRecord(8, bytes).ok) throw new Error('read under another number')
         if (bytes.buffer.byteLength !== bytes.length) throw new Error('a view of a larger buffer')
         return content.kind
@@ -88,17 +88,17 @@ describe('W1 W2: every message arrives as it was sent', () => {
   )
 
   test(
-    'everything that cores say to each other while members come, go and crash',
+    'every message from simulations with membership changes and crashes survives a round trip',
     () => {
-      const said = new Map<string, number>()
+      const counts = new Map<string, number>()
       for (let seed = 1; seed <= 20; seed++) {
         const simulation = { voters: ['a', 'b', 'c', 'd', 'e'], learners: ['f'], steps: 1_000, changes: true, farewells: true }
         for (const message of walk(seed, simulation).network.sent) {
-          arrives(message, decodeMessage(encodeMessage(message)))
-          said.set(message.type, (said.get(message.type) ?? 0) + 1)
+          expectRoundTrip(message, decodeMessage(encodeMessage(message)))
+          counts.set(message.type, (counts.get(message.type) ?? 0) + 1)
         }
       }
-      expect(SAID.filter((type) => !said.has(type))).toEqual([])
+      expect(EXPECTED_TYPES.filter((type) => !counts.has(type))).toEqual([])
     },
     PATIENCE,
   )

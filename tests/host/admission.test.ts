@@ -35,7 +35,7 @@ function leader(term: number, commands: readonly Command[] = []): RaftNode {
   }
 }
 
-const gate = (applied: Record<string, number> = {}, lastApplied = 0, expired: readonly string[] = [], time = Infinity): Admission =>
+const admission = (applied: Record<string, number> = {}, lastApplied = 0, expired: readonly string[] = [], time = Infinity): Admission =>
   new Admission({
     lastSeq: (session) => applied[session] ?? 0,
     isExpired: (session) => expired.includes(session),
@@ -44,7 +44,7 @@ const gate = (applied: Record<string, number> = {}, lastApplied = 0, expired: re
     isValid: (bytes) => bytes[0] !== 0,
   })
 const proposal = (...commands: Command[]): Input => ({ type: 'proposal', commands })
-const kept = (inputs: readonly Input[]): string[] =>
+const admitted = (inputs: readonly Input[]): string[] =>
   inputs.flatMap((input) => {
     const commands =
       input.type === 'proposal'
@@ -55,83 +55,83 @@ const kept = (inputs: readonly Input[]): string[] =>
     return commands.map(({ header }) => `${header.session}.${header.seq}`)
   })
 
-describe('C2: the leader appends the commands of a session in order, each once', () => {
-  test('numbers in order pass, also several in one turn and from several sessions', () => {
-    const { inputs, refusals } = gate().admit(leader(1), [proposal(command('a', 1), command('a', 2), command('b', 1))])
-    expect(kept(inputs)).toEqual(['a.1', 'a.2', 'b.1'])
+describe('C2: command admission on the leader', () => {
+  test('admits commands in seq order, also several in one step and from several sessions', () => {
+    const { inputs, refusals } = admission().admit(leader(1), [proposal(command('a', 1), command('a', 2), command('b', 1))])
+    expect(admitted(inputs)).toEqual(['a.1', 'a.2', 'b.1'])
     expect(refusals).toEqual([])
   })
 
-  test('a gap is refused before it is appended, and told what is expected', () => {
-    const { inputs, refusals } = gate({ a: 4 }).admit(leader(1), [proposal(command('a', 6), command('a', 5))])
-    expect(kept(inputs)).toEqual(['a.5'])
+  test('refuses a command after a gap in seq, and reports the expected seq', () => {
+    const { inputs, refusals } = admission({ a: 4 }).admit(leader(1), [proposal(command('a', 6), command('a', 5))])
+    expect(admitted(inputs)).toEqual(['a.5'])
     expect(refusals).toEqual([{ to: null, refusal: { session: 'a', seq: 6, reason: 'gap', expected: 5 } }])
   })
 
-  test('a command that is in the log already is not appended again, applied or not', () => {
+  test('does not append a command that is already in the log, applied or not', () => {
     const node = leader(1, [command('a', 3)])
-    const { inputs, refusals } = gate({ a: 2 }).admit(node, [proposal(command('a', 1), command('a', 2), command('a', 3), command('a', 4))])
-    expect(kept(inputs)).toEqual(['a.4'])
+    const { inputs, refusals } = admission({ a: 2 }).admit(node, [proposal(command('a', 1), command('a', 2), command('a', 3), command('a', 4))])
+    expect(admitted(inputs)).toEqual(['a.4'])
     expect(refusals).toEqual([])
   })
 
-  test('another term reads the log anew: what an old leader had appended and lost is expected again', () => {
-    const one = gate({ a: 2 })
+  test('rescans the log in a new term, and admits a command that the previous term appended and lost', () => {
+    const one = admission({ a: 2 })
     one.admit(leader(1, [command('a', 3)]), [proposal(command('a', 4))])
     const { inputs } = one.admit(leader(2), [proposal(command('a', 3))])
-    expect(kept(inputs)).toEqual(['a.3'])
+    expect(admitted(inputs)).toEqual(['a.3'])
   })
 
-  test('a refusal goes to whoever sent the command', () => {
+  test('addresses a refusal to the node that sent the command', () => {
     const message = { type: 'Propose', from: 'F', to: 'L', term: 1, commands: [command('a', 2)] } as const
-    const { refusals } = gate().admit(leader(1), [{ type: 'message', message }])
+    const { refusals } = admission().admit(leader(1), [{ type: 'message', message }])
     expect(refusals.map(({ to }) => to)).toEqual(['F'])
   })
 
-  test('bytes that are no command of this level are refused, and their number stays free', () => {
+  test('refuses a command that is invalid at the current level, and leaves its seq free', () => {
     const unknown = command('b', 1, Uint8Array.of(0))
-    const { inputs, refusals } = gate({ a: 1 }, 1).admit(leader(1, [command('a', 1)]), [proposal(unknown, command('b', 1))])
-    expect(kept(inputs)).toEqual(['b.1'])
+    const { inputs, refusals } = admission({ a: 1 }, 1).admit(leader(1, [command('a', 1)]), [proposal(unknown, command('b', 1))])
+    expect(admitted(inputs)).toEqual(['b.1'])
     expect(refusals.map(({ refusal }) => refusal.reason)).toEqual(['invalid'])
   })
 
-  test('but not by a new leader that has applied nothing of its term: its clients may know a newer level', () => {
+  test('answers busy instead of invalid while a new leader has applied nothing of its term', () => {
     const unknown = command('b', 1, Uint8Array.of(0))
-    const { refusals } = gate({ a: 1 }, 1).admit(leader(2, [command('a', 1)]), [proposal(unknown)])
+    const { refusals } = admission({ a: 1 }, 1).admit(leader(2, [command('a', 1)]), [proposal(unknown)])
     expect(refusals.map(({ refusal }) => refusal.reason)).toEqual(['busy'])
   })
 
-  test('a node that is not the leader judges no command: the core refuses it or sends it on', () => {
+  test('passes inputs through unchecked on a node that is not the leader', () => {
     const follower = start('F', NOTHING_DURABLE, ROOMY, { now: 0, random: 0 })
     const inputs = [proposal(command('a', 9))]
-    expect(gate().admit(follower, inputs).inputs).toBe(inputs)
+    expect(admission().admit(follower, inputs).inputs).toBe(inputs)
   })
 })
 
-test('G8: a command of a session that is younger than this log waits until log time has reached it', () => {
-  const early = gate({}, 0, [], 35).admit(leader(1), [proposal(command('t10_a', 1), command('tz_a', 1))])
-  expect(kept(early.inputs)).toEqual(['tz_a.1'])
+test('G8: refuses a command until the log time reaches the creation time of its session', () => {
+  const early = admission({}, 0, [], 35).admit(leader(1), [proposal(command('t10_a', 1), command('tz_a', 1))])
+  expect(admitted(early.inputs)).toEqual(['tz_a.1'])
   expect(early.refusals.map(({ refusal }) => refusal)).toEqual([{ session: 't10_a', seq: 1, reason: 'not-leader', expected: 1 }])
-  expect(kept(gate({}, 0, [], 36).admit(leader(1), [proposal(command('t10_a', 1))]).inputs)).toEqual(['t10_a.1'])
+  expect(admitted(admission({}, 0, [], 36).admit(leader(1), [proposal(command('t10_a', 1))]).inputs)).toEqual(['t10_a.1'])
 })
 
-test('C2: the sender of a gap is told once, however many commands come after the gap', () => {
-  const { inputs, refusals } = gate().admit(leader(1), [proposal(command('s', 5), command('s', 6), command('t', 2), command('s', 7))])
-  expect(kept(inputs)).toEqual([])
+test('C2: sends one refusal per session for a gap, however many commands follow it', () => {
+  const { inputs, refusals } = admission().admit(leader(1), [proposal(command('s', 5), command('s', 6), command('t', 2), command('s', 7))])
+  expect(admitted(inputs)).toEqual([])
   expect(refusals.map(({ refusal }) => [refusal.session, refusal.expected])).toEqual([
     ['s', 1],
     ['t', 1],
   ])
 })
 
-test('C16: commands of an expired session are neither appended nor refused: the client learns from the log that it expired', () => {
-  const { inputs, refusals } = gate({}, 0, ['s']).admit(leader(1), [proposal(command('s', 1), command('s', 5), command('t', 1))])
-  expect(kept(inputs)).toEqual(['t.1'])
+test('C16: drops commands of an expired session without a refusal', () => {
+  const { inputs, refusals } = admission({}, 0, ['s']).admit(leader(1), [proposal(command('s', 1), command('s', 5), command('t', 1))])
+  expect(admitted(inputs)).toEqual(['t.1'])
   expect(refusals).toEqual([])
 })
 
-describe('a state machine whose leader completes commands', () => {
-  /** The state is a text, and each command has a letter. */
+describe('admission with leader execution', () => {
+  /** A state machine whose state is a string, to which each command appends one letter. */
   const completing = (applied: string): Admission =>
     new Admission({
       lastSeq: () => 0,
@@ -153,20 +153,20 @@ describe('a state machine whose leader completes commands', () => {
   const entered = (inputs: readonly Input[]): string[] =>
     inputs.flatMap((input) => (input.type === 'proposal' ? input.commands.map(({ bytes }) => letters(bytes)) : []))
 
-  test('each is completed on the state after everything before it, applied or not', () => {
+  test('completes each command against the state after all earlier commands, applied or not', () => {
     const node = leader(1, [of('x', 1, 'a'), of('z', 1, 'b')])
     const { inputs } = completing('a').admit(node, [proposal(of('y', 1, 'c'), of('y', 2, 'd'))])
     expect(entered(inputs)).toEqual(['ab+c', 'abc+d'])
   })
 
-  test('what was completed but did not enter the log is forgotten', () => {
+  test('discards the effect of a completed command that did not enter the log', () => {
     const one = completing('')
     expect(entered(one.admit(leader(1), [proposal(of('x', 1, 'a'))]).inputs)).toEqual(['+a'])
     expect(entered(one.admit(leader(1), [proposal(of('x', 1, 'a'))]).inputs)).toEqual(['+a'])
     expect(entered(one.admit(leader(2), [proposal(of('y', 1, 'b'))]).inputs)).toEqual(['+b'])
   })
 
-  test('one that is not valid waits for another leader', () => {
+  test('answers busy to an invalid command under leader execution, so that it waits for another leader', () => {
     const { refusals } = completing('').admit(leader(1), [proposal(command('x', 1, Uint8Array.of(0)))])
     expect(refusals.map(({ refusal }) => refusal.reason)).toEqual(['busy'])
   })

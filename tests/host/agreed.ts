@@ -1,4 +1,4 @@
-/** A state machine that has applied nothing and forgets no session. */
+/** A stub replica that has applied nothing and expires no session. */
 import type { Agreed } from '../../shared/host/proposals.ts'
 
 export const NOTHING_AGREED: Agreed = {

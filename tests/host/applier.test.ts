@@ -17,7 +17,7 @@ const SNAPSHOT: Snapshot = {
   hash: 1,
 }
 
-class Scene {
+class Fixture {
   readonly told: string[] = []
   readonly kept: string[] = []
   lastSeq = 0
@@ -50,7 +50,7 @@ class Scene {
       resultOf: (_: string, seq: number) => (this.lost.includes(seq) ? null : `result ${seq}`),
       snapshot: () => this.state,
       restore: (bytes: Uint8Array) => bytes.length > 0,
-    } as unknown as HostedReplica<string> // It has all that is used here.
+    } as unknown as HostedReplica<string> // The stub has every member that `Applier` uses.
     this.applying = new Applier({ replica, proposals: this.proposals, clock: new MemoryClock(), snapshotAfter })
   }
 
@@ -59,15 +59,15 @@ class Scene {
   }
 }
 
-test('I1: a snapshot is due after more bytes of log than the last one had, and not before there are enough', () => {
+test("I1: a snapshot is due once the log exceeds both the last snapshot's size and the minimum", () => {
   expect(isSnapshotDue(1_000, 0, 1_000)).toBe(false)
   expect(isSnapshotDue(1_001, 0, 1_000)).toBe(true)
   expect(isSnapshotDue(1_001, 5_000, 1_000)).toBe(false)
   expect(isSnapshotDue(5_001, 5_000, 1_000)).toBe(true)
 })
 
-test('I1: it is taken of what was applied, once, and counting begins anew', () => {
-  const fixture = new Scene()
+test('I1: takes a due snapshot once, at the applied index, and restarts the byte count', () => {
+  const fixture = new Fixture()
   const node = draw('A follower t1 1 |')
   fixture.apply(12)
   expect(fixture.applying.snapshotDue(node)).toBe(null)
@@ -80,16 +80,16 @@ test('I1: it is taken of what was applied, once, and counting begins anew', () =
   expect(fixture.applying.snapshotDue(node), 'of a machine that had to stop').toBe(null)
 })
 
-test('I1: after a snapshot is restored, counting begins anew', () => {
-  const fixture = new Scene()
+test('I1: restoring a snapshot restarts the byte count', () => {
+  const fixture = new Fixture()
   fixture.apply(12)
   fixture.applying.restore(SNAPSHOT)
   fixture.apply(12)
   expect(fixture.applying.snapshotDue(draw('A follower t1 1 |'))).toBe(null)
 })
 
-test('C7: results that a snapshot brings go to the waiting clients in order; later commands still wait', async () => {
-  const fixture = new Scene()
+test('C7: restoring a snapshot settles the commands in it in order, and later commands stay pending', async () => {
+  const fixture = new Fixture()
   const results = [1, 2, 3].map((byte) => fixture.proposals.submit(Uint8Array.of(byte), 0))
   fixture.lastSeq = 2
   fixture.applying.restore(SNAPSHOT)
@@ -99,8 +99,8 @@ test('C7: results that a snapshot brings go to the waiting clients in order; lat
   expect(fixture.kept.at(-1)).toBe('s 2')
 })
 
-test('C5: in a session that was taken over, commands whose results its page knew are settled without a result', () => {
-  const fixture = new Scene()
+test('C5: a taken-over command whose result the earlier page had acknowledged is settled without a result', () => {
+  const fixture = new Fixture()
   fixture.proposals.takeOver(
     { session: 'old', settled: 0, last: 2, commands: [1, 2].map((seq) => ({ seq, command: Uint8Array.of(seq) })) },
     0,
@@ -114,9 +114,9 @@ test('C5: in a session that was taken over, commands whose results its page knew
   expect(fixture.kept.at(-1)).toBe('old gone')
 })
 
-test('C16: when a session has expired, its commands are settled, after an entry and after a snapshot alike', () => {
-  const submitted = (): Scene => {
-    const fixture = new Scene()
+test('C16: commands of an expired session are settled after an entry is applied or a snapshot is restored', () => {
+  const submitted = (): Fixture => {
+    const fixture = new Fixture()
     void fixture.proposals.submit(Uint8Array.of(1), 0)
     fixture.isExpired = true
     expect(fixture.told).toEqual([])
@@ -128,8 +128,8 @@ test('C16: when a session has expired, its commands are settled, after an entry 
   for (const { told, proposals } of [followed, restored]) expect([told, proposals.count]).toEqual([['s.1 decided 1'], 0])
 })
 
-test('C16: a result that a snapshot holds is reported before commands without one are settled', () => {
-  const fixture = new Scene()
+test('C16: results in a snapshot are reported before the expired commands without one', () => {
+  const fixture = new Fixture()
   for (const byte of [1, 2]) void fixture.proposals.submit(Uint8Array.of(byte), 0)
   fixture.lastSeq = 1
   fixture.isExpired = true
@@ -137,13 +137,13 @@ test('C16: a result that a snapshot holds is reported before commands without on
   expect(fixture.told).toEqual(['s.1 result 1', 's.2 decided 2'])
 })
 
-test('a snapshot that cannot be read stops the host', () => {
-  const fixture = new Scene()
+test('restoring an unreadable snapshot throws', () => {
+  const fixture = new Fixture()
   expect(() => fixture.applying.restore({ ...SNAPSHOT, bytes: new Uint8Array(0) })).toThrow('cannot be read')
 })
 
-test('C7: results that a union brings go to the waiting clients', () => {
-  const fixture = new Scene()
+test('C7: applying a union settles the pending commands that it contains', () => {
+  const fixture = new Fixture()
   for (const byte of [1, 2, 3]) void fixture.proposals.submit(Uint8Array.of(byte), 0)
   fixture.lastSeq = 2
   fixture.apply(1)

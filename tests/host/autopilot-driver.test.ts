@@ -10,7 +10,7 @@ import { MemoryClock } from '../support/memory-clock.ts'
 
 const NOW = 10_000
 
-/** A leads B and C, which have both just answered, or only B. */
+/** Leader A with followers B and C, or only B, which have answered recently. */
 function leader(now = NOW, voters = ['A', 'B', 'C']): RaftNode {
   const node = draw('A leader t2  1 2 |', voters)
   if (node.role.name !== 'leader') throw new Error('A leads')
@@ -24,52 +24,52 @@ function leader(now = NOW, voters = ['A', 'B', 'C']): RaftNode {
   }
 }
 
-function pilotOf(): AutopilotDriver {
+function newDriver(): AutopilotDriver {
   const clock = new MemoryClock()
   return new AutopilotDriver(clock, new Ticks(clock), () => {})
 }
 
-/** The advice after the second start of B has said farewell, if `newest` is the newest known start. */
+/** The autopilot's advice after a farewell from incarnation 2 of B, if `newest` is B's newest known incarnation. */
 function advised(newest: number): unknown {
   const routes = new Routes()
   routes.own({ node: 'B', incarnation: newest, nonce: 'n' })
-  const pilot = pilotOf()
+  const driver = newDriver()
   const nodes = [{ node: 'B', incarnation: 2 }]
-  pilot.hearFarewell({ type: 'Farewell', from: 'B', to: 'A', term: 2, nodes, successors: [], append: null }, routes, NOW - 100)
+  driver.hearFarewell({ type: 'Farewell', from: 'B', to: 'A', term: 2, nodes, successors: [], append: null }, routes, NOW - 100)
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false }))
-  return pilot.advise(leader(), () => tabs, { level: 1 }, NOW)
+  return driver.advise(leader(), () => tabs, { level: 1 }, NOW)
 }
 
-test('A5: a farewell removes its sender, unless a newer start of it was seen', () => {
+test('A5: a farewell removes its sender from the configuration, unless a newer incarnation was seen', () => {
   expect(advised(2)).toMatchObject({ type: 'change', configuration: { voters: [{ node: 'A' }, { node: 'C' }] } })
   expect(advised(3)).toBeNull()
 })
 
-test('L12: a late leader hands over once in thirty seconds, whether or not that succeeds', () => {
-  const pilot = pilotOf()
+test('L12: a lagging leader attempts a transfer at most once in thirty seconds, whether or not it succeeds', () => {
+  const driver = newDriver()
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: id === 'A' }))
   const now = leader()
-  const advised = [0, 100, 900, 1_000].map((later) => pilot.advise(now, () => tabs, { level: 1 }, NOW + later)?.type)
+  const advised = [0, 100, 900, 1_000].map((later) => driver.advise(now, () => tabs, { level: 1 }, NOW + later)?.type)
   expect(advised).toEqual(['transfer', undefined, undefined, undefined])
-  const fresh = pilot.advise(leader(NOW + 30_000), () => tabs, { level: 1 }, NOW + 30_000)
+  const fresh = driver.advise(leader(NOW + 30_000), () => tabs, { level: 1 }, NOW + 30_000)
   expect(fresh).toEqual({ type: 'transfer', to: 'B' })
 })
 
-test('A17: a keeper that is started again soon leads again soon', () => {
-  const pilot = pilotOf()
+test('A17: a leadership transfer to a keeper is retried after one second', () => {
+  const driver = newDriver()
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false, seen: true, isKeeper: id === 'B' }))
-  const advised = (later: number) => pilot.advise(leader(NOW + later), () => tabs, { level: 1 }, NOW + later)
+  const advised = (later: number) => driver.advise(leader(NOW + later), () => tabs, { level: 1 }, NOW + later)
   expect([0, 900, 1_000].map((later) => advised(later)?.type)).toEqual(['transfer', undefined, 'transfer'])
 })
 
-test('L13: the tab that edited last leads once edits have paused for two seconds', () => {
-  const pilot = pilotOf()
+test('L13: leadership moves to the tab that edited last once edits have paused for two seconds', () => {
+  const driver = newDriver()
   const seen = ['A', 'B'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false, seen: true }))
-  const advised = (later: number) => pilot.advise(leader(NOW + later, ['A', 'B']), () => seen, { level: 1, editedBy: 'B' }, NOW + later)
+  const advised = (later: number) => driver.advise(leader(NOW + later, ['A', 'B']), () => seen, { level: 1, editedBy: 'B' }, NOW + later)
   expect([0, 1_900, 2_000].map((later) => advised(later)?.type)).toEqual([undefined, undefined, 'transfer'])
 })
 
-test('K2: a newcomer whose log has not come to its own admission yet is not taken for removed', () => {
+test('K2: a new main node whose log does not contain its own admission yet does not count as removed', () => {
   const newcomer = draw('D follower t2  1 1 |', ['A', 'B', 'C'])
   expect(unneeded(newcomer, 'D', ['D'])).toEqual([])
   expect(unneeded(newcomer, 'E', ['E', 'D']), 'a node beside the main one').toEqual(['D'])
@@ -78,14 +78,14 @@ test('K2: a newcomer whose log has not come to its own admission yet is not take
 test.each([
   [3, true],
   [12, false],
-])('L11 E31: among %i members, a tab whose timers are 100 ms late counts as late: %s', async (members, isLate) => {
+])('L11 E31: with %i members, whether a timer lag of 100 ms counts as late is %s', async (members, isLate) => {
   const clock = new MemoryClock()
-  const pilot = new AutopilotDriver(clock, new Ticks(clock), () => {})
+  const driver = new AutopilotDriver(clock, new Ticks(clock), () => {})
   const node = draw('A follower t2  1 2 |', Array.from('ABCDEFGHIJKL').slice(0, members))
-  pilot.advise(node, () => [], { level: 1 }, 0)
+  driver.advise(node, () => [], { level: 1 }, 0)
   for (let k = 0; k < 12; k++) {
     clock.jump(250 + 100)
     await clock.pass(0)
   }
-  expect(pilot.isLate).toBe(isLate)
+  expect(driver.isLate).toBe(isLate)
 })

@@ -25,12 +25,12 @@ function fixture(): { routes: Routes; clock: MemoryClock; suspects: CloneDetecto
   return { routes, clock, suspects: new CloneDetector(routes, { clock, transport }), refused }
 }
 
-describe('a tab that says it hosts an older start of a node', () => {
-  test('is not refused for a hello that was on its way while the node moved (simulator, seeds 1463 and 1624)', async () => {
-    const { routes, clock, suspects, refused } = fixture()
+describe('CloneDetector', () => {
+  test('does not refuse a tab whose stale HELLO was in flight while the node moved (simulator, seeds 1463 and 1624)', async () => {
+    const { routes, clock, suspects: detector, refused } = fixture()
     routes.own({ node: 'n', incarnation: 3, nonce: 'n-3' })
     expect(routes.hello('old', helloOf('old', ['m', 2], ['n', 2]), 0)).toEqual(['n'])
-    suspects.look()
+    detector.look()
     expect(routes.tabOf('n')).toBeNull()
     await clock.pass(100)
     routes.hello('old', helloOf('old', ['m', 2]), 100)
@@ -39,21 +39,21 @@ describe('a tab that says it hosts an older start of a node', () => {
     expect(routes.tabOf('m')).toBe('old')
   })
 
-  test('is refused when it goes on saying so', async () => {
-    const { routes, clock, suspects, refused } = fixture()
+  test('refuses a tab that keeps claiming an older incarnation of a node', async () => {
+    const { routes, clock, suspects: detector, refused } = fixture()
     routes.own({ node: 'n', incarnation: 3, nonce: 'n-3' })
     routes.hello('copy', helloOf('copy', ['n', 2]), 0)
-    suspects.look()
+    detector.look()
     await clock.pass(5_000)
     expect(refused).toEqual(['copy'])
     expect(routes.peer('copy')).toBeNull()
   })
-  test('is refused once, however often others speak meanwhile', async () => {
-    const { routes, clock, suspects, refused } = fixture()
+  test('refuses a cloned tab only once, however often the check runs', async () => {
+    const { routes, clock, suspects: detector, refused } = fixture()
     routes.own({ node: 'n', incarnation: 3, nonce: 'n-3' })
     routes.hello('copy', helloOf('copy', ['n', 2]), 0)
-    suspects.look()
-    suspects.look()
+    detector.look()
+    detector.look()
     await clock.pass(5_000)
     expect(refused).toEqual(['copy'])
   })

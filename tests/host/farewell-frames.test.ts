@@ -10,7 +10,7 @@ import { SETTINGS, draw } from '../support/cluster.ts'
 
 const LEVELS = { min: 1, max: 1 }
 
-/** A leads B and C, which have not acked these entries. */
+/** Leader A with followers B and C, which have not acked these entries. */
 function leader(entries: readonly Entry[]): RaftNode {
   const node = draw('A leader t1 |', ['A', 'B', 'C'])
   if (node.role.name !== 'leader') throw new Error('A leads')
@@ -18,7 +18,7 @@ function leader(entries: readonly Entry[]): RaftNode {
   return { ...node, log: Log.of(entries), role: { ...node.role, progress: new Map(['B', 'C'].map((id) => [id, known])) } }
 }
 
-test('L4: a farewell takes along what fits a frame that surely arrives, one frame a tab, and no more', () => {
+test('L4: a farewell is one frame per tab, with as many unacked entries as fit the size limit', () => {
   const entries = Array.from({ length: 6 }, (_, at): Entry => {
     const command = { header: { session: 's', seq: at + 1, settled: 0 }, bytes: new Uint8Array(400) }
     return { index: at + 1, term: 1, time: 0, body: { type: 'command', command } }

@@ -1,4 +1,4 @@
-/** A host whose links the test controls. */
+/** Test fixture: a `Host` with a stub replica, a fake clock, and a transport that the test controls. */
 import { PROTOCOL } from '../../shared/limits.ts'
 import { Host } from '../../shared/host/host.ts'
 import type { HostedReplica } from '../../shared/host/hosted-replica.ts'
@@ -25,26 +25,26 @@ const SETTINGS = { ...ROOMY, logTail: 0 }
 const OK = { ok: true, value: null } as const
 export const JOURNAL: Journal = { append: () => Promise.resolve(OK), compact: () => Promise.resolve(OK), close: () => {} }
 
-/** The first start of a node that nobody has admitted yet. */
+/** The initial state of a node that has not been admitted yet. */
 export function newcomer(node: NodeId): Replayed {
-  return born(node, { term: 0, votedFor: null, commitIndex: 0, entries: [] })
+  return createdWith(node, { term: 0, votedFor: null, commitIndex: 0, entries: [] })
 }
 
-/** The first start of a node that is one of three voters. */
+/** The initial state of a node that is one of three voters. */
 export function voter(node: NodeId): Replayed {
   const voters = ['n1', 'n2', 'n3'].map((id) => ({ node: id, machine: id, levels: LEVELS, votes: true }))
   const first: Entry = { index: 1, term: 1, time: 0, body: { type: 'configuration', configuration: { voters, learners: [] } } }
-  return born(node, { term: 1, votedFor: 'n1', commitIndex: 1, entries: [first] })
+  return createdWith(node, { term: 1, votedFor: 'n1', commitIndex: 1, entries: [first] })
 }
 
-function born(
+function createdWith(
   node: NodeId,
   has: Pick<Extract<RecordContent, { kind: 'birth' }>, 'term' | 'votedFor' | 'commitIndex' | 'entries'>,
 ): Replayed {
   const identity = { node, machine: 'm', cluster: CLUSTER, nonce: 'mine', createdAt: 0 }
   const bytes = encodeRecord(1, { kind: 'birth', incarnation: 1, ...identity, ...has })
   const read = replay([{ number: 1, bytes }])
-  if (!read.ok) throw new Error('a birth that cannot be read')
+  if (!read.ok) throw new Error('the creation record cannot be replayed')
   return read.value
 }
 
@@ -53,10 +53,10 @@ export class Scene {
   readonly applied: number[] = []
   readonly refused: string[] = []
   readonly stopped: string[] = []
-  /** All frames that were sent. */
+  /** All frames that the host has sent. */
   readonly sent: Uint8Array[] = []
   readonly transitions: Transition[] = []
-  /** The snapshot that the state machine returns. */
+  /** The snapshot that the stub replica returns. */
   snapshot: Uint8Array | null = null
   readonly replica = {
     ...NOTHING_AGREED,
@@ -92,7 +92,7 @@ export class Scene {
       close: () => {},
     }
     const proposals = new Proposals<unknown>('s', { put: () => {}, settle: () => {}, drop: () => {} }, Uint8Array.of(0))
-    const replica = this.replica as unknown as HostedReplica<unknown> // It has all that a host uses.
+    const replica = this.replica as unknown as HostedReplica<unknown> // The stub has every member that a host uses.
     const who = { tab: 't1', machine: 'm', person: { id: 'p', name: 'Ada' }, build: 'test', votes: true }
     this.host = new Host(
       null,
@@ -112,9 +112,9 @@ export class Scene {
     this.say(tab, { cluster, hosted })
   }
 
-  say(tab: TabId, said: Pick<Hello, 'cluster' | 'hosted' | 'led'> & Partial<Pick<Hello, 'protocol'>>): void {
+  say(tab: TabId, fields: Pick<Hello, 'cluster' | 'hosted' | 'led'> & Partial<Pick<Hello, 'protocol'>>): void {
     const who = { tab, machine: tab, person: { id: tab, name: tab }, build: 'test', votes: true }
-    this.listener.up(tab, encodeHello({ protocol: PROTOCOL, levels: LEVELS, late: false, ...who, ...said }))
+    this.listener.up(tab, encodeHello({ protocol: PROTOCOL, levels: LEVELS, late: false, ...who, ...fields }))
   }
 
   async hear(tab: TabId, message: Message, cluster = CLUSTER): Promise<void> {

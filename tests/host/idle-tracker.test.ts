@@ -1,4 +1,4 @@
-/** Whether anybody uses a tab: what it says to the others, and what it makes of their words. */
+/** Idle tracking: which activity a tab reports, and how it reacts to the activity of its peers. */
 import { expect, test } from 'vitest'
 import type { Hello } from '../../shared/wire/hello.ts'
 import { IdleTracker } from '../../shared/host/idle-tracker.ts'
@@ -12,7 +12,7 @@ import { MemoryClock } from '../support/memory-clock.ts'
 const LEVELS = { min: 1, max: 1 }
 const AFTER = 10_000
 
-/** A tab with one node, and what it did. */
+/** A tab with one node, which records the tracker's actions. */
 class Tab {
   readonly clock = new MemoryClock()
   readonly routes = new Routes()
@@ -45,7 +45,7 @@ class Tab {
     return this
   }
 
-  /** A turn of its node. True if the cluster should come to rest. */
+  /** Simulates a step of the node. Returns true if the cluster should go idle. */
   turn(changes: Partial<RaftNode> = {}): boolean {
     const before = this.node
     this.node = { ...before, ...changes }
@@ -57,7 +57,7 @@ class Tab {
   }
 }
 
-test('K8: a tab tells that nobody has used it for ten seconds, and at once that somebody does', async () => {
+test('K8: a tab reports idle after ten seconds without use, and active immediately on use', async () => {
   const tab = new Tab('B follower t1 |')
   await tab.clock.pass(AFTER - 1)
   expect([tab.resting.activity, ...tab.done]).toEqual(['active'])
@@ -71,7 +71,7 @@ test('K8: a tab tells that nobody has used it for ten seconds, and at once that 
   expect([tab.resting.activity, ...tab.done]).toEqual(['active'])
 })
 
-test('K8: a leader brings the cluster to rest once nobody used any tab and nothing happened for ten seconds', async () => {
+test('K8: a leader enters idle mode after ten seconds with no user activity in any tab and no log or term change', async () => {
   const tab = new Tab('A leader t1 |').hear('t2', 'active')
   await tab.clock.pass(AFTER)
   expect(tab.turn()).toBe(false)
@@ -88,7 +88,7 @@ test('K8: a leader brings the cluster to rest once nobody used any tab and nothi
   expect(busy.turn()).toBe(true)
 })
 
-test('K8: whoever hears that a tab is used, or rests no more, rests no more either', async () => {
+test('K8: a tab leaves idle mode when a peer becomes active or leaves idle mode', async () => {
   const tab = new Tab('B follower t1 |').hear('t2', 'idle').hear('t3', 'resting')
   await tab.clock.pass(AFTER)
   tab.turn({ rests: true })
@@ -101,13 +101,13 @@ test('K8: whoever hears that a tab is used, or rests no more, rests no more eith
   expect(tab.done).toEqual(['rouses', 'rests with '])
 })
 
-test('K8: word of a rest that crossed a touch of this tab is not followed', () => {
+test('K8: an active tab wakes its node at once if an idle announcement crossed its activity', () => {
   const tab = new Tab('B follower t1 |')
   tab.turn({ rests: true })
   expect([tab.resting.activity, ...tab.done]).toEqual(['active', 'rouses'])
 })
 
-test('K8 E30: a node that has known no leader for ten seconds rests again a second after it woke, and wakes for every tab that appears', async () => {
+test('K8 E30: a node that has been leaderless for ten seconds returns to idle mode after waking, and wakes when a new tab connects', async () => {
   const tab = new Tab('B follower t1 |')
   await tab.clock.pass(AFTER)
   expect([tab.turn(), tab.turn({ rests: true }), ...tab.done]).toEqual([true, false, 'says idle', 'says resting'])
@@ -119,7 +119,7 @@ test('K8 E30: a node that has known no leader for ten seconds rests again a seco
   expect(tab.done).toEqual(['rouses'])
 })
 
-test('K8: what a tab does again and again it does rarely at rest, and as ever from the moment that ends', async () => {
+test('K8: periodic timers slow down in idle mode, and resume their interval as soon as it ends', async () => {
   const clock = new MemoryClock()
   const ticks = new Ticks(clock)
   const calls: number[] = []

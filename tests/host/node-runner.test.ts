@@ -15,7 +15,7 @@ interface Write {
   readonly end: (result: Result<null, SaveError>) => void
 }
 
-/** A journal whose writes end when the test says so. */
+/** A journal whose writes complete when the test says so. */
 class SlowJournal implements Journal {
   readonly writes: Write[] = []
 
@@ -25,7 +25,7 @@ class SlowJournal implements Journal {
   }
 
   async compact(): Promise<Result<null, SaveError>> {
-    throw new Error('nobody takes a snapshot here')
+    throw new Error('unexpected compaction')
   }
 
   close(): void {}
@@ -36,14 +36,14 @@ class SlowJournal implements Journal {
 }
 
 /** The sole voter of its cluster, which has a learner. */
-function founder(): Replayed {
+function soleVoter(): Replayed {
   const voter = { node: 'n1', machine: 'm1', levels: { min: 1, max: 1 }, votes: true }
   const configuration = { voters: [voter], learners: [{ ...voter, node: 'n2' }] }
   const first: Entry = { index: 1, term: 1, time: 0, body: { type: 'configuration', configuration } }
   const identity = { node: 'n1', machine: 'm1', cluster: '0'.repeat(32), nonce: 'x', createdAt: 0 }
   const bytes = encodeRecord(1, { kind: 'birth', incarnation: 1, ...identity, term: 1, votedFor: 'n1', commitIndex: 1, entries: [first] })
   const read = replay([{ number: 1, bytes }])
-  if (!read.ok) throw new Error('a birth that cannot be read')
+  if (!read.ok) throw new Error('the creation record cannot be replayed')
   return read.value
 }
 
@@ -51,7 +51,7 @@ const OK = { ok: true, value: null } as const
 const aborted = { ok: false, error: { type: 'aborted', why: 'test' } } as const
 const command: Command = { header: { session: 's', seq: 1, settled: 0 }, bytes: Uint8Array.of(1) }
 
-/** Settles all promises, then lets time pass. */
+/** Flushes pending promises, then advances the clock. */
 async function pass(clock: MemoryClock, ms: number): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve))
   await clock.pass(ms)
@@ -64,12 +64,12 @@ interface Running {
   readonly stopped: Stopped[]
 }
 
-/** A leader whose election is committed. */
+/** Starts a leader and commits its first entry. */
 async function leading(events: Partial<RunnerEvents> = {}): Promise<Running> {
   const clock = new MemoryClock()
   const journal = new SlowJournal()
   const stopped: Stopped[] = []
-  const runner = new NodeRunner(founder(), journal, ROOMY, clock, {
+  const runner = new NodeRunner(soleVoter(), journal, ROOMY, clock, {
     admit: (_, inputs) => inputs,
     send: () => {},
     restore: () => {},
@@ -89,7 +89,7 @@ async function leading(events: Partial<RunnerEvents> = {}): Promise<Running> {
   return { clock, journal, runner, stopped }
 }
 
-/** A commit hint is being written. */
+/** Starts a leader that has a commit hint in flight. */
 async function hinting(): Promise<Running> {
   const running = await leading()
   const { clock, journal } = running
@@ -98,12 +98,12 @@ async function hinting(): Promise<Running> {
   return running
 }
 
-/** Lets as many promises settle as lie between a result and its caller, within one task. */
+/** Waits for as many microtasks as lie between a result and its caller, without leaving the task. */
 async function awaited(): Promise<void> {
   for (let k = 0; k < 10; k++) await Promise.resolve()
 }
 
-test('messages that wait for no save leave before a save begins, and before an observer is called', async () => {
+test('messages that need no save are sent before a save begins and before observers are called', async () => {
   const done: string[] = []
   const { clock, journal, runner } = await leading({
     send: (messages) => messages.some((message) => message.type === 'AppendEntries' && message.entries.length > 0) && done.push('sent'),
@@ -121,14 +121,14 @@ test('messages that wait for no save leave before a save begins, and before an o
 })
 
 test.each([
-  ['awaited here is told in a task of its own, or with the edit that somebody makes as soon as it is agreed', true],
-  ['awaited by nobody here is told at once', false],
-])('what was applied and is %s', async (_, isAwaited) => {
-  const turns: string[] = []
+  ['that a local client awaits is reported in the same step as the next edit of that client', true],
+  ['that no local client awaits is reported to the core at once', false],
+])('the applied index of a command %s', async (_, isAwaited) => {
+  const steps: string[] = []
   let next: Command | null = null
   const { clock, journal, runner } = await leading({
     admit(_, inputs) {
-      turns.push(inputs.map(({ type }) => type).join(' '))
+      steps.push(inputs.map(({ type }) => type).join(' '))
       return inputs
     },
     apply() {
@@ -138,7 +138,7 @@ test.each([
       return isAwaited
     },
   })
-  turns.length = 0
+  steps.length = 0
   runner.deliver([{ type: 'proposal', commands: [command] }])
   await pass(clock, 0)
   next = { ...command, header: { ...command.header, seq: 2 } }
@@ -147,11 +147,11 @@ test.each([
     await pass(clock, 0)
   }
   const second = isAwaited ? ['applied proposal'] : ['applied', 'proposal']
-  expect(turns).toEqual(['proposal', 'saved', ...second, 'saved', 'applied'])
+  expect(steps).toEqual(['proposal', 'saved', ...second, 'saved', 'applied'])
 })
 
-describe('D: records have no gap between them', () => {
-  test('a save waits for a commit hint under way, and takes its number if it failed', async () => {
+describe('D: journal record numbers have no gaps', () => {
+  test('a save waits for a commit hint in flight, and reuses its record number if the hint failed', async () => {
     const { clock, journal, runner, stopped } = await hinting()
     runner.deliver([{ type: 'proposal', commands: [command] }])
     await pass(clock, 50)
@@ -166,7 +166,7 @@ describe('D: records have no gap between them', () => {
     expect(stopped).toEqual([])
   })
 
-  test('a hint that landed keeps its number', async () => {
+  test('a save takes the next record number after a commit hint that succeeded', async () => {
     const { clock, journal, runner } = await hinting()
     runner.deliver([{ type: 'proposal', commands: [command] }])
     journal.newest.end(OK)

@@ -9,7 +9,7 @@ const SKIP = Uint8Array.of(0)
 const bytes = (...all: number[]): Uint8Array => Uint8Array.from(all)
 const seqs = (commands: readonly { readonly header: { readonly seq: number } }[]): number[] => commands.map(({ header }) => header.seq)
 
-function keeper(): CommandStore & { readonly log: string[] } {
+function recordingStore(): CommandStore & { readonly log: string[] } {
   const log: string[] = []
   return {
     log,
@@ -19,10 +19,10 @@ function keeper(): CommandStore & { readonly log: string[] } {
   }
 }
 
-const one = (): Proposals<string> => new Proposals<string>('new', keeper(), SKIP)
+const one = (): Proposals<string> => new Proposals<string>('new', recordingStore(), SKIP)
 
-describe('a client proposes until its commands are agreed', () => {
-  test('C1: each command goes out once for a leader and term, in order of seq', () => {
+describe('Proposals: sending and resending', () => {
+  test('C1: each command is sent once per leader and term, in order of seq', () => {
     const proposals = one()
     void proposals.submit(bytes(1), 0)
     void proposals.submit(bytes(2), 0)
@@ -33,7 +33,7 @@ describe('a client proposes until its commands are agreed', () => {
     expect(seqs(proposals.due('L', 1, 10))).toEqual([3])
   })
 
-  test('C1: a new leader or a new term gets everything again', () => {
+  test('C1: all pending commands are resent to a new leader or in a new term', () => {
     const proposals = one()
     void proposals.submit(bytes(1), 0)
     proposals.due('L', 1, 0)
@@ -41,7 +41,7 @@ describe('a client proposes until its commands are agreed', () => {
     expect(seqs(proposals.due('M', 3, 0))).toEqual([1])
   })
 
-  test('C1: two seconds without progress, and everything goes out again', () => {
+  test('C1: all pending commands are resent after two seconds without progress', () => {
     const proposals = one()
     void proposals.submit(bytes(1), 0)
     proposals.due('L', 1, 0)
@@ -50,7 +50,7 @@ describe('a client proposes until its commands are agreed', () => {
     expect(seqs(proposals.due('L', 1, TIMES.resend))).toEqual([1])
   })
 
-  test('C1: a refusal for a gap resends from the number that is missing', () => {
+  test('C1: a gap refusal resends from the missing seq', () => {
     const proposals = one()
     for (let k = 0; k < 3; k++) void proposals.submit(bytes(k), 0)
     proposals.due('L', 1, 0)
@@ -58,7 +58,7 @@ describe('a client proposes until its commands are agreed', () => {
     expect(seqs(proposals.due('L', 1, 0))).toEqual([2, 3])
   })
 
-  test('C1: of many refusals of a moment, one is answered at once and the others together', () => {
+  test('C1: the first gap refusal triggers an immediate resend, and those within a heartbeat are batched', () => {
     const proposals = one()
     for (let k = 0; k < 3; k++) void proposals.submit(bytes(k), 0)
     proposals.due('L', 1, 0)
@@ -70,18 +70,18 @@ describe('a client proposes until its commands are agreed', () => {
     expect(seqs(proposals.due('L', 1, 2 + TIMES.heartbeat))).toEqual([2, 3])
   })
 
-  test('a leader that asks for what was agreed long ago knows less than we do: wait, fill nothing', () => {
-    const kept = keeper()
-    const proposals = new Proposals<string>('new', kept, SKIP)
+  test('waits and fills no seq when a stale leader asks for a command that is already settled', () => {
+    const store = recordingStore()
+    const proposals = new Proposals<string>('new', store, SKIP)
     proposals.takeOver({ session: 'old', settled: 2, last: 3, commands: [{ seq: 3, command: bytes(3) }] }, 0, 0)
     proposals.due('L', 1, 0)
     proposals.refused({ session: 'old', seq: 3, reason: 'gap', expected: 1 }, 10)
     expect(proposals.due('L', 1, 10)).toEqual([])
     expect(seqs(proposals.due('L', 1, TIMES.resend))).toEqual([3])
-    expect(kept.log).toEqual([])
+    expect(store.log).toEqual([])
   })
 
-  test('C1: after `busy` a client waits a moment, after `not-leader` until it hears of another leader', () => {
+  test('C1: a client waits one heartbeat after `busy`, and for another leader after `not-leader`', () => {
     const proposals = one()
     void proposals.submit(bytes(1), 0)
     proposals.due('L', 1, 0)
@@ -93,7 +93,7 @@ describe('a client proposes until its commands are agreed', () => {
     expect(seqs(proposals.due('M', 2, 200))).toEqual([1])
   })
 
-  test('C4: settled in every header is what this client knows: no gap before it', async () => {
+  test("C4: a header's `settled` is the highest seq up to which the client knows every result", async () => {
     const proposals = one()
     const results = [1, 2, 3].map((k) => proposals.submit(bytes(k), 0))
     proposals.due('L', 1, 0)
@@ -107,7 +107,7 @@ describe('a client proposes until its commands are agreed', () => {
     expect(proposals.count).toBe(3)
   })
 
-  test('C7: an outcome is taken once; one of another session is nobody of ours', () => {
+  test("C7: accepts a command's result once, and ignores results of other sessions", () => {
     const proposals = one()
     void proposals.submit(bytes(1), 0)
     expect(proposals.applied('new', 1, 'x', 0)).toBe(true)
@@ -115,9 +115,9 @@ describe('a client proposes until its commands are agreed', () => {
     expect(proposals.applied('other', 1, 'x', 0)).toBe(false)
   })
 
-  test('C5: a session taken over is brought to its end before anything new goes out', () => {
-    const kept = keeper()
-    const proposals = new Proposals<string>('new', kept, SKIP)
+  test('C5: completes a taken-over session before sending new commands', () => {
+    const store = recordingStore()
+    const proposals = new Proposals<string>('new', store, SKIP)
     const commands = [1, 2, 3].map((seq) => ({ seq, command: bytes(seq) }))
     proposals.takeOver({ session: 'old', settled: 0, last: 3, commands }, 1, 0)
     void proposals.submit(bytes(9), 0)
@@ -127,10 +127,10 @@ describe('a client proposes until its commands are agreed', () => {
     expect(proposals.due('L', 1, 0)).toEqual([])
     proposals.applied('old', 3, 'x', 0)
     expect(proposals.due('L', 1, 0).map(({ header }) => header.session)).toEqual(['new'])
-    expect(kept.log).toContain('drop old')
+    expect(store.log).toContain('drop old')
   })
 
-  test('C6: a number that cannot be found any more is filled, so that the session can go on', () => {
+  test('C6: fills the seq of a lost command with a no-op, so that the session can continue', () => {
     const proposals = one()
     proposals.takeOver({ session: 'old', settled: 1, last: 3, commands: [{ seq: 3, command: bytes(3) }] }, 1, 0)
     proposals.due('L', 1, 0)
@@ -140,15 +140,15 @@ describe('a client proposes until its commands are agreed', () => {
     expect(due[0]!.bytes).toBe(SKIP)
   })
 
-  test('C5: a session with nothing left is dropped at once', () => {
-    const kept = keeper()
-    const proposals = new Proposals<string>('new', kept, SKIP)
+  test('C5: drops a taken-over session at once if all its commands are applied', () => {
+    const store = recordingStore()
+    const proposals = new Proposals<string>('new', store, SKIP)
     proposals.takeOver({ session: 'old', settled: 0, last: 1, commands: [{ seq: 1, command: bytes(1) }] }, 1, 0)
-    expect(kept.log).toEqual(['drop old'])
+    expect(store.log).toEqual(['drop old'])
     expect(proposals.count).toBe(0)
   })
 
-  test('C6: if no leader takes a command, its number is used up all the same', () => {
+  test('C6: replaces a command that is refused as invalid with a no-op under the same seq', () => {
     const proposals = one()
     void proposals.submit(bytes(1), 0)
     proposals.due('L', 1, 0)
@@ -157,8 +157,8 @@ describe('a client proposes until its commands are agreed', () => {
   })
 })
 
-describe('a page numbers its commands', () => {
-  test('C5: and never uses a number again, though all before are agreed', async () => {
+describe('Proposals: numbering', () => {
+  test('C5: never reuses a seq, even when all earlier commands are agreed', async () => {
     const proposals = one()
     const first = proposals.submit(bytes(1), 0)
     proposals.due('L', 1, 0)
@@ -168,13 +168,13 @@ describe('a page numbers its commands', () => {
     expect(seqs(proposals.due('L', 1, 0))).toEqual([2])
   })
 
-  test('C5: and keeps each before anybody could lose it', () => {
-    const kept = keeper()
-    void new Proposals<string>('new', kept, SKIP).submit(bytes(1), 0)
-    expect(kept.log).toEqual(['put new.1'])
+  test('C5: hands each command to the store when it is submitted', () => {
+    const store = recordingStore()
+    void new Proposals<string>('new', store, SKIP).submit(bytes(1), 0)
+    expect(store.log).toEqual(['put new.1'])
   })
 
-  test('C1: so many are under way at a time, the next when one is agreed', () => {
+  test('C1: limits the commands in flight, and sends the next when one is agreed', () => {
     const proposals = one()
     for (let k = 0; k <= LIMITS.proposalsInFlight; k++) void proposals.submit(bytes(1), 0)
     expect(proposals.due('L', 1, 0).length).toBe(LIMITS.proposalsInFlight)
@@ -183,102 +183,102 @@ describe('a page numbers its commands', () => {
     expect(seqs(proposals.due('L', 1, 0))).toEqual([LIMITS.proposalsInFlight + 1])
   })
 
-  test('C7: and hears only of those that wait', async () => {
+  test('C7: a result for another seq or session does not settle a pending command', async () => {
     const proposals = one()
-    let told: string | null = null
-    void proposals.submit(bytes(1), 0).then((result) => (told = result))
+    let reported: string | null = null
+    void proposals.submit(bytes(1), 0).then((result) => (reported = result))
     expect(proposals.applied('new', 2, 'of another', 0)).toBe(false)
     expect(proposals.applied('other', 1, 'of another', 0)).toBe(false)
     await Promise.resolve()
-    expect(told).toBeNull()
+    expect(reported).toBeNull()
     expect(proposals.count).toBe(1)
   })
 })
 
-describe('a session of a page may expire', () => {
+describe('Proposals: session expiry', () => {
   const [first, next] = [sessionName(0, 'page'), sessionName(70, 'page')]
   const isFirst = (session: string): boolean => session === first
   const expired = { ...NOTHING_AGREED, time: 70, isExpired: isFirst, isStale: isFirst }
   const decide = ({ session, seq }: { readonly session: string; readonly seq: number }): string => `decided ${session}.${seq}`
 
-  test('C16: then each of its commands has one outcome, which is decided, and goes out under no other name', async () => {
-    const [kept, told] = [keeper(), [] as string[]]
-    const proposals = new Proposals<string>(first, kept, SKIP, ({ seq }, result) => told.push(`${seq} ${result}`))
+  test('C16: each command of an expired session is settled once by `decide`, and is never resent', async () => {
+    const [store, reported] = [recordingStore(), [] as string[]]
+    const proposals = new Proposals<string>(first, store, SKIP, ({ seq }, result) => reported.push(`${seq} ${result}`))
     const results = [1, 2].map((byte) => proposals.submit(bytes(byte), 0))
     proposals.due('L', 1, 0)
     proposals.expire({ ...expired, decide }, 5)
     expect(await Promise.all(results)).toEqual([`decided ${first}.1`, `decided ${first}.2`])
     proposals.expire({ ...expired, decide }, 5)
-    expect(told).toEqual([`1 decided ${first}.1`, `2 decided ${first}.2`])
+    expect(reported).toEqual([`1 decided ${first}.1`, `2 decided ${first}.2`])
     expect([proposals.count, proposals.due('L', 1, 5), proposals.due('M', 2, 5)]).toEqual([0, [], []])
-    expect(kept.log.at(-1)).toBe(`drop ${first}`)
+    expect(store.log.at(-1)).toBe(`drop ${first}`)
   })
 
-  test('C16: a command that was taken over is settled alike, and those behind it are sent', () => {
-    const kept = keeper()
-    const proposals = new Proposals<string>(next, kept, SKIP)
+  test('C16: settles the commands of an expired taken-over session, and then sends the newer ones', () => {
+    const store = recordingStore()
+    const proposals = new Proposals<string>(next, store, SKIP)
     proposals.takeOver({ session: first, settled: 0, last: 1, commands: [{ seq: 1, command: bytes(1) }] }, 0, 0)
     void proposals.submit(bytes(9), 0)
     proposals.due('L', 1, 0)
     proposals.expire({ ...expired, decide }, 5)
     expect(proposals.due('L', 1, 5).map(({ header }) => header.session)).toEqual([next])
-    expect(kept.log).toContain(`drop ${first}`)
+    expect(store.log).toContain(`drop ${first}`)
   })
 
-  test('C17: before it does, and with nothing under way in it, the page begins another, from 1', async () => {
-    const kept = keeper()
-    const proposals = new Proposals<string>(first, kept, SKIP)
+  test('C17: replaces a stale session once nothing is pending in it, and restarts at seq 1', async () => {
+    const store = recordingStore()
+    const proposals = new Proposals<string>(first, store, SKIP)
     const done = proposals.submit(bytes(1), 0)
     proposals.due('L', 1, 0)
     proposals.expire({ ...expired, isExpired: () => false }, 5)
-    expect(proposals.session, 'something is under way').toBe(first)
+    expect(proposals.session, 'a command is still pending').toBe(first)
     proposals.applied(first, 1, 'done', 5)
     proposals.expire({ ...expired, isExpired: () => false }, 5)
     expect([await done, proposals.session, proposals.nextSeq]).toEqual(['done', next, 1])
-    expect(kept.log.at(-1)).toBe(`drop ${first}`)
+    expect(store.log.at(-1)).toBe(`drop ${first}`)
     void proposals.submit(bytes(2), 0)
     expect(proposals.due('L', 1, 5).map(({ header }) => header)).toEqual([{ session: next, seq: 1, settled: 0 }])
     expect([proposals.isOwn(first), proposals.isOwn(next), proposals.isOwn(sessionName(0, 'other'))]).toEqual([true, true, false])
   })
 
-  test('C17: but none of the same name, whose numbers were used', () => {
-    const proposals = new Proposals<string>(next, keeper(), SKIP)
+  test('C17: does not replace a stale session with one of the same name', () => {
+    const proposals = new Proposals<string>(next, recordingStore(), SKIP)
     void proposals.submit(bytes(1), 0)
     proposals.expire({ ...NOTHING_AGREED, time: 70, isExpired: () => true, isStale: () => true }, 5)
     expect([proposals.session, proposals.nextSeq]).toEqual([next, 2])
   })
 
-  test('C17: a session that nobody used leaves nothing to drop', () => {
-    const kept = keeper()
-    new Proposals<string>(first, kept, SKIP).expire(expired, 5)
-    expect(kept.log).toEqual([])
+  test('C17: replacing an unused session does not touch the store', () => {
+    const store = recordingStore()
+    new Proposals<string>(first, store, SKIP).expire(expired, 5)
+    expect(store.log).toEqual([])
   })
 })
 
-describe('G7: commands that were under way in another cluster of the list', () => {
+describe('G7: commands inherited from another cluster', () => {
   const GAP = { session: 'new', seq: 3, reason: 'gap', expected: 2 } as const
 
   function moved(): { readonly before: Proposals<string>; readonly after: Proposals<string>; readonly told: string[] } {
-    const told: string[] = []
-    const [before, after] = [one(), new Proposals<string>('newer', keeper(), SKIP)]
-    for (const byte of [1, 2, 3]) void before.submit(bytes(byte), 0).then((result) => told.push(result))
+    const reported: string[] = []
+    const [before, after] = [one(), new Proposals<string>('newer', recordingStore(), SKIP)]
+    for (const byte of [1, 2, 3]) void before.submit(bytes(byte), 0).then((result) => reported.push(result))
     before.applied('new', 1, 'one', 0)
     before.applied('new', 2, 'two', 0)
     after.inherit(before)
-    return { before, after, told }
+    return { before, after, told: reported }
   }
 
-  test('goes on under its name, and whoever waits is told', async () => {
-    const { after, told } = moved()
+  test('an inherited command is sent under its old session, and resolves its original caller', async () => {
+    const { after, told: reported } = moved()
     void after.submit(bytes(4), 0)
     expect(after.due('L', 1, 0).map(({ header }) => `${header.session}.${header.seq}`)).toEqual(['new.3'])
     after.applied('new', 3, 'three', 0)
     expect(after.due('L', 1, 0).map(({ header }) => `${header.session}.${header.seq}`)).toEqual(['newer.1'])
     await Promise.resolve()
-    expect(told).toEqual(['one', 'two', 'three'])
+    expect(reported).toEqual(['one', 'two', 'three'])
   })
 
-  test('waits for what was agreed there before it, and not for ever', () => {
+  test('an inherited command waits for its predecessors from the old cluster, whose seqs are filled after a timeout', () => {
     const { after } = moved()
     after.due('L', 1, 0)
     after.refused(GAP, 0, 20_000)
@@ -291,7 +291,7 @@ describe('G7: commands that were under way in another cluster of the list', () =
     ])
   })
 
-  test('is given up where it has no meaning elsewhere', () => {
+  test('abandon() drops the commands of an inherited session', () => {
     const { after } = moved()
     after.abandon('newer')
     after.abandon('new')

@@ -5,7 +5,7 @@ import { TIMES } from '../../shared/limits.ts'
 import { draw } from '../support/cluster-diagram.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
-class Scene implements Asker {
+class Fixture implements Asker {
   readonly clock = new MemoryClock()
   readonly asked: number[][] = []
   incarnation = 1
@@ -37,9 +37,9 @@ class Scene implements Asker {
 
 const FIRST = 2 ** 28 + 1
 
-describe('a client asks until a leader answers', () => {
-  test('Q6: reads that come together are one question, and those that come later another', async () => {
-    const fixture = new Scene()
+describe('Reads', () => {
+  test('Q6: batches reads made together into one ReadIndex request, and later reads into another', async () => {
+    const fixture = new Fixture()
     fixture.read('one')
     fixture.read('two')
     fixture.follow('L')
@@ -47,21 +47,21 @@ describe('a client asks until a leader answers', () => {
     fixture.follow('L').follow('L')
     expect(fixture.asked).toEqual([[FIRST], [FIRST + 1]])
     expect(await fixture.answered(FIRST, 1)).toEqual(['one at 1', 'two at 1'])
-    expect((await fixture.answered(FIRST, 1)).length, 'a second answer answers nothing').toBe(2)
+    expect((await fixture.answered(FIRST, 1)).length, 'a duplicate reply is ignored').toBe(2)
     fixture.lastApplied = 5
     expect((await fixture.answered(FIRST + 1, 4)).at(-1)).toBe('three at 5')
   })
 
-  test('C9: it waits for a leader, and asks the next one, or the same in a new term, at once', () => {
-    const fixture = new Scene()
+  test('C9: a read waits for a leader, and is resent at once to a new leader or in a new term', () => {
+    const fixture = new Fixture()
     fixture.read('one')
     expect(fixture.follow(null).asked).toEqual([])
     fixture.follow('L').follow(null).follow('M', 2).follow('M', 3)
-    expect(fixture.asked, 'under the same number: what it was asked for is the same').toEqual([[FIRST], [FIRST], [FIRST]])
+    expect(fixture.asked, 'a retry keeps its read id').toEqual([[FIRST], [FIRST], [FIRST]])
   })
 
-  test('C9: it asks again after two seconds, after a new link, and a heartbeat after a refusal', async () => {
-    const fixture = new Scene()
+  test('C9: retries a read after two seconds, after reconnecting, and one heartbeat after a refusal', async () => {
+    const fixture = new Fixture()
     fixture.read('one')
     fixture.follow('L')
     await fixture.clock.pass(TIMES.resend - 1)
@@ -76,11 +76,11 @@ describe('a client asks until a leader answers', () => {
     expect(fixture.asked.length).toBe(4)
     expect(await fixture.answered(FIRST, 1)).toEqual(['one at 1'])
     await fixture.clock.pass(10_000)
-    expect(fixture.asked.length, 'and no more once it is answered').toBe(4)
+    expect(fixture.asked.length, 'no retry after the answer').toBe(4)
   })
 
-  test('C9: it asks when it is woken to, whatever the clock adds and takes away', () => {
-    const fixture = new Scene()
+  test('C9: retries a read when its timer fires, even if rounding makes the interval look too short', () => {
+    const fixture = new Fixture()
     fixture.clock.jump(16_357.1)
     expect(fixture.clock.now() + TIMES.resend - fixture.clock.now()).toBeLessThan(TIMES.resend)
     fixture.read('one')
@@ -89,11 +89,11 @@ describe('a client asks until a leader answers', () => {
     expect(fixture.follow('L').asked.length).toBe(2)
   })
 
-  test('Q6: no number is used twice, not by a later start', () => {
-    const fixture = new Scene()
+  test('Q6: a later incarnation never reuses a read id', () => {
+    const fixture = new Fixture()
     fixture.read('one')
     fixture.follow('L')
-    const later = new Scene()
+    const later = new Fixture()
     later.incarnation = 2
     later.read('one')
     later.follow('L')
@@ -101,8 +101,8 @@ describe('a client asks until a leader answers', () => {
     expect(fixture.asked).toEqual([[FIRST]])
   })
 
-  test('Q5: a machine that stopped applying answers nothing', async () => {
-    const fixture = new Scene()
+  test('Q5: a read is not answered while the replica is behind its read index', async () => {
+    const fixture = new Fixture()
     fixture.read('one')
     fixture.follow('L')
     expect(await fixture.answered(FIRST, 2)).toEqual([])

@@ -17,8 +17,8 @@ const hello = (tab: string, ...hosted: HostedNode[]): Hello => ({
 })
 const node = (id: string, incarnation: number, nonce = 'x'): HostedNode => ({ node: id, incarnation, nonce })
 
-describe('K3: messages for a node go to the tab that hosts its newest incarnation', () => {
-  test('a HELLO makes routes, and a link that goes down ends them', () => {
+describe('K3: Routes', () => {
+  test('a HELLO adds routes to its nodes, and a lost peer link removes them', () => {
     const routes = new Routes()
     routes.hello('t1', hello('t1', node('a', 1), node('b', 1)), 0)
     expect([routes.tabOf('a'), routes.tabOf('b')]).toEqual(['t1', 't1'])
@@ -26,7 +26,7 @@ describe('K3: messages for a node go to the tab that hosts its newest incarnatio
     expect([routes.tabOf('a'), routes.peers]).toEqual([null, []])
   })
 
-  test('a message is as the build of that tab can read it', () => {
+  test("strips message fields that the receiving tab's protocol does not know", () => {
     const routes = new Routes()
     routes.hello('t1', hello('t1', node('a', 1)), 0)
     routes.hello('old4', hello('old4', node('b', 1)), 0)
@@ -34,26 +34,26 @@ describe('K3: messages for a node go to the tab that hosts its newest incarnatio
     const asked = { type: 'AppendEntries', ...address, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0, matches: [] } as const
     const answer = { type: 'AppendEntriesReply', ...address, commitIndex: 0, result: { success: true, matchIndex: 0 } } as const
     const leaving = { type: 'Farewell', ...address, nodes: [], successors: [] } as const
-    const said = (to: string): readonly Message[] => [
+    const messagesTo = (to: string): readonly Message[] => [
       { ...asked, to, pace: 300, quiet: true, rests: true },
       { ...answer, to, pace: 300, rests: true },
       { ...leaving, to, append: { ...asked, to, pace: 300, quiet: false } },
       { type: 'TimeoutNow', from: 'x', to, term: 1 },
     ]
-    const sent = routes.envelop([...said('a'), ...said('b')])
-    expect(sent.get('t1')).toEqual(said('a'))
-    const [, , ...others] = said('b')
+    const sent = routes.envelop([...messagesTo('a'), ...messagesTo('b')])
+    expect(sent.get('t1')).toEqual(messagesTo('a'))
+    const [, , ...others] = messagesTo('b')
     expect(sent.get('old4')).toStrictEqual([{ ...asked, to: 'b', pace: 300, quiet: true }, { ...answer, to: 'b', pace: 300 }, ...others])
   })
 
-  test('a node that moved is where its newer start says', () => {
+  test("routes to the tab with a node's newest incarnation", () => {
     const routes = new Routes()
     routes.hello('t1', hello('t1', node('a', 1)), 0)
     expect(routes.hello('t2', hello('t2', node('a', 2)), 0)).toEqual([])
     expect(routes.tabOf('a')).toBe('t2')
   })
 
-  test('a lower incarnation, or the same one with another nonce, is a copied profile, also after its link went', () => {
+  test('detects a clone by a lower incarnation or another nonce, even after the original disconnected', () => {
     const routes = new Routes()
     routes.hello('t1', hello('t1', node('a', 3, 'x')), 0)
     routes.down('t1')
@@ -62,13 +62,13 @@ describe('K3: messages for a node go to the tab that hosts its newest incarnatio
     expect(routes.hello('t4', hello('t4', node('a', 3, 'x')), 0)).toEqual([])
   })
 
-  test('a copy of a node of our own is found out', () => {
+  test('detects a clone of a locally hosted node', () => {
     const routes = new Routes()
     routes.own(node('a', 2, 'x'))
     expect(routes.hello('t1', hello('t1', node('a', 1)), 0)).toEqual(['a'])
   })
 
-  test('since when a tab hosts what it hosts is kept until that changes', () => {
+  test("a peer's `since` changes only when its hosted nodes change", () => {
     const routes = new Routes()
     routes.hello('t1', hello('t1', node('a', 1)), 5)
     routes.hello('t1', hello('t1', node('a', 1)), 9)

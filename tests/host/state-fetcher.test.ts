@@ -1,4 +1,7 @@
-/** I9: what a tab that was never admitted borrows while there is no leader: from whom, when again, and what happens to invalid bytes. */
+/**
+ * I9: state transfer to a tab that was never admitted, while there is no leader: which peer it asks, when it asks again, and how it handles
+ * invalid data.
+ */
 import { expect, test } from 'vitest'
 import { LIMITS, PROTOCOL } from '../../shared/limits.ts'
 import { hashOf } from '../../shared/raft/hash.ts'
@@ -9,10 +12,10 @@ import { CLUSTER, first, JOURNAL, newcomer, OTHER, Scene } from './fixture.ts'
 const VOTER = { node: 'v', machine: 'm', levels: { min: 1, max: 1 }, votes: true }
 const COVERED = { term: 3, time: 0, configuration: { index: 1, configuration: { voters: [VOTER], learners: [] } } }
 const STATE = Uint8Array.of(1, 2, 3)
-/** The last one whose tabs lend only what can be shown. */
+/** The protocol range of tabs that can send only a display-only state. */
 const FOR_DISPLAY = { min: 1, max: 6 }
 
-/** A tab whose node was never admitted, and others whose knowledge the test sets. */
+/** A tab whose node was never admitted, with peers that the test controls. */
 class Borrower {
   readonly fixture = new Scene()
 
@@ -58,7 +61,7 @@ class Borrower {
     await this.fixture.pass(0)
   }
 
-  /** What the node has, as the core sees it. */
+  /** The node's log position and snapshot. */
   get has() {
     const { log, commitIndex, currentTerm, snapshot } = this.fixture.host.main!
     return { last: log.lastIndex, commitIndex, currentTerm, bytes: snapshot?.bytes ?? null }
@@ -71,7 +74,7 @@ class Borrower {
 
 const NEWEST = { index: 0, offset: 0, isForDisplay: false }
 
-test('the tab with the newest state is asked once nobody has led for a second, and again once there is a newer one', async () => {
+test('fetches from the peer with the newest state after one leaderless second, and again when a newer state is reported', async () => {
   const borrower = new Borrower().meets('old', 4).meets('new', 9)
   expect(borrower.asks()).toEqual([])
   await borrower.fixture.pass(1_000)
@@ -89,7 +92,7 @@ test('the tab with the newest state is asked once nobody has led for a second, a
   expect(borrower.has).toMatchObject({ last: 12 })
 })
 
-test('an older state never replaces a newer one', async () => {
+test('a fetched state never replaces a newer one', async () => {
   const borrower = (await Borrower.waiting()).meets('b', 9)
   borrower.asks()
   await borrower.isLent('b', 9, STATE)
@@ -99,7 +102,7 @@ test('an older state never replaces a newer one', async () => {
   expect(borrower.has).toMatchObject({ last: 9, commitIndex: 9 })
 })
 
-test('a tab with a leader, and a member without one, borrow nothing', async () => {
+test('a member does not fetch state, even without a leader', async () => {
   const member = new Scene('n1')
   member.meet('t2', CLUSTER, first('n2'))
   const nodes = [{ node: 'n2', role: 'follower' as const, term: 1, leader: null, logLength: 9, commitIndex: 9 }]
@@ -111,7 +114,7 @@ test('a tab with a leader, and a member without one, borrow nothing', async () =
   expect(member.sent.filter((frame) => decodeBorrow(frame).ok)).toEqual([])
 })
 
-test('a large state comes piece after piece, one under way at a time', async () => {
+test('fetches a large state in chunks, one request at a time', async () => {
   const borrower = (await Borrower.waiting()).meets('b', 5)
   const state = new Uint8Array(LIMITS.chunkBytes + 10).fill(7)
   borrower.asks()
@@ -124,10 +127,10 @@ test('a large state comes piece after piece, one under way at a time', async () 
 
 test.each([
   ['a wrong hash', { hash: 1 }, 'lent: hash'],
-  ['a piece that does not follow', { offset: 1, bytes: STATE.subarray(1) }, 'lent: out of order'],
-  ['an empty piece', { bytes: new Uint8Array(0) }, 'lent: out of order'],
+  ['an out-of-order chunk', { offset: 1, bytes: STATE.subarray(1) }, 'lent: out of order'],
+  ['an empty chunk', { bytes: new Uint8Array(0) }, 'lent: out of order'],
   ['another cluster', { cluster: OTHER }, 'lent: another cluster'],
-] as const)('%s is refused with a word, and the next lender is asked', async (_, wrong, why) => {
+] as const)('rejects and counts a lend frame with %s, and asks the next peer', async (_, wrong, why) => {
   const borrower = (await Borrower.waiting()).meets('bad', 9).meets('good', 4)
   borrower.asks()
   await borrower.isLent('bad', 9, STATE, wrong)
@@ -137,7 +140,7 @@ test.each([
   expect(borrower.has).toMatchObject({ last: 4 })
 })
 
-test('bytes that are no frame, and silence, end the same way', async () => {
+test('asks the next peer after a malformed frame or a timeout', async () => {
   const borrower = (await Borrower.waiting()).meets('odd', 8).meets('silent', 7).meets('good', 4)
   borrower.asks()
   borrower.fixture.listener.message('odd', Uint8Array.of(3, 0xc1))
@@ -150,7 +153,7 @@ test('bytes that are no frame, and silence, end the same way', async () => {
   expect(borrower.counts).toMatchObject({ 'lent: malformed': 1, 'lent: no answer': 1 })
 })
 
-test('a tab of protocol 6 is asked only while no other has the list, and what it lends is shown, not stored', async () => {
+test('fetches from a protocol 6 tab only if no newer build has the list, and displays that state without storing it', async () => {
   const borrower = (await Borrower.waiting()).meets('released', 9, FOR_DISPLAY)
   expect(borrower.asks()).toEqual([{ ...NEWEST, isForDisplay: true }])
   await borrower.isLent('released', 9, STATE, { covered: null })

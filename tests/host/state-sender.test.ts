@@ -1,4 +1,4 @@
-/** Lending a list to a tab that has no leader: what it is given, and how much. */
+/** State transfer to a leaderless tab, on the sending side: what is sent, and at which rate. */
 import { expect, test } from 'vitest'
 import { decodeLend, encodeBorrow } from '../../shared/wire/state-transfer.ts'
 import { CLUSTER, Scene, first } from './fixture.ts'
@@ -20,7 +20,7 @@ const lentBy = (fixture: Scene, borrow = BORROW) => {
   return fixture.sent.slice(before).map((frame) => decodeLend(frame))
 }
 
-test('a tab with the list lends what it has applied, what that covers, and the names of the voters', () => {
+test("sends the applied state with its snapshot metadata and the voters' names", () => {
   const voters = [
     { node: 'n1', person: null },
     { node: 'n2', person: { name: 't2' } },
@@ -34,7 +34,7 @@ test('a tab with the list lends what it has applied, what that covers, and the n
   expect(lentBy(lender())).toMatchObject([{ ok: true, value: { index: 1, size: 3, bytes: STATE, voters, covered } }])
 })
 
-test('entries that may never be committed are not lent', async () => {
+test('a transferred state excludes uncommitted entries', async () => {
   const fixture = lender()
   const noop = { index: 2, term: 2, time: 0, body: { type: 'noop' } } as const
   const append = { prevLogIndex: 1, prevLogTerm: 1, entries: [noop], leaderCommit: 1, matches: [], sentAt: 0, pace: 0, quiet: false }
@@ -43,27 +43,27 @@ test('entries that may never be committed are not lent', async () => {
   expect(lentBy(fixture)).toMatchObject([{ ok: true, value: { index: 1, covered: { term: 1 } } }])
 })
 
-test('a tab up to protocol 6 is lent the same without what it covers', () => {
+test('sends the state without snapshot metadata to a tab up to protocol 6', () => {
   expect(lentBy(lender(), { ...BORROW, isForDisplay: true })).toMatchObject([
     { ok: true, value: { index: 1, bytes: STATE, covered: null } },
   ])
 })
 
-test('one tab gets a limited number of pieces a second', () => {
+test('limits the chunks per second that one tab receives', () => {
   const fixture = lender()
   const lent = Array.from({ length: 100 }, () => lentBy(fixture)).flat()
   expect(lent.length).toBeGreaterThan(1)
   expect(lent.length).toBeLessThan(100)
 })
 
-test('a tab without a state lends nothing', () => {
+test('a tab without a state does not answer a borrow frame', () => {
   const fixture = new Scene('n1')
   fixture.meet('t2', CLUSTER, first('n2'))
   expect(lentBy(fixture)).toEqual([])
   expect(fixture.host.traffic.counts).toMatchObject({ 'lent: nothing to lend': 1 })
 })
 
-test('C13: a tab whose build cannot read the list is refused where nobody leads, and otherwise left to the leader', async () => {
+test('C13: refuses a requesting tab whose build is too old for the list, unless there is a leader to decide', async () => {
   const ask = (fixture: Scene) => {
     fixture.replica.level = 2
     fixture.meet('t4', CLUSTER, first('n4'))
@@ -71,8 +71,8 @@ test('C13: a tab whose build cannot read the list is refused where nobody leads,
     return fixture.refused
   }
   expect(ask(lender())).toEqual(['t4: protocol'])
-  const led = lender()
+  const withLeader = lender()
   const append = { prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 1, matches: [], sentAt: 0, pace: 0, quiet: false }
-  await led.hear('t2', { type: 'AppendEntries', from: 'n2', to: 'n1', term: 2, ...append })
-  expect(ask(led)).toEqual([])
+  await withLeader.hear('t2', { type: 'AppendEntries', from: 'n2', to: 'n1', term: 2, ...append })
+  expect(ask(withLeader)).toEqual([])
 })

@@ -1,4 +1,4 @@
-/** The status of a tab, and its counts. */
+/** A tab's status, its traffic and election counters, and its stream of transitions. */
 import { describe, expect, test } from 'vitest'
 import { statusOf } from '../../shared/host/status.ts'
 import type { Status } from '../../shared/host/status.ts'
@@ -7,7 +7,7 @@ import type { NodeId, Term } from '../../shared/raft/types.ts'
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
 import { CLUSTER, first, Scene } from './fixture.ts'
 
-class Watched extends Scene {
+class ConnectedHost extends Scene {
   constructor(...nodes: readonly NodeId[]) {
     super(...nodes)
     this.meet('t2', CLUSTER, first('n2'))
@@ -18,7 +18,7 @@ class Watched extends Scene {
     return statusOf(this.host)
   }
 
-  /** The messages that it sent to other tabs. */
+  /** The messages that the host sent to other tabs. */
   get messages(): readonly Message[] {
     return this.sent.flatMap((frame) => {
       const read = decodeFrame(frame)
@@ -26,7 +26,7 @@ class Watched extends Scene {
     })
   }
 
-  /** n1 leads term 2, and its first entry is under way. */
+  /** Makes n1 the leader of term 2, with its first entry in flight. */
   async lead(): Promise<void> {
     await this.hear('t2', heartbeat(1))
     await this.hear('t2', { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 1 })
@@ -46,9 +46,9 @@ const heartbeat = (term: Term, from = 'n2'): AppendEntries => {
   return { type: 'AppendEntries', from, to: 'n1', term, ...where, entries: [], sentAt: 0, matches: [], pace: 0, quiet: false }
 }
 
-describe('V1: the status of a tab', () => {
-  test('says what its log holds, and who the members are though it does not lead', async () => {
-    const fixture = new Watched('n1')
+describe('V1: status', () => {
+  test("a follower's status has its log positions and the members, without progress", async () => {
+    const fixture = new ConnectedHost('n1')
     await fixture.hear('t2', heartbeat(2))
     expect(fixture.status).toMatchObject({
       role: 'follower',
@@ -62,8 +62,8 @@ describe('V1: the status of a tab', () => {
     expect(fixture.status.members).toEqual(['n1', 'n2', 'n3'].map((node) => ({ node, voter: true, progress: null })))
   })
 
-  test('tells learners from voters', async () => {
-    const fixture = new Watched('n1')
+  test('the status distinguishes learners from voters', async () => {
+    const fixture = new ConnectedHost('n1')
     await fixture.lead()
     await fixture.answer('n2', { success: true, matchIndex: 2 })
     fixture.meet('t4', CLUSTER, first('n4'))
@@ -77,8 +77,8 @@ describe('V1: the status of a tab', () => {
     ])
   })
 
-  test('says of a leader how far it knows each other member to be', async () => {
-    const fixture = new Watched('n1')
+  test("a leader's status has the replication progress of every other member", async () => {
+    const fixture = new ConnectedHost('n1')
     await fixture.lead()
     await fixture.pass(30)
     await fixture.answer('n2', { success: true, matchIndex: 2 }, 30)
@@ -97,8 +97,8 @@ describe('V1: the status of a tab', () => {
     ])
   })
 
-  test('says which members its leader sends a snapshot, and how much log remains beside it', async () => {
-    const fixture = new Watched('n1')
+  test("a leader's status shows which member is being sent a snapshot, and the remaining log range", async () => {
+    const fixture = new ConnectedHost('n1')
     fixture.snapshot = Uint8Array.of(1)
     await fixture.lead()
     await fixture.answer('n2', { success: true, matchIndex: 2 })
@@ -108,28 +108,28 @@ describe('V1: the status of a tab', () => {
     expect(fixture.status.members[2]?.progress?.state).toBe('snapshot')
   })
 
-  test('is empty and whole while the tab has no node', () => {
+  test('the status of a tab without a node has all fields, with empty values', () => {
     const none = { id: null, term: 0, leader: null, members: [], snapshotIndex: 0, firstIndex: 1, lastIndex: 0, commitIndex: 0 }
     const nothing = { bytes: { sent: 0, received: 0 }, entriesPerMessage: null, elections: 0, electionMs: null }
     expect(statusOf(new Scene().host)).toMatchObject({ ...none, ...nothing })
   })
 })
 
-describe('V2: a tab counts', () => {
-  test('every byte of the frames that it gave to its links and got from them, whether or not they could be read', async () => {
-    const fixture = new Watched('n1')
-    const heard = encodeFrame(CLUSTER, [heartbeat(2)])
-    fixture.listener.message('t2', heard)
+describe('V2: traffic counters', () => {
+  test('counts all bytes of sent and received frames, including unreadable ones', async () => {
+    const fixture = new ConnectedHost('n1')
+    const received = encodeFrame(CLUSTER, [heartbeat(2)])
+    fixture.listener.message('t2', received)
     fixture.listener.message('t2', Uint8Array.of(9, 9, 9))
     await fixture.pass(1_000)
     const sent = fixture.sent.reduce((sum, frame) => sum + frame.byteLength, 0)
     expect(fixture.messages.length).toBeGreaterThan(1)
     expect(fixture.messages.length).toBeLessThan(fixture.sent.length)
-    expect(fixture.status.bytes).toEqual({ sent, received: heard.byteLength + 3 })
+    expect(fixture.status.bytes).toEqual({ sent, received: received.byteLength + 3 })
   })
 
-  test('entries by the messages that carry any, and no heartbeat as one', async () => {
-    const fixture = new Watched('n1')
+  test('entriesPerMessage averages over AppendEntries with entries, and ignores heartbeats', async () => {
+    const fixture = new ConnectedHost('n1')
     await fixture.lead()
     await fixture.answer('n2', { success: true, matchIndex: 2 })
     for (const text of [1, 2, 3]) void fixture.host.options.proposals.submit(Uint8Array.of(text), 0)
@@ -144,9 +144,9 @@ describe('V2: a tab counts', () => {
   })
 })
 
-describe('V3: an election', () => {
-  test('lasts from the last message of one leader until the first of the next, however many terms that took', async () => {
-    const fixture = new Watched('n1')
+describe('V3: election statistics', () => {
+  test("electionMs runs from the old leader's last message to the new leader's first, across several terms", async () => {
+    const fixture = new ConnectedHost('n1')
     await fixture.hear('t2', heartbeat(2))
     expect(fixture.status).toMatchObject({ elections: 1, electionMs: null })
     await fixture.pass(40)
@@ -157,16 +157,16 @@ describe('V3: an election', () => {
     expect(fixture.status).toMatchObject({ leader: 'n3', elections: 2, electionMs: 400 })
   })
 
-  test('is none when the same leader is heard again after a silence', async () => {
-    const fixture = new Watched('n1')
+  test('no election is counted when the same leader resumes after a silence', async () => {
+    const fixture = new ConnectedHost('n1')
     await fixture.hear('t2', heartbeat(2))
     await fixture.pass(400)
     await fixture.hear('t2', heartbeat(2))
     expect(fixture.status).toMatchObject({ leader: 'n2', elections: 1, electionMs: null })
   })
 
-  test('counts once for a tab of two nodes: as the main one saw it', async () => {
-    const fixture = new Watched('n1', 'n3')
+  test("a tab with two nodes counts only its main node's elections", async () => {
+    const fixture = new ConnectedHost('n1', 'n3')
     await fixture.pass(3_000)
     const { id, elections } = fixture.status
     const rises = fixture.transitions.filter((seen) => seen.type === 'stepped' && seen.after.currentTerm > seen.before.currentTerm)
@@ -175,8 +175,8 @@ describe('V3: an election', () => {
     expect(elections).toBe(rises.filter(({ node }) => node === id).length)
   })
 
-  test('ends for the new leader itself as it leads, and begins for the old one with its last turn', async () => {
-    const fixture = new Watched('n1')
+  test('electionMs ends when this node becomes leader, and begins at its last step as leader', async () => {
+    const fixture = new ConnectedHost('n1')
     await fixture.hear('t2', heartbeat(1))
     await fixture.pass(70)
     await fixture.hear('t2', { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 1 })
@@ -188,24 +188,24 @@ describe('V3: an election', () => {
   })
 })
 
-describe('V4: the stream of transitions', () => {
-  test('tells each turn from where the one before ended, and every message that left with it or once it was saved', async () => {
-    const fixture = new Watched('n1')
+describe('V4: transitions', () => {
+  test("each step's transition starts from the previous one's state, and transitions list every sent message", async () => {
+    const fixture = new ConnectedHost('n1')
     await fixture.lead()
     await fixture.answer('n2', { success: true, matchIndex: 2 })
     await fixture.pass(100)
     let node = null
-    const told: Message[] = []
+    const listed: Message[] = []
     for (const transition of fixture.transitions) {
       if (transition.type === 'started') node = transition.after
-      if (transition.type === 'saved') told.push(...transition.sent)
+      if (transition.type === 'saved') listed.push(...transition.sent)
       if (transition.type !== 'stepped') continue
       expect(transition.before).toBe(node)
       node = transition.after
-      told.push(...transition.output.send.filter(({ after }) => after === null).map(({ message }) => message))
+      listed.push(...transition.output.send.filter(({ after }) => after === null).map(({ message }) => message))
     }
     expect(node).toBe(fixture.host.main)
-    expect(told.map(({ type }) => type)).toContain('RequestVote')
-    expect(told).toEqual(fixture.messages)
+    expect(listed.map(({ type }) => type)).toContain('RequestVote')
+    expect(listed).toEqual(fixture.messages)
   })
 })

@@ -6,7 +6,7 @@ import type { RaftNode } from '../../shared/raft/node.ts'
 import { Log } from '../../shared/raft/log.ts'
 import { draw, drawnEntry } from '../support/cluster-diagram.ts'
 
-const turn = (before: RaftNode, log: Log): Transition => ({
+const stepped = (before: RaftNode, log: Log): Transition => ({
   type: 'stepped',
   node: before.id,
   incarnation: 1,
@@ -16,12 +16,12 @@ const turn = (before: RaftNode, log: Log): Transition => ({
   after: { ...before, log },
 })
 
-test('the entries that a turn took are those that were not there before, whether appended or put in the place of others', () => {
+test("a step's new entries are those that were not in the log before, whether appended or replacing others", () => {
   const before = draw('A follower t3 1 1 | 2 2')
   const [third, fourth, fifth] = [drawnEntry(3, 3), drawnEntry(4, 3), drawnEntry(5, 3)] as const
-  expect(entriesTaken(turn(before, before.log))).toEqual([])
-  expect(entriesTaken(turn(before, before.log.append([fifth])))).toEqual([fifth])
-  expect(entriesTaken(turn(before, before.log.truncate(2)))).toEqual([])
-  expect(entriesTaken(turn(before, before.log.truncate(2).append([third, fourth])))).toEqual([third, fourth])
+  expect(entriesTaken(stepped(before, before.log))).toEqual([])
+  expect(entriesTaken(stepped(before, before.log.append([fifth])))).toEqual([fifth])
+  expect(entriesTaken(stepped(before, before.log.truncate(2)))).toEqual([])
+  expect(entriesTaken(stepped(before, before.log.truncate(2).append([third, fourth])))).toEqual([third, fourth])
   expect(entriesTaken({ type: 'started', node: 'A', incarnation: 1, after: before })).toEqual([])
 })

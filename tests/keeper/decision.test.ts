@@ -3,7 +3,7 @@ import { decide, decideOn, isNewer, newest } from '../../shared/keeper/decision.
 
 const keep = { on: true, at: 5_000 }
 
-test('K11: a press is numbered by the clock, and is newer than the known decision even if the clock is behind', () => {
+test('K11: a Keep or Stop decision is numbered by the clock, and is newer than the known one even if the clock is behind', () => {
   expect(decide(false, keep, 9_000)).toEqual({ on: false, at: 9_000 })
   expect(decide(false, keep, 1_000)).toEqual({ on: false, at: 5_001 })
 })
@@ -19,6 +19,6 @@ test('K12: a repeated Stop overrules an earlier Keep, and not a later one', () =
   expect(decideOn({ on: false, repeats: 4_000 }, keep, 9_000)).toBeNull()
 })
 
-test('K12: a repeated Stop cannot carry a greater number than a press would get', () => {
+test("K12: a repeated Stop's number is capped at what a new press would get", () => {
   expect(decideOn({ on: false, repeats: Number.MAX_SAFE_INTEGER }, keep, 9_000)).toEqual({ on: false, at: 9_000 })
 })

@@ -1,4 +1,4 @@
-/** When a press of Keep or Stop makes a tab go on, or repeat its Stop. The tab's node is A, and the keeper's is K. */
+/** When Keep or Stop makes a tab force a new cluster, or repeat its Stop. The tab's node is A, and the keeper's is K. */
 import { expect, test } from 'vitest'
 import type { Host } from '../../shared/host/host.ts'
 import { KeepRequests, type RememberedStop } from '../../shared/keeper/keep-requests.ts'
@@ -6,7 +6,7 @@ import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/sig
 import { draw } from '../support/cluster.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
-/** A tab without a leader, connected to nobody. */
+/** A leaderless tab with no peers. */
 function tabWith(voters: readonly string[], keepStatus: KeepStatus, remembered: RememberedStop | null = null) {
   const clock = new MemoryClock()
   const host = { main: draw('A follower t2  1 2 |', voters), routes: { tabOf: () => null } }
@@ -38,7 +38,7 @@ function tabWith(voters: readonly string[], keepStatus: KeepStatus, remembered: 
 
 const KEPT = { keeps: true, decidedAt: 100 }
 
-test('K12: after Stop, a tab goes on once if the keeper left with the only vote, and remembers the Stop', async () => {
+test('K12: after Stop, a tab forces a new cluster once if the keeper was the only voter, and remembers the Stop', async () => {
   const { clock, client, stop, requests } = tabWith(['K'], KEPT)
   await requests.stop(['K'])
   await clock.pass(60_000)
@@ -52,7 +52,7 @@ test('K12: after Stop, a tab waits for a missing device with which it could elec
   expect(client.forced).toBe(0)
 })
 
-test('K12: a Stop that the server refused is not remembered, and the tab does not go on', async () => {
+test('K12: a Stop that the server refused is not remembered, and no new cluster is forced', async () => {
   const { clock, client, server, stop, requests } = tabWith(['K'], KEPT)
   server.refusal = 'not-stored'
   await requests.stop(['K'])
@@ -60,7 +60,7 @@ test('K12: a Stop that the server refused is not remembered, and the tab does no
   expect([client.forced, stop.value]).toEqual([0, null])
 })
 
-test('K12: at the next visit, the browser that pressed Stop goes on only once the server has said that it keeps nothing', async () => {
+test('K12: on its next visit, the browser that pressed Stop forces a new cluster only after the server confirms the Stop', async () => {
   const { clock, client, server, requests } = tabWith(['K'], {}, { at: 101, nodes: ['K'] })
   await clock.pass(60_000)
   expect(client.forced).toBe(0)
@@ -79,7 +79,7 @@ test('K12: a remembered Stop is repeated against an earlier Keep, dropped after 
 })
 
 test.each([
-  ['goes on without a keeper that had the only vote', ['K'], false, 1],
+  ['forces a new cluster if a missing keeper was the only voter', ['K'], false, 1],
   ['waits for a missing device', ['A', 'B'], false, 0],
   ['waits if the server had the list all along', ['K'], true, 0],
 ])('K12: after Keep, a tab %s', async (_, voters, keeps, forced) => {

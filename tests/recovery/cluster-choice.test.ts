@@ -4,16 +4,16 @@ import { nextCluster } from '../../shared/recovery/new-cluster.ts'
 import { ClustersWithLeader, UNLED_MS, whereTo } from '../../shared/recovery/cluster-choice.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
 
-const LED = { unledFor: 0, isAdmitted: true }
+const HAS_LEADER = { leaderlessFor: 0, isAdmitted: true }
 
-describe('where to move', () => {
-  test('G6: of several clusters with a leader, all tabs move to the one with the least id', () => {
-    expect(whereTo({ cluster: 'b', ...LED }, ['c', 'a', 'b'])).toBe('a')
-    expect(whereTo({ cluster: 'a', ...LED }, ['c', 'b'])).toBe(null)
-    expect(whereTo({ cluster: 'b', ...LED }, ['b'])).toBe(null)
+describe('choosing a cluster', () => {
+  test('G6: among several clusters with a leader, a tab switches to the one with the lowest id', () => {
+    expect(whereTo({ cluster: 'b', ...HAS_LEADER }, ['c', 'a', 'b'])).toBe('a')
+    expect(whereTo({ cluster: 'a', ...HAS_LEADER }, ['c', 'b'])).toBe(null)
+    expect(whereTo({ cluster: 'b', ...HAS_LEADER }, ['b'])).toBe(null)
   })
 
-  test('G5: a tab without a leader for ten seconds moves to a cluster that has one, and at once if it has no copy', () => {
+  test('G5: a tab switches to a cluster with a leader after ten leaderless seconds, or at once if it was never admitted', () => {
     expect(whereTo({ cluster: 'a', unledFor: UNLED_MS - 1, isAdmitted: true }, ['b'])).toBe(null)
     expect(whereTo({ cluster: 'a', unledFor: UNLED_MS, isAdmitted: true }, ['c', 'b'])).toBe('b')
     expect(whereTo({ cluster: 'a', unledFor: 1, isAdmitted: false }, ['b'])).toBe('b')
@@ -21,7 +21,7 @@ describe('where to move', () => {
   })
 })
 
-test('G6: a cluster comes before the one that it leaves, or after it where most machines are elsewhere', () => {
+test("G6: a new cluster's id is lower than the old one, or higher if most machines are disconnected", () => {
   const id = fc.integer({ min: 0x1000, max: 0xffffefff }).map((digits) => digits.toString(16).padStart(8, '0') + '7'.repeat(24))
   fc.assert(
     fc.property(id, fc.double({ min: 0, max: 0.999, noNaN: true }), (left, prng) => {
@@ -33,17 +33,17 @@ test('G6: a cluster comes before the one that it leaves, or after it where most 
   expect(nextCluster('0'.repeat(32), false, () => 0)).toBe('0'.repeat(32))
 })
 
-test('G5: a tab that found no leader somewhere ignores those who reported one, and believes all others', () => {
+test("G5: after a failed switch, a tab ignores only the peers that reported that cluster's leader", () => {
   const peer = (tab: string, led: boolean, cluster = 'a'): PeerTab => ({ tab, since: 0, hello: { cluster, led } }) as PeerTab
   const clusters = new ClustersWithLeader()
   clusters.leftInVain('a', [peer('one', true), peer('other', false), peer('elsewhere', true, 'b')], 0)
-  const looks = (tab: string): readonly string[] => [1_000, 3_000].map((now) => clusters.look([peer(tab, true)], now)).at(-1)!
-  expect(looks('one')).toEqual([])
-  expect(looks('other')).toEqual(['a'])
-  expect(looks('elsewhere')).toEqual(['a'])
+  const clustersVia = (tab: string): readonly string[] => [1_000, 3_000].map((now) => clusters.look([peer(tab, true)], now)).at(-1)!
+  expect(clustersVia('one')).toEqual([])
+  expect(clustersVia('other')).toEqual(['a'])
+  expect(clustersVia('elsewhere')).toEqual(['a'])
 })
 
-test('G5: a leader that is reported only just now may still be heard, so its cluster is not left yet', () => {
+test('G5: a cluster counts as fresh for ten seconds after its leader is first reported', () => {
   const reporter = { tab: 'one', since: 0, hello: { cluster: 'a', led: true } } as PeerTab
   const clusters = new ClustersWithLeader()
   const isFresh = (peers: readonly PeerTab[], now: number): boolean => {

@@ -24,13 +24,13 @@ interface Fixture {
   readonly reconciler: ListClient
   /** The machine of the reconciler. */
   readonly third: Machine
-  /** Opens the list in a browser, and waits until everything that it had is in Ann's cluster. */
+  /** Opens the list in a browser, and waits until that browser's logs are merged into Ann's cluster. */
   readonly join: (machine: Machine, tab: string) => Promise<ListClient>
 }
 
 const isAdmitted = ({ host: { main } }: ListClient): boolean => main !== null && isMember(configurationOf(main), main.id)
 
-/** `level`: the highest that all builds have. */
+/** Sets up the conflict and lets a member of this kind reconcile it. `level`: the highest level that all builds support. */
 async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
   const fixture = await Scene.open()
   const open = async (machine: Machine, tab: string, options: Partial<SupervisorOptions> = {}): Promise<ListClient> => {
@@ -88,7 +88,7 @@ test.each(KINDS)('G13: the author sees a conflict that a %s recorded, even witho
   expect(ben.conflicts).toMatchObject([{ isOwn: true, use: [{ text: 'Meet at 7' }] }])
 })
 
-test('G13: others see a conflict only while its author is away, and the decision of the author closes it everywhere', async () => {
+test("G13: other users see a conflict only while its author is away, and the author's decision closes it everywhere", async () => {
   const { fixture, ann, reconciler, join } = await reconciledBy('keeper', CONFLICT_LEVEL)
   expect(ann.conflicts).toMatchObject([{ isOwn: false, use: [{ text: 'Meet at 7' }] }])
   const ben = await join(fixture.phone, 'ben-again')
@@ -98,7 +98,7 @@ test('G13: others see a conflict only while its author is away, and the decision
   await fixture.until(() => [ann, ben, reconciler].every(({ replica }) => replica.conflicts.open.length === 0))
 })
 
-test('G13: the author still sees a conflict that somebody else has dismissed', async () => {
+test('G13: the author still sees a conflict that another user has dismissed', async () => {
   const { fixture, ann, reconciler, join } = await reconciledBy('tab of another person', CONFLICT_LEVEL)
   void ann.decide(ann.conflicts[0]!.id)
   await fixture.until(() => reconciler.conflicts.length === 0)

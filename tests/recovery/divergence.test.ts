@@ -1,4 +1,7 @@
-/** A keeper, the only voter, is restored from a backup while nobody has the list open. Its visitors then have different histories. */
+/**
+ * A keeper, the only voter, is restored from a backup while no tab has the list open. Browsers that visited before and after then have
+ * different histories.
+ */
 import { describe, expect, test } from 'vitest'
 import { foundNext } from '../../shared/recovery/new-cluster.ts'
 import { retireNodes } from '../../shared/recovery/retire-nodes.ts'
@@ -14,7 +17,7 @@ const sorted = (list: ListClient): string => texts(list).toSorted().join()
 
 class KeptList {
   readonly fixture: Scene
-  /** What the keeper draws for the number of terms to skip. The same number twice makes it reuse a term. */
+  /** The keeper's random number, which decides how many terms it skips. The same number twice makes it reuse a term. */
   draw = 0.5
   keeper!: ListClient
   readonly #options: Partial<SupervisorOptions>
@@ -61,7 +64,7 @@ class KeptList {
     return list
   }
 
-  /** Restarts the keeper around a backup. The result restarts it from that backup. */
+  /** Stops the keeper, takes a backup and restarts it. Returns a function that restarts the keeper from that backup. */
   async backUp(): Promise<(draw: number) => Promise<void>> {
     await this.close(this.keeper)
     const { journals, nodes } = this.fixture.laptop.storage
@@ -85,7 +88,7 @@ class KeptList {
   }
 }
 
-describe('a sole voter that starts from its disk', () => {
+describe('term skipping by a sole voter', () => {
   test('G11: a keeper that starts twice from the same backup leads in different terms', async () => {
     const kept = await KeptList.create()
     const restore = await kept.backUp()
@@ -96,8 +99,8 @@ describe('a sole voter that starts from its disk', () => {
 
   test.each([
     ['skips terms once the list has been on another device', true],
-    ['goes on with the next term if the list has never left it', false],
-  ])('G11: a browser %s', async (_, isShared) => {
+    ['uses the next term if the list has never left it', false],
+  ])('G11: a browser that is the sole voter %s', async (_, isShared) => {
     const fixture = await Scene.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
     await fixture.give(laptop, add('milk'))
@@ -123,7 +126,7 @@ describe.each([
     ['shorter than', []],
     ['as long as', ['rope', 'salt']],
     ['longer than', ['rope', 'salt', 'stove', 'tea']],
-  ])('G10 R22: both histories are merged if its new log is %s the old one', async (_, later) => {
+  ])("G10 R22: both histories are merged if the restored keeper's new log is %s the old one", async (_, later) => {
     const kept = await KeptList.create()
     const restore = await kept.backUp()
     const ann = new Machine()
@@ -136,7 +139,7 @@ describe.each([
     expect(returned.phase.at).toBe('here')
   })
 
-  test('G10 I10: its snapshot does not replace the agreed edits of a returning browser', async () => {
+  test("G10 I10: a restored keeper's snapshot does not replace the agreed edits of a returning browser", async () => {
     const { settings } = new Machine().options('any')
     const kept = await KeptList.create({ snapshotAfter: 1, settings: { ...settings, logTail: 0 } })
     const restore = await kept.backUp()
@@ -150,7 +153,7 @@ describe.each([
   })
 })
 
-test('G10: an edit that builds on the lost history is not sent to the restored keeper before that history is merged', async () => {
+test('G10: an edit that depends on the lost history is not sent to the restored keeper before that history is merged', async () => {
   const kept = await KeptList.create()
   const restore = await kept.backUp()
   const ann = new Machine()
@@ -181,7 +184,7 @@ test('G12: an agreed edit survives a restore although its browser had not stored
   await kept.expectAll([await kept.visit(ann)], 'lamp,tent')
 })
 
-test('G4: a tab is offered to go on if its only voter is connected, but was restored to a time when it needed other votes', async () => {
+test('G4: a tab can force a new cluster if its only voter is connected, but was restored to a configuration that needs other votes', async () => {
   const kept = await KeptList.create()
   const [ann, ben] = [new Machine(), new Machine()]
   const [first, second] = [await kept.visit(ann, 'lamp'), await kept.visit(ben, 'rope')]
@@ -205,7 +208,7 @@ test('G4: a tab is offered to go on if its only voter is connected, but was rest
   await kept.expectAll([returned], 'lamp,map,rope,tent')
 })
 
-test('G10: a diverged node that has no entry yet makes way for a new node in the same cluster', async () => {
+test('G10: a diverged node with an empty log is replaced by a new node in the same cluster', async () => {
   const fixture = await Scene.open(100)
   await fixture.tab(fixture.laptop, 'a')
   const newcomer = await fixture.tab(fixture.phone, 'b')
@@ -216,10 +219,10 @@ test('G10: a diverged node that has no entry yet makes way for a new node in the
 })
 
 describe('a follower whose state differs although its log matches', () => {
-  /** Changes the state behind the log's back, as a bug in the state machine would. */
+  /** Changes the state without a log entry, as a bug in the state machine would. */
   const corrupt = (list: ListClient): unknown => list.replica.agreed.apply(list.replica.level, add('ghost'), { id: 't0_ghost.1' })
 
-  test('C23: it is detected when the cluster goes idle, and rebuilt from the logs', async () => {
+  test("C23: a follower's corrupted state is detected when the cluster goes idle, and is rebuilt from the logs", async () => {
     const kept = await KeptList.create()
     const ann = await kept.visit(new Machine(), 'lamp')
     await kept.fixture.pass(3_000)
@@ -228,7 +231,7 @@ describe('a follower whose state differs although its log matches', () => {
     await kept.expectAll([ann], 'lamp,map,tent')
   })
 
-  test('C23: it is detected when it meets its leader, without waiting for an idle cluster', async () => {
+  test("C23: a follower's corrupted state is detected when it reconnects to its leader, even if the cluster never goes idle", async () => {
     const kept = await KeptList.create({ restAfter: Infinity })
     const ann = await kept.visit(new Machine(), 'lamp')
     await kept.close(kept.keeper)
@@ -237,7 +240,7 @@ describe('a follower whose state differs although its log matches', () => {
     await kept.expectAll([ann], 'lamp,tent')
   })
 
-  test('C11: it stops if it differs again soon, and a fresh copy keeps what only its log has', async () => {
+  test('C11: a follower stops at a second state mismatch, and after retiring its node the edits in its log are merged back', async () => {
     const kept = await KeptList.create()
     const machine = new Machine()
     const ann = await kept.visit(machine, 'lamp')

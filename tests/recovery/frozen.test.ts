@@ -1,4 +1,4 @@
-/** A phone is put away while it moves to another cluster. Its page is frozen, and its links are dead. */
+/** A phone is put away during a cluster switch: its page is frozen, and its peer links are dead. */
 import { expect, test } from 'vitest'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import type { TransportListener } from '../../shared/host/ports.ts'
@@ -6,14 +6,14 @@ import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
-class Pocket {
-  /** Events that the page will get later. Null while it runs. */
+class FreezablePage {
+  /** Events queued while the page is frozen. Null while it runs. */
   #missed: (() => void)[] | null = null
-  #isDeaf = false
+  #dropsMessages = false
 
   putIn(): void {
     this.#missed = []
-    this.#isDeaf = true
+    this.#dropsMessages = true
   }
 
   takeOut(): void {
@@ -22,9 +22,9 @@ class Pocket {
     for (const run of missed) run()
   }
 
-  /** The browser has noticed that its links are dead, and made new ones. */
+  /** Resumes message delivery, as when the browser has replaced its dead peer links. */
   hear(): void {
-    this.#isDeaf = false
+    this.#dropsMessages = false
   }
 
   async open(fixture: Scene, machine: Machine, tab: string): Promise<ListClient> {
@@ -32,12 +32,12 @@ class Pocket {
     const later = (run: () => void): void => void (this.#missed === null ? run() : this.#missed.push(run))
     const listen = transport.listen.bind(transport)
     transport.listen = (page): void => {
-      const events = Object.entries(page) as [keyof TransportListener, (...told: unknown[]) => void][]
-      const heard = events.map(([name, tell]) => [
+      const events = Object.entries(page) as [keyof TransportListener, (...args: unknown[]) => void][]
+      const wrapped = events.map(([name, handler]) => [
         name,
-        (...told: unknown[]) => (name === 'message' && this.#isDeaf ? undefined : later(() => tell(...told))),
+        (...args: unknown[]) => (name === 'message' && this.#dropsMessages ? undefined : later(() => handler(...args))),
       ])
-      listen(Object.fromEntries(heard) as TransportListener)
+      listen(Object.fromEntries(wrapped) as TransportListener)
     }
     const now = { now: () => clock.now(), wall: () => clock.wall(), random: () => clock.random() }
     const opened = ListClient.open(
@@ -49,12 +49,12 @@ class Pocket {
   }
 }
 
-test('G5: the time in a pocket does not count as time without a leader', async () => {
+test('G5: time during which the page was frozen does not count as leaderless', async () => {
   const fixture = await Scene.open(400)
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))
-  const pocket = new Pocket()
-  const phone = await pocket.open(fixture, fixture.phone, 'b')
+  const frozenPage = new FreezablePage()
+  const phone = await frozenPage.open(fixture, fixture.phone, 'b')
   const tablet = await fixture.tab(new Machine(), 'c')
   await fixture.until(() => [phone, tablet].every((one) => texts(one).length === 1 && one.status.voters.length === 3))
   fixture.laptop.net.get('a')!.cut(['b', 'c'])
@@ -66,11 +66,11 @@ test('G5: the time in a pocket does not count as time without a leader', async (
   fixture.laptop.net.get('b')!.heal()
   await fixture.until(() => phone.host.cluster === tablet.host.cluster)
   await fixture.pass(600)
-  pocket.putIn()
+  frozenPage.putIn()
   await fixture.pass(60_000)
-  pocket.takeOut()
+  frozenPage.takeOut()
   await fixture.pass(2_000)
-  pocket.hear()
+  frozenPage.hear()
   const out = fixture.laptop.clock.now()
   await fixture.until(() => texts(phone).length === 2)
   expect(fixture.laptop.clock.now() - out).toBeLessThan(15_000)

@@ -1,4 +1,4 @@
-/** Guests store nothing: what they know of another cluster is gone with their page. */
+/** Merging clusters with guests. A guest stores nothing, so its log of another cluster is lost with its page. */
 import { describe, expect, test } from 'vitest'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
@@ -6,15 +6,18 @@ import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
-interface Apart {
+interface SplitClusters {
   readonly laptop: ListClient
   readonly phone: ListClient
   readonly guest: ListClient
   readonly milk: string
 }
 
-/** The phone goes on without the laptop, with a guest beside it. Both sides change the milk, and the phone adds tea afterwards. */
-async function goneOn(fixture: Scene): Promise<Apart> {
+/**
+ * The phone forces a new cluster without the laptop, and a guest follows it. Both sides edit the item "milk", and the phone then adds
+ * "tea".
+ */
+async function splitClusters(fixture: Scene): Promise<SplitClusters> {
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))
   const phone = await fixture.tab(fixture.phone, 'b')
@@ -32,13 +35,13 @@ async function goneOn(fixture: Scene): Promise<Apart> {
   return { laptop, phone, guest, milk }
 }
 
-const wordsIn = (list: ListClient): readonly string[] =>
+const conflictTexts = (list: ListClient): readonly string[] =>
   list.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? [command.text] : [])))
 
-describe('a guest that meets the others before the browser that stores the same copy', () => {
-  test('G9: leaves what conflicts to that browser, however late it comes', async () => {
+describe('a guest that rejoins before the browser that stores the same log', () => {
+  test('G9: a guest that merges first leaves the conflicts to the browser that stores the log, however late that returns', async () => {
     const fixture = await Scene.open()
-    const { laptop, phone, guest } = await goneOn(fixture)
+    const { laptop, phone, guest } = await splitClusters(fixture)
     fixture.laptop.net.get('a')!.heal()
     fixture.laptop.net.get('b')!.cut(['a', 'g'])
     await fixture.until(() => guest.host.cluster === laptop.host.cluster && !guest.isMoving)
@@ -48,12 +51,12 @@ describe('a guest that meets the others before the browser that stores the same 
     await fixture.until(() => phone.host.cluster === laptop.host.cluster && !phone.isMoving)
     await fixture.until(() => texts(laptop).toSorted().join() === 'bread,oat milk,tea')
     await fixture.pass(10_000)
-    expect(wordsIn(phone)).toEqual(['soy milk'])
+    expect(conflictTexts(phone)).toEqual(['soy milk'])
   })
 
-  test('G9: leaves its own words, too, though it had an edit under way when it moved', async () => {
+  test("G9: a guest's own conflicting edit is shown in the browser that stores the log, even if the guest had a pending edit when it switched", async () => {
     const fixture = await Scene.open()
-    const { laptop, phone, guest, milk } = await goneOn(fixture)
+    const { laptop, phone, guest, milk } = await splitClusters(fixture)
     await fixture.give(guest, { type: 'edit', id: milk, revision: 2, text: 'rice milk' })
     await fixture.until(() => texts(phone).includes('rice milk'))
     fixture.laptop.net.get('b')!.cut(['a', 'g'])
@@ -66,11 +69,11 @@ describe('a guest that meets the others before the browser that stores the same 
     await fixture.until(() => phone.host.cluster === laptop.host.cluster && !phone.isMoving)
     await fixture.until(() => texts(laptop).toSorted().join() === 'bread,oat milk,salt,tea')
     await fixture.pass(10_000)
-    expect(wordsIn(phone)).toEqual(['rice milk'])
+    expect(conflictTexts(phone)).toEqual(['rice milk'])
   })
 })
 
-test('G7: what only a guest still has comes in, though it moved on before it could bring it to the first cluster that it met', async () => {
+test('G7: edits that only a guest has are merged, even if it switches again before merging them into the first cluster', async () => {
   const fixture = await Scene.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))
@@ -79,9 +82,9 @@ test('G7: what only a guest still has comes in, though it moved on before it cou
   const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
   const all = [phone, tablet, guest]
   await fixture.until(() => all.every((tab) => texts(tab).length === 1 && tab.status.voters.length === 3))
-  const air = fixture.laptop.net
-  air.get('a')!.cut(['b', 'c', 'g'])
-  air.get('c')!.cut(['a', 'b', 'g'])
+  const net = fixture.laptop.net
+  net.get('a')!.cut(['b', 'c', 'g'])
+  net.get('c')!.cut(['a', 'b', 'g'])
   for (const tab of [laptop, phone, tablet]) {
     await fixture.until(() => tab.canForceNewCluster)
     await tab.forceNewCluster()
@@ -89,18 +92,18 @@ test('G7: what only a guest still has comes in, though it moved on before it cou
   await fixture.give(phone, add('tea'))
   await fixture.until(() => texts(guest).includes('tea'))
 
-  air.get('b')!.cut(['a', 'c', 'g'])
-  air.get('a')!.heal()
+  net.get('b')!.cut(['a', 'c', 'g'])
+  net.get('a')!.heal()
   await fixture.until(() => guest.host.cluster === laptop.host.cluster)
-  air.get('a')!.cut(['b', 'c', 'g'])
+  net.get('a')!.cut(['b', 'c', 'g'])
   expect(texts(laptop)).toEqual(['milk'])
-  air.get('c')!.heal()
+  net.get('c')!.heal()
   await fixture.until(() => guest.host.cluster === tablet.host.cluster)
   await fixture.until(() => texts(tablet).toSorted().join() === 'milk,tea')
 })
 
 test.each([true, false])(
-  'G3, G4: a browser that lost its copy goes on with that of a guest, whose page is still open: %s',
+  "G3, G4: a browser that lost its copy forces a new cluster from a guest's state (guest's page still open: %s)",
   async (isOpen) => {
     const fixture = await Scene.open(5)
     const laptop = await fixture.tab(fixture.laptop, 'a')
@@ -119,7 +122,7 @@ test.each([true, false])(
   },
 )
 
-test('G3, G5: a browser that has nothing and waits in another cluster comes to the guest that has the list', async () => {
+test('G3, G5: an empty browser in another cluster switches to that of a guest with the list, and can force a new cluster', async () => {
   const fixture = await Scene.open(5)
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))

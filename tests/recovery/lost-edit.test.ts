@@ -4,7 +4,7 @@ import { ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
-test('C6: an edit that follows one which only a lost device has waits for seconds if nobody could bring it', async () => {
+test('C6: an edit whose predecessors are lost waits only seconds if no connected tab could supply them', async () => {
   const fixture = await Scene.open()
   const { outbox } = fixture.options(fixture.laptop, 'x')
   await outbox.put(ROOM, 't0_lost', 5, packCommand(add('salt')))

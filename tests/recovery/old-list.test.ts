@@ -1,4 +1,4 @@
-/** A list that is so old that it has forgotten sessions, and goes on in two clusters. */
+/** Cluster switches in a list that is old enough to have expired sessions. */
 import { expect, test } from 'vitest'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { SESSIONS } from '../../shared/limits.ts'
@@ -7,7 +7,7 @@ import type { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
-test('C15: what somebody types while their tab moves to another cluster is agreed there', async () => {
+test('C15: an edit made during a cluster switch is agreed, even if the new cluster has expired older sessions', async () => {
   const fixture = await Scene.open()
   const open = async (machine: Machine, name: string): Promise<ListClient> => {
     const options = fixture.options(machine, name)
@@ -30,9 +30,9 @@ test('C15: what somebody types while their tab moves to another cluster is agree
   await fixture.give(phone, add('tea'))
   fixture.laptop.net.get('a')!.heal()
   await fixture.until(() => phone.host.cluster === laptop.host.cluster)
-  const told: unknown[] = []
-  void phone.submit(packCommand(add('rice'))).then((result) => told.push(result))
-  await fixture.until(() => told.length > 0)
-  expect(told).toMatchObject([{ ok: true }])
+  const results: unknown[] = []
+  void phone.submit(packCommand(add('rice'))).then((result) => results.push(result))
+  await fixture.until(() => results.length > 0)
+  expect(results).toMatchObject([{ ok: true }])
   await fixture.until(() => texts(laptop).includes('rice'))
 })

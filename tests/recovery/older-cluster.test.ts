@@ -1,4 +1,4 @@
-/** A tab of an older build keeps the cluster of a list at a level that has no unions, or no times. */
+/** A tab with an older build holds a cluster at a level that lacks unions or timestamps. */
 import { expect, test } from 'vitest'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { openLife } from '../../shared/sim/page.ts'
@@ -17,11 +17,11 @@ import { Scene, texts } from '../supervisor/fixture.ts'
 interface Older {
   readonly laptop: ListSupervisor
   readonly phone: ListClient
-  /** Leads the cluster of the laptop. */
+  /** The leader of the laptop's cluster. */
   readonly tablet: ListClient
 }
 
-/** The laptop has an older build. It lost the phone, which can go on by itself, and gained a tablet. */
+/** The laptop has an older build, and a tablet has joined it. The phone is cut off and can force a new cluster. */
 async function withOlder(fixture: Scene, max = 2): Promise<Older> {
   const options = fixture.options(fixture.laptop, 'a')
   let isSeen = true
@@ -35,14 +35,14 @@ async function withOlder(fixture: Scene, max = 2): Promise<Older> {
   await fixture.until(() => phone.canForceNewCluster)
   const tablet = await ListClient.open({ ...fixture.options(new Machine(), 'c'), isSeen: () => true }, () => {})
   await fixture.until(() => texts(tablet).length === 1 && tablet.status.voters.length === 2)
-  // Of two machines, the one in use leads.
+  // With two machines, leadership moves to the visible one.
   isSeen = false
   laptop.host.announce()
   await fixture.until(() => tablet.status.role === 'leader')
   return { laptop, phone, tablet }
 }
 
-test('G5: a tab with a copy moves there only once its edits can be added, and goes on by itself until then', async () => {
+test("G5: a tab with a log stays in its own cluster until the other cluster's level allows merging", async () => {
   const fixture = await Scene.open()
   const { laptop, phone, tablet } = await withOlder(fixture)
   await phone.forceNewCluster()
@@ -59,23 +59,23 @@ test('G5: a tab with a copy moves there only once its edits can be added, and go
   expect(phone.host.cluster).toBe(tablet.host.cluster)
 })
 
-test('G5: a tab that has nothing of another cluster moves there at once, and its edits are agreed', async () => {
+test('G5: a tab with an empty log switches at once to a cluster at a lower level, and its edits are agreed', async () => {
   const fixture = await Scene.open()
   await withOlder(fixture)
   const machine = new Machine()
   const [node, cluster] = ['empty', 'f'.repeat(32)]
-  const minted = await mint(machine.disk, { node, machine: await machine.registry.machine(), cluster, nonce: 'n', at: 0 })
-  if (minted.ok) minted.value.journal.close()
+  const created = await mint(machine.disk, { node, machine: await machine.registry.machine(), cluster, nonce: 'n', at: 0 })
+  if (created.ok) created.value.journal.close()
   await machine.registry.putNode({ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false, cluster, epoch: 1 })
   const newcomer = await fixture.tab(machine, 'd')
   await fixture.until(() => texts(newcomer).join() === 'milk')
   expect(await fixture.give(newcomer, add('tea'))).toMatchObject({ ok: true })
 })
 
-/** What the tab brings from its old copy is under way, too. */
+/** Picks out the user's edits, because the commands that merge the old log are pending too. */
 const isAdd = ({ bytes }: PendingCommand): boolean => (unpackCommand(bytes) as { value?: { type: string } }).value?.type === 'add'
 
-test('C21: edits that are made while a tab moves to a cluster at a lower level are agreed there', async () => {
+test('C21: edits made during a switch to a cluster at a lower level are agreed there', async () => {
   const fixture = await Scene.open()
   const { phone, tablet } = await withOlder(fixture, PAST_LEVEL - 1)
   await phone.forceNewCluster()
@@ -93,7 +93,7 @@ test('C21: edits that are made while a tab moves to a cluster at a lower level a
   expect([tablet.replica.level, hidden]).toEqual([PAST_LEVEL - 1, 0])
 })
 
-test('C8, G5: a tab that would move to a cluster of newer builds is told that it is too old, and keeps its own copy', async () => {
+test('C8, G5: an older tab that would switch to a cluster of newer builds is refused, and keeps its own copy', async () => {
   const fixture = await Scene.open()
   const older = (tab: string): Promise<ListClient> => {
     const options = fixture.options(fixture.laptop, tab)
@@ -119,7 +119,7 @@ test('C8, G5: a tab that would move to a cluster of newer builds is told that it
 test.each([
   ['asks for the list', false],
   ['waits in another cluster', true],
-])('C13: an older page that has nothing and %s is told that it is too old by a guest without a leader', async (_, isElsewhere) => {
+])('C13: a leaderless guest refuses an older, empty page that %s', async (_, isElsewhere) => {
   const fixture = await Scene.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))
@@ -142,7 +142,7 @@ test.each([
   await fixture.until(() => texts(again).join() === 'milk')
 })
 
-test('C13: a voter whose page is older is not refused, because the others may need its vote', async () => {
+test('C13: a voter with an older build is not refused, because the others may need its vote', async () => {
   const fixture = await Scene.open(5)
   const laptop = await fixture.tab(fixture.laptop, 'a')
   const phone = await fixture.tab(fixture.phone, 'b')
@@ -162,7 +162,7 @@ test('C13: a voter whose page is older is not refused, because the others may ne
   await fixture.until(() => phone.status.role === 'leader')
 })
 
-test('C19, G7: a take is there again once the last older page is gone, though its cluster could not take it in', async () => {
+test('C19, G7: a take that a lower-level cluster could not merge is restored once the last older page is gone', async () => {
   const fixture = await Scene.open(5)
   const options = fixture.options(fixture.laptop, 'a')
   const replication = { ...options.replication, levels: { min: 1, max: TAKE_LEVEL - 1 } }

@@ -1,4 +1,6 @@
-/** A browser that comes to another cluster of its list, loses it again before it votes there, and goes back to its own copy. */
+/**
+ * A browser switches to another cluster of its list, loses contact before it becomes a voter there, and returns to its previous cluster.
+ */
 import { describe, expect, test } from 'vitest'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { openLife } from '../../shared/sim/page.ts'
@@ -12,11 +14,14 @@ import { Scene, texts } from '../supervisor/fixture.ts'
 interface Met {
   readonly laptop: ListClient
   readonly phone: ListClient
-  /** The cluster in which the phone went on alone. */
+  /** The cluster that the phone forced. */
   readonly own: string
 }
 
-/** The phone went on alone and both changed the milk; then they met, until the laptop was gone again: `isLong` enough to compare. */
+/**
+ * The phone forces its own cluster and both sides edit "milk". They reconnect briefly, and the laptop is cut off again. `isLong`: they stay
+ * connected until the conflict is recorded.
+ */
 async function metBriefly(fixture: Scene, isLong = true): Promise<Met> {
   const { laptop, phone } = await fixture.twoVoters()
   const milk = phone.replica.agreed.view().items[0]!.id
@@ -35,22 +40,22 @@ async function metBriefly(fixture: Scene, isLong = true): Promise<Met> {
   return { laptop, phone, own }
 }
 
-/** The phone would otherwise get a vote within two seconds, and comparing the copies takes about as long. */
+/** Limits clusters to one voter. The phone would otherwise become a voter within two seconds, about as long as merging takes. */
 async function withOneVoter(work: () => Promise<void>): Promise<void> {
   const { votersMax } = LIMITS
   Object.assign(LIMITS, { votersMax: 1 })
   await work().finally(() => Object.assign(LIMITS, { votersMax }))
 }
 
-describe('a browser that goes back', () => {
-  test('G5: leads its own cluster again, in the same page', async () => {
+describe('returning to the previous cluster', () => {
+  test('G5: a browser that loses the other cluster before voting there leads its own again, without a reload', async () => {
     const fixture = await Scene.open()
     const { phone, own } = await metBriefly(fixture)
     await fixture.until(() => phone.host.cluster === own && phone.status.role === 'leader')
     expect(await fixture.give(phone, add('salt'))).toMatchObject({ ok: true })
   })
 
-  test('G5: stays there, where it reaches others but not their leader', async () => {
+  test("G5: a browser that reaches another cluster's follower but not its leader returns to its own cluster and stays", async () => {
     const fixture = await Scene.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
     await fixture.give(laptop, add('milk'))
@@ -70,7 +75,7 @@ describe('a browser that goes back', () => {
     expect([phone.host.cluster, phone.status.role, phone.isMoving]).toEqual([own, 'leader', false])
   })
 
-  test('G5: goes back to the copy of a learner as well, where it has received nothing in the other cluster', async () => {
+  test('G5: a browser returns to a cluster in which it was only a learner, if it received nothing in the new one', async () => {
     const fixture = await Scene.open(100)
     await withOneVoter(async () => {
       const laptop = await fixture.tab(fixture.laptop, 'a')
@@ -92,7 +97,7 @@ describe('a browser that goes back', () => {
     })
   })
 
-  test('G9: keeps what is to be decided, also when they meet for good', async () => {
+  test('G9: a conflict survives a return to the previous cluster and the final merge', async () => {
     const fixture = await Scene.open()
     const { laptop, phone, own } = await metBriefly(fixture)
     await fixture.until(() => phone.host.cluster === own && phone.status.role === 'leader')
@@ -105,23 +110,23 @@ describe('a browser that goes back', () => {
   })
 })
 
-test('G7: what another page of this browser agreed on in a cluster that this one left comes in as well', async () => {
+test('G7: edits that another tab of the browser agreed in the previous cluster are merged too', async () => {
   const fixture = await Scene.open()
   const { laptop, phone, own } = await metBriefly(fixture, false)
   const options = { ...fixture.options(fixture.phone, 'c'), cluster: own }
   fixture.laptop.net.get('c')!.cut(['a', 'b'])
   const older = await openLife(options, () => {})
   await fixture.until(() => older.status.role === 'leader')
-  const told: unknown[] = []
-  void older.submit(packCommand(add('rice'))).then((result) => told.push(result))
-  await fixture.until(() => told.length > 0)
+  const results: unknown[] = []
+  void older.submit(packCommand(add('rice'))).then((result) => results.push(result))
+  await fixture.until(() => results.length > 0)
   older.leave()
   fixture.laptop.net.get('a')!.heal()
   await fixture.until(() => phone.host.cluster === laptop.host.cluster && phone.status.voters.length === 2)
   await fixture.until(() => [phone, laptop].every((list) => texts(list).includes('rice')))
 })
 
-test('C22, G7: an edit of a page that closed on its way is agreed, however soon the next page sends it', async () => {
+test('C22, G7: an edit of a page that closed during a cluster switch is agreed, however soon the next page sends it', async () => {
   const fixture = await Scene.open(100)
   const refused: CommandResult[] = []
   const watch = { settled: (_: unknown, result: CommandResult) => void (result.ok || refused.push(result)) }

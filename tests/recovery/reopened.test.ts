@@ -6,7 +6,7 @@ test.each([
   ['as a learner', 0],
   ['as a voter', 1_000],
 ])(
-  'G5, G7: a page that closes soon after it came to the others, %s, shows all that was agreed there when it opens alone',
+  'G5, G7: a page that closes soon after joining another cluster %s shows what was agreed there when it reopens offline',
   async (_, wait) => {
     const fixture = await Scene.open(10)
     const { laptop, phone } = await fixture.twoVoters()
@@ -22,15 +22,15 @@ test.each([
 
     fixture.laptop.net.get('a')!.cut(['b', 'c'])
     const again = await fixture.tab(fixture.phone, 'c')
-    for (let looks = 0; looks < 15; looks++) {
-      // The last one may not be known to be agreed.
+    for (let attempts = 0; attempts < 15; attempts++) {
+      // The last item may not be known to be committed.
       expect(texts(again)).toEqual(expect.arrayContaining(['ham', 'eggs', 'salt', 'milk']))
       await fixture.pass(1_000)
     }
   },
 )
 
-test('G5, G7: a page that closes as soon as its items are with the others shows theirs, too, when it opens alone', async () => {
+test("G5, G7: a page that closes right after its merge shows both clusters' items when it reopens offline", async () => {
   const fixture = await Scene.open(10)
   const { laptop, phone } = await fixture.twoVoters()
   fixture.laptop.net.get('a')!.cut(['b', 'c'])
@@ -39,7 +39,7 @@ test('G5, G7: a page that closes as soon as its items are with the others shows 
   await fixture.give(phone, add('salt'))
   await fixture.give(laptop, add('eggs'))
   fixture.laptop.net.get('a')!.heal()
-  for (let looks = 0; looks < 5_000 && texts(phone).length < 3; looks++) await fixture.pass(5)
+  for (let attempts = 0; attempts < 5_000 && texts(phone).length < 3; attempts++) await fixture.pass(5)
   phone.leave()
 
   fixture.laptop.net.get('a')!.cut(['b', 'c'])

@@ -1,4 +1,4 @@
-/** The device with the only vote is restored from an old backup. Somebody else still has what it agreed on since. */
+/** The device with the only vote is restored from an old backup, while another member still has the later edits. */
 import { expect, test } from 'vitest'
 import type { MemoryStorage } from '../../shared/adapters/memory-storage.ts'
 import { Machine } from '../supervisor/machine.ts'
@@ -7,12 +7,12 @@ import { Scene, texts } from '../supervisor/fixture.ts'
 
 /** Returns a function that restores the journals as they are now. */
 function backup({ journals, nodes }: MemoryStorage): () => void {
-  const kept = [...journals].map(([node, records]) => [node, new Map(records)] as const)
+  const saved = [...journals].map(([node, records]) => [node, new Map(records)] as const)
   const known = [...nodes]
   return () => {
     journals.clear()
     nodes.clear()
-    for (const [node, records] of kept) journals.set(node, records)
+    for (const [node, records] of saved) journals.set(node, records)
     for (const [node, record] of known) nodes.set(node, record)
   }
 }
@@ -20,7 +20,7 @@ function backup({ journals, nodes }: MemoryStorage): () => void {
 test.each([
   ['a browser', undefined],
   ['a guest', null],
-])('G10: what only %s still has comes in, and both edit', async (_, locks) => {
+])('G10: after the sole voter is restored, edits that only %s still has are merged, and both can edit', async (_, locks) => {
   const fixture = await Scene.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))
@@ -37,7 +37,7 @@ test.each([
   await fixture.until(() => texts(restored).length === 4 && texts(phone).join() === texts(restored).join())
 })
 
-test('G10: what a restored device agreed on by itself comes in, though others have seen a newer start of its node', async () => {
+test('G10: edits that a restored device agreed alone are merged, although peers have seen a newer incarnation of its node', async () => {
   const fixture = await Scene.open()
   const first = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(first, add('milk'))
@@ -48,7 +48,7 @@ test('G10: what a restored device agreed on by itself comes in, though others ha
   await fixture.until(() => texts(phone).length === 1)
   fixture.laptop.net.get('c')!.cut(['b', 'd'])
   laptop.leave()
-  // Otherwise the healed network would link it again.
+  // Without the crash, healing the network would reconnect the closed tab.
   fixture.laptop.net.crash('b')
   restore()
   const restored = await fixture.tab(fixture.laptop, 'd')
@@ -60,7 +60,7 @@ test('G10: what a restored device agreed on by itself comes in, though others ha
   await fixture.until(() => [reloaded, phone].every((list) => texts(list).toSorted().join() === 'milk,rice'))
 })
 
-test('K3, G5: a page that the leader refused as a copy moves nowhere until it is reloaded, because they have no link', async () => {
+test('K3, G5: a page that was refused as a clone does not switch clusters until it is reloaded', async () => {
   const fixture = await Scene.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))
@@ -82,7 +82,7 @@ test('K3, G5: a page that the leader refused as a copy moves nowhere until it is
   await fixture.until(() => [reloaded, phone, tablet].every((list) => texts(list).join() === 'rice,milk'))
 })
 
-test('J6, K3: a browser whose profile was copied opens its own journal again, though it met the newer start of the copy', async () => {
+test('J6, K3: a browser reopens its own journal after meeting a clone of its profile with a newer incarnation', async () => {
   const fixture = await Scene.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))
@@ -91,7 +91,7 @@ test('J6, K3: a browser whose profile was copied opens its own journal again, th
   await fixture.give(laptop, add('salt'))
   const copy = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => laptop.host.routes.peers.length > 0)
-  // Both pages are closed before either is told.
+  // Close both pages before either is refused.
   laptop.leave()
   copy.leave()
   fixture.laptop.net.crash('a')
@@ -101,9 +101,9 @@ test('J6, K3: a browser whose profile was copied opens its own journal again, th
 })
 
 test.each([
-  ['only an old journal is left', false],
-  ['an old journal is left, and a node that has received nothing', true],
-])('J6, G10: a list of which %s goes on from that journal after a reload', async (_, hasNewcomer) => {
+  ['that is its only node', false],
+  ['it also has an empty node', true],
+])('J6, G10: a list recovers from a rolled-back journal after a reload, when %s', async (_, hasNewcomer) => {
   const fixture = await Scene.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))

@@ -1,4 +1,4 @@
-/** A browser lost its registry, and the notes beside the journals restored it. They say only which nodes there are. */
+/** A browser's registry was lost and rebuilt from the metadata stored with the journals, which says only which nodes exist. */
 import { expect, test } from 'vitest'
 import { storedList } from '../../shared/list-client/stored-list.ts'
 import type { Machine } from '../supervisor/machine.ts'
@@ -6,7 +6,7 @@ import { ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
 import { Scene, texts } from '../supervisor/fixture.ts'
 
-/** The buckets are listed in any order. The outbox was in the same database. */
+/** Simulates a rebuilt registry. Storage Buckets are listed in any order, and the outbox is lost with the same database. */
 function restoreRegistry({ storage }: Machine, isNewestFirst: boolean): void {
   const nodes = [...storage.journals.keys()]
   storage.nodes.clear()
@@ -18,7 +18,7 @@ function restoreRegistry({ storage }: Machine, isNewestFirst: boolean): void {
 test.each([
   ['first', true],
   ['last', false],
-])('K1, G1: of the copies in two clusters the newest is opened, though its bucket is listed %s', async (_, isNewestFirst) => {
+])("K1, G1: after the registry is rebuilt, the newest cluster's node is opened when its bucket is listed %s", async (_, isNewestFirst) => {
   const fixture = await Scene.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))
@@ -26,7 +26,7 @@ test.each([
   await fixture.until(() => texts(frozen).length === 1 && frozen.status.voters.length === 2)
   const phone = await fixture.tab(fixture.phone, 'c')
   await fixture.until(() => texts(phone).length === 1)
-  // The frozen tab keeps the lock of its node, so the old copy stays.
+  // The frozen tab keeps its node's lock, so the old cluster's journal is not deleted.
   fixture.laptop.net.get('a')!.cut(['b', 'c', 'd'])
   fixture.laptop.net.get('b')!.cut(['a', 'c', 'd'])
   await fixture.until(() => phone.canForceNewCluster)
@@ -36,7 +36,7 @@ test.each([
   fixture.phone.remembered = null
   restoreRegistry(fixture.phone, isNewestFirst)
 
-  // The front page can save a copy before the list is opened.
+  // The front page can export the list before it is opened.
   const saved = await storedList(fixture.options(fixture.phone, 'e'), ROOM)
   expect(saved?.items.map(({ text }) => text)).toEqual(['salt', 'milk'])
   const again = await fixture.tab(fixture.phone, 'd')
@@ -46,7 +46,7 @@ test.each([
   await fixture.until(() => [laptop, again].every((list) => texts(list).toSorted().join() === 'milk,salt,tea'))
 })
 
-test('K1: a damaged journal that is listed first does not stop the page', async () => {
+test('K1: after the registry is rebuilt, a damaged journal that is listed first does not stop the page', async () => {
   const fixture = await Scene.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.give(laptop, add('milk'))

@@ -22,51 +22,51 @@ function hostOf({ voting, peers = [] }: Tab): Host {
   return { main: voting === null ? null : main, options: { machine: 'here' }, routes } as unknown as Host
 }
 
-test('K2: a tab without a majority looks for nodes after its patience ends, and not while a tab that left may come back', () => {
-  const shortage = new AdoptionTimer()
-  expect(shortage.isDue(0, ALONE, 500, Infinity)).toBe(false)
-  expect(shortage.isDue(600, ALONE, 500, 100)).toBe(false)
-  expect(shortage.isDue(1_000, ALONE, 500, 500)).toBe(true)
-  expect(shortage.isDue(1_400, ALONE, 500, 900)).toBe(false)
-  expect(shortage.isDue(1_500, ALONE, 500, 1_000)).toBe(true)
+test('K2: a tab without a majority searches for orphans after its delay, but not while a closed tab may be reloading', () => {
+  const timer = new AdoptionTimer()
+  expect(timer.isDue(0, ALONE, 500, Infinity)).toBe(false)
+  expect(timer.isDue(600, ALONE, 500, 100)).toBe(false)
+  expect(timer.isDue(1_000, ALONE, 500, 500)).toBe(true)
+  expect(timer.isDue(1_400, ALONE, 500, 900)).toBe(false)
+  expect(timer.isDue(1_500, ALONE, 500, 1_000)).toBe(true)
 })
 
-test('K2: without a leader for three seconds it is urgent, whatever majorities look like', () => {
-  const shortage = new AdoptionTimer()
+test('K2: adoption becomes urgent after three leaderless seconds, even with an apparent majority', () => {
+  const timer = new AdoptionTimer()
   const has = { majority: true, leader: null }
-  expect(shortage.isUrgent).toBe(false)
-  expect(shortage.isDue(0, has, 500, Infinity)).toBe(false)
-  expect(shortage.isDue(2_900, has, 500, Infinity)).toBe(false)
-  expect(shortage.isUrgent).toBe(false)
-  shortage.isDue(3_000, has, 500, Infinity)
-  expect(shortage.isUrgent).toBe(true)
-  expect(shortage.isDue(3_500, has, 500, Infinity)).toBe(true)
-  shortage.isDue(3_600, { majority: true, leader: 'n1' }, 500, Infinity)
-  expect(shortage.isUrgent).toBe(false)
-  for (const now of [3_700, 6_600]) shortage.isDue(now, has, 500, Infinity)
-  expect(shortage.isUrgent).toBe(false)
+  expect(timer.isUrgent).toBe(false)
+  expect(timer.isDue(0, has, 500, Infinity)).toBe(false)
+  expect(timer.isDue(2_900, has, 500, Infinity)).toBe(false)
+  expect(timer.isUrgent).toBe(false)
+  timer.isDue(3_000, has, 500, Infinity)
+  expect(timer.isUrgent).toBe(true)
+  expect(timer.isDue(3_500, has, 500, Infinity)).toBe(true)
+  timer.isDue(3_600, { majority: true, leader: 'n1' }, 500, Infinity)
+  expect(timer.isUrgent).toBe(false)
+  for (const now of [3_700, 6_600]) timer.isDue(now, has, 500, Infinity)
+  expect(timer.isUrgent).toBe(false)
 })
 
-test('K2: a tab that holds locks but has no link counts as frozen after eight looks', () => {
-  const shortage = new AdoptionTimer()
-  for (let look = 0; look < 8; look++) {
-    expect(shortage.trustsHeld).toBe(true)
-    shortage.isDue(look * 1_000, ALONE, 500, Infinity)
-    expect(shortage.isDue(look * 1_000 + 600, ALONE, 500, Infinity)).toBe(true)
+test('K2: held locks of unconnected tabs are no longer trusted after eight attempts', () => {
+  const timer = new AdoptionTimer()
+  for (let attempt = 0; attempt < 8; attempt++) {
+    expect(timer.trustsHeld).toBe(true)
+    timer.isDue(attempt * 1_000, ALONE, 500, Infinity)
+    expect(timer.isDue(attempt * 1_000 + 600, ALONE, 500, Infinity)).toBe(true)
   }
-  expect(shortage.trustsHeld).toBe(false)
-  shortage.isDue(9_000, { majority: true, leader: 'n1' }, 500, Infinity)
-  expect(shortage.trustsHeld).toBe(true)
+  expect(timer.trustsHeld).toBe(false)
+  timer.isDue(9_000, { majority: true, leader: 'n1' }, 500, Infinity)
+  expect(timer.trustsHeld).toBe(true)
 })
 
 test.each<[string, Tab, number, number]>([
-  ['nobody else can be asked', { voting: ['here', 'here'] }, 9_000, 250],
-  ['others vote, while the page is young', { voting: ['here', 'there'] }, 1_999, 500],
-  ['others vote, later', { voting: ['here', 'there'] }, 2_000, 1_000],
-  ['others vote and are in touch', { voting: ['here', 'there'], peers: [['n1']] }, 9_000, 1_000],
-  ['nothing is known and nobody is in touch', { voting: [] }, 0, 500],
-  ['there is no node and nobody is in touch', { voting: null }, 9_000, 1_000],
-  ['nothing is known and somebody who hosts may make it a member', { voting: [], peers: [[], ['n1']] }, 0, 5_000],
-  ['there is no node and somebody hosts', { voting: null, peers: [['n1']] }, 0, 5_000],
-  ['nothing is known and who is in touch hosts nothing', { voting: [], peers: [[]] }, 0, 500],
-])('K2: where %s', (_, tab, age, patience) => expect(patienceOf(hostOf(tab), age)).toBe(patience))
+  ['all voters are on this machine', { voting: ['here', 'here'] }, 9_000, 250],
+  ['another machine votes and the page has just opened', { voting: ['here', 'there'] }, 1_999, 500],
+  ['another machine votes and the page is two seconds old', { voting: ['here', 'there'] }, 2_000, 1_000],
+  ['another machine votes and is connected', { voting: ['here', 'there'], peers: [['n1']] }, 9_000, 1_000],
+  ['there is no configuration and no peer', { voting: [] }, 0, 500],
+  ['there is no node and no peer', { voting: null }, 9_000, 1_000],
+  ['there is no configuration and a peer hosts a node', { voting: [], peers: [[], ['n1']] }, 0, 5_000],
+  ['there is no node and a peer hosts one', { voting: null, peers: [['n1']] }, 0, 5_000],
+  ['there is no configuration and no peer hosts a node', { voting: [], peers: [[]] }, 0, 500],
+])('K2: chooses the adoption delay when %s', (_, tab, age, delay) => expect(patienceOf(hostOf(tab), age)).toBe(delay))

@@ -1,4 +1,4 @@
-/** Which tabs a tab waits for, and until when. */
+/** Which tabs' locks `ClosedTabWatcher` waits for, and until when. */
 import { expect, test } from 'vitest'
 import { tabLock } from '../../shared/supervisor/held-locks.ts'
 import { ClosedTabWatcher } from '../../shared/supervisor/closed-tab-watcher.ts'
@@ -6,10 +6,10 @@ import { MemoryClock } from '../support/memory-clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 import type { MemoryLocks } from '../../shared/adapters/memory-locks.ts'
 
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
+const nextTask = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 
-/** One tab, and others whose locks it waits for. */
-class Scene {
+/** A watcher, and the tabs whose locks it waits for. */
+class Fixture {
   readonly machine = new MemoryMachine(new MemoryClock())
   readonly waitedFor: string[] = []
   readonly died: string[] = []
@@ -33,13 +33,13 @@ class Scene {
 
   async die(...documents: readonly MemoryLocks[]): Promise<readonly string[]> {
     for (const document of documents) this.machine.die(document)
-    await turn()
+    await nextTask()
     return this.died
   }
 }
 
-test('K6: a tab that is looked at again and again is waited for once, and reported once', async () => {
-  const fixture = new Scene()
+test('K6: watching a tab repeatedly waits for its lock once, and reports its closing once', async () => {
+  const fixture = new Fixture()
   const [a, b] = [await fixture.tab('a'), await fixture.tab('b')]
   fixture.deaths.watch(['a'], 0)
   fixture.deaths.watch(['a', 'b'], 0)
@@ -48,8 +48,8 @@ test('K6: a tab that is looked at again and again is waited for once, and report
   expect(await fixture.die(b, a)).toEqual(['b', 'a'])
 })
 
-test('K6: a hidden tab is no longer waited for, and is again once it is visible', async () => {
-  const fixture = new Scene()
+test('K6: a tab dropped from the watch list is not reported, but is again after it is added back', async () => {
+  const fixture = new Fixture()
   const [a, b] = [await fixture.tab('a'), await fixture.tab('b')]
   fixture.deaths.watch(['a', 'b'], 0)
   fixture.deaths.watch(['b'], 0)
@@ -59,16 +59,16 @@ test('K6: a hidden tab is no longer waited for, and is again once it is visible'
   expect(await fixture.die(b)).toEqual(['b'])
 })
 
-test('K6: a tab that has left gets no reports', async () => {
-  const fixture = new Scene()
+test('K6: a watcher reports nothing after end()', async () => {
+  const fixture = new Fixture()
   const a = await fixture.tab('a')
   fixture.deaths.watch(['a'], 0)
   fixture.deaths.end()
   expect(await fixture.die(a)).toEqual([])
 })
 
-test('K6: a guest, which can hold no lock, waits for nobody', async () => {
-  const fixture = new Scene()
+test("K6: a guest's watcher, which has no locks, reports nothing", async () => {
+  const fixture = new Fixture()
   const guest = new ClosedTabWatcher(null, (tab) => fixture.died.push(tab))
   const a = await fixture.tab('a')
   guest.watch(['a'], 0)

@@ -1,10 +1,10 @@
-/** A browser that ended without a word. */
+/** Recovery after a browser crash, with no farewell and no final writes. */
 import { expect, test } from 'vitest'
 import { Machine } from './machine.ts'
 import { add } from './replicas.ts'
 import { Scene, texts } from './fixture.ts'
 
-test('S11: an edit that was agreed a moment before the crash is on the page again, though nobody leads', async () => {
+test('S11: an edit agreed just before a crash is shown after the restart, even without a leader', async () => {
   const fixture = await Scene.open(5)
   const laptop = await fixture.tab(fixture.laptop, 'a')
   const phone = await fixture.tab(fixture.phone, 'b')
@@ -14,7 +14,7 @@ test('S11: an edit that was agreed a moment before the crash is on the page agai
   await fixture.until(() => texts(phone).join() === 'milk')
   await fixture.pass(100)
 
-  // What is stored by now is all that the next page finds.
+  // Copy the storage as it is now, which is all that survives a crash.
   const restarted = new Machine()
   const { journals, nodes, machine } = fixture.phone.storage
   for (const [node, records] of journals) restarted.storage.journals.set(node, new Map(records))

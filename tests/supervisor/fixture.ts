@@ -1,4 +1,4 @@
-/** A laptop that created the list, a phone, and others: each is a separate browser. They share time and links. */
+/** Test fixture: separate browsers on one fake clock and network. The laptop has created the list; the phone is empty. */
 import { expect } from 'vitest'
 import { conflictsIn } from '../../shared/list-client/conflicts.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
@@ -19,7 +19,7 @@ export class Scene {
     this.laptop = laptop
   }
 
-  /** `latency`: how long a message takes. */
+  /** `latency`: the delay of each message, in milliseconds. */
   static async open(latency = 0): Promise<Scene> {
     return new Scene(await Machine.withList(latency))
   }
@@ -30,14 +30,14 @@ export class Scene {
   }
   #ids = 0
 
-  async tab(machine: Machine, name: string, changed = () => {}, watch: ListClientEvents = {}, locks?: null): Promise<ListClient> {
+  async tab(machine: Machine, name: string, changed = () => {}, events: ListClientEvents = {}, locks?: null): Promise<ListClient> {
     const options = this.options(machine, name)
-    const opened = ListClient.open(locks === null ? { ...options, locks } : options, changed, watch)
+    const opened = ListClient.open(locks === null ? { ...options, locks } : options, changed, events)
     await this.pass(50)
     return opened
   }
 
-  /** A tab on each of the two, with one item. */
+  /** Opens a tab on the laptop and one on the phone, and waits until both vote and have one item. */
   async twoVoters(): Promise<{ readonly laptop: ListClient; readonly phone: ListClient }> {
     const laptop = await this.tab(this.laptop, 'a')
     await this.give(laptop, add('milk'))
@@ -50,9 +50,9 @@ export class Scene {
     return this.laptop.clock.pass(ms)
   }
 
-  async until(isSo: () => boolean): Promise<void> {
-    for (let looks = 0; looks < 5_000 && !isSo(); looks++) await this.pass(50)
-    expect(isSo()).toBe(true)
+  async until(condition: () => boolean): Promise<void> {
+    for (let attempts = 0; attempts < 5_000 && !condition(); attempts++) await this.pass(50)
+    expect(condition()).toBe(true)
   }
 
   conflictsIn({ storage }: Machine): readonly Conflict[] {
@@ -60,10 +60,10 @@ export class Scene {
   }
 
   async give(list: ListClient, command: Command): Promise<CommandResult> {
-    const told: CommandResult[] = []
-    void list.submit(packCommand(command)).then((result) => told.push(result))
-    await this.until(() => told.length > 0)
-    return told[0]!
+    const results: CommandResult[] = []
+    void list.submit(packCommand(command)).then((result) => results.push(result))
+    await this.until(() => results.length > 0)
+    return results[0]!
   }
 }
 

@@ -1,4 +1,4 @@
-/** A tab beside one that is frozen, which keeps the lock of the node with the list. Later that tab is closed. */
+/** A frozen tab holds the lock of the node that has the list, while another tab of the browser runs. Later the frozen tab is closed. */
 import { expect, test } from 'vitest'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { add } from './replicas.ts'
@@ -15,7 +15,7 @@ interface Frozen {
 async function withFrozenTab(fixture: Scene): Promise<Frozen> {
   const { laptop, phone } = await fixture.twoVoters()
   const node = phone.host.main!.id
-  // Before its farewell, because a frozen tab says none.
+  // Cut the link before the farewell, because a frozen tab sends none.
   fixture.laptop.net.get('a')!.cut(['b'])
   phone.leave()
   const { locks } = fixture.phone
@@ -24,10 +24,10 @@ async function withFrozenTab(fixture: Scene): Promise<Frozen> {
   return { laptop, node, close: () => locks.die(frozen) }
 }
 
-test('K1, A2: a copy that takes the place of empty nodes is the one that the others send new edits to', async () => {
+test('K1, A2: an adopted node with a log replaces an empty main node, and receives new edits', async () => {
   const fixture = await Scene.open(5)
   const { laptop, node, close } = await withFrozenTab(fixture)
-  // Pages that came while the other one hosted the list.
+  // Empty nodes, created by pages that opened while the frozen tab hosted the list.
   await fixture.phone.newcomer('one')
   await fixture.phone.newcomer('two')
   fixture.phone.remembered = 'one'
@@ -41,7 +41,7 @@ test('K1, A2: a copy that takes the place of empty nodes is the one that the oth
   await fixture.until(() => texts(phone).length === 2)
 })
 
-test('K2: a node that an older build stored is not opened beside one of another cluster', async () => {
+test('K2: a node whose record names no cluster is not run next to a node of another cluster', async () => {
   const fixture = await Scene.open(5)
   const { laptop, node, close } = await withFrozenTab(fixture)
   const { cluster: _cluster, epoch: _epoch, ...record } = fixture.phone.storage.nodes.get(node)!

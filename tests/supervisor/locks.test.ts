@@ -12,18 +12,18 @@ import type { MemoryLocks } from '../../shared/adapters/memory-locks.ts'
 import { Machine, ROOM } from './machine.ts'
 
 const add = (text: string): Uint8Array => packCommand({ type: 'add', text, after: null })
-const MINTING = { node: 'a', machine: 'm', cluster: '0'.repeat(32), nonce: 'n', at: 0 }
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
+const IDENTITY = { node: 'a', machine: 'm', cluster: '0'.repeat(32), nonce: 'n', at: 0 }
+const nextTask = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 
-/** Advances in steps, so that newly started work gets time too. */
+/** Advances the clock in small steps, so that newly started work runs too. */
 async function inSteps(machine: Machine, ms: number): Promise<void> {
   for (let passed = 0; passed < ms; passed += 10) {
-    await turn()
+    await nextTask()
     await machine.clock.pass(10)
   }
 }
 
-/** True if another tab could host the founder now. */
+/** True if another tab could take the lock of the node `founder` now. */
 async function isFree(machine: Machine): Promise<boolean> {
   const document = machine.locks.open()
   const lock = await document.take('node:founder', 0)
@@ -31,8 +31,8 @@ async function isFree(machine: Machine): Promise<boolean> {
   return lock !== null
 }
 
-describe('K1: a reload', () => {
-  test('waits for the document that it replaces, which says nothing', async () => {
+describe('K1: reloading', () => {
+  test('a reloaded page waits for the lock that the document it replaces still holds', async () => {
     const machine = await Machine.withList()
     machine.remembered = 'founder'
     const before = machine.locks.open()
@@ -45,7 +45,7 @@ describe('K1: a reload', () => {
     expect(supervisor.status.hosted).toEqual(['founder'])
   })
 
-  test('that is a duplicated tab does not wait: who hosts its node answers', async () => {
+  test('a duplicated tab does not wait for its remembered node, because the tab that hosts the node answers', async () => {
     const machine = await Machine.withList()
     machine.remembered = 'founder'
     const first = machine.locks.open()
@@ -58,8 +58,8 @@ describe('K1: a reload', () => {
   })
 })
 
-describe('K5: a journal that cannot be used', () => {
-  test('is retired if it is damaged, the page says so, and nothing runs in its place', async () => {
+describe('K5: unusable journals', () => {
+  test('a damaged journal retires its node, stops the page, and no other node runs in its place', async () => {
     const machine = await Machine.withList()
     machine.storage.journals.get('founder')!.get(1)![20]! ^= 1
     const supervisor = await ListClient.open(machine.options('t1'), () => {})
@@ -70,7 +70,7 @@ describe('K5: a journal that cannot be used', () => {
     expect(await isFree(machine)).toBe(true)
   })
 
-  test('is not passed over if the disk does not answer', async () => {
+  test('a disk error while opening a journal stops the page without retiring the node', async () => {
     const machine = await Machine.withList()
     const why = { type: 'aborted', why: 'test' } as const
     machine.disk.open = () => Promise.resolve({ ok: false, error: why })
@@ -79,20 +79,20 @@ describe('K5: a journal that cannot be used', () => {
     expect(await machine.registry.nodes(ROOM)).toMatchObject([{ retired: false }])
   })
 
-  test('K3: is retired, and its lock released, if it was copied', async () => {
+  test('K3: a node that is refused as a clone is retired, and its lock is released', async () => {
     const machine = await Machine.withList()
     const supervisor = await ListClient.open(machine.options('t1'), () => {})
     machine.net.refuse('t2', 't1', 'copied')
     await new Promise((resolve) => setTimeout(resolve, 20))
-    await turn()
+    await nextTask()
     expect(supervisor.phase).toMatchObject({ at: 'stopped', why: { why: 'copied' } })
     expect(await machine.registry.nodes(ROOM)).toMatchObject([{ node: 'founder', retired: true }])
     expect(await isFree(machine)).toBe(true)
   })
 })
 
-describe('K5: a tab that leaves', () => {
-  test('stops the nodes it hosts, and then releases their locks', async () => {
+describe('K5: leaving', () => {
+  test('leave() stops the hosted nodes once, and releases all locks', async () => {
     const machine = await Machine.withList()
     const seen: string[] = []
     const transition = ({ type }: Transition): void => void seen.push(type)
@@ -108,7 +108,7 @@ describe('K5: a tab that leaves', () => {
     expect(machine.locks.held().size).toBe(0)
   })
 
-  test('keeps nothing that it was still taking', async () => {
+  test("leaving while a node is being adopted releases that node's lock too", async () => {
     const machine = await Machine.withList()
     const before = machine.locks.open()
     await before.take('node:founder', 0)
@@ -127,8 +127,8 @@ describe('K5: a tab that leaves', () => {
   })
 })
 
-describe('K1 C5: the memory of a list', () => {
-  test('how new the log is', async () => {
+describe('K1 C5: registry and outbox', () => {
+  test("the registry records the last index and term of a node's log", async () => {
     const machine = await Machine.withList()
     await ListClient.open(machine.options('t1'), () => {})
     await machine.clock.pass(6_000)
@@ -137,7 +137,7 @@ describe('K1 C5: the memory of a list', () => {
     expect(record!.lastTerm).toBeGreaterThan(1)
   })
 
-  test('edits, until they are agreed and no longer', async () => {
+  test('the outbox stores an edit until it is agreed, and then deletes it', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
     const supervisor = await ListClient.open(options, () => {})
@@ -149,7 +149,7 @@ describe('K1 C5: the memory of a list', () => {
     expect(await options.outbox.sessions(ROOM)).toMatchObject([{ settled: 1, commands: [] }])
   })
 
-  test('C18: edits at once when the page goes away', async () => {
+  test('C18: pending edits are written to the outbox at once when the page closes', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
     const supervisor = await ListClient.open(options, () => {})
@@ -158,7 +158,7 @@ describe('K1 C5: the memory of a list', () => {
     expect(await options.outbox.sessions(ROOM)).toMatchObject([{ settled: 0, commands: [{ seq: 1 }] }])
   })
 
-  test('edits of a tab that went come to an end in the next one, those of one that goes on do not', async () => {
+  test('a tab completes the outbox edits of a closed tab, but not those of a running one', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
     await options.outbox.put(ROOM, 'gone', 1, add('of a tab that went'))
@@ -169,7 +169,7 @@ describe('K1 C5: the memory of a list', () => {
     expect(supervisor.replica.agreed.view().items.map(({ text }) => text)).toEqual(['of a tab that went'])
   })
 
-  test('edits of a tab that goes later come to an end, too', async () => {
+  test('a tab completes the outbox edits of another tab that closes later', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
     const other = machine.locks.open()
@@ -183,7 +183,7 @@ describe('K1 C5: the memory of a list', () => {
     expect(supervisor.replica.agreed.view().items).toMatchObject([{ text: 'of a tab that went' }])
   })
 
-  test('no edit that is longer than any entry may be', async () => {
+  test('an edit that exceeds the entry size limit is rejected as too long and not queued', async () => {
     const machine = await Machine.withList()
     const supervisor = await ListClient.open(machine.options('t1'), () => {})
     expect(await supervisor.submit(new Uint8Array(LIMITS.entryBytes + 1))).toEqual({ ok: false, reason: 'too-long' })
@@ -191,31 +191,31 @@ describe('K1 C5: the memory of a list', () => {
   })
 })
 
-test('T6: a tab whose clock stood still tells its nodes', async () => {
+test('T6: a tab notifies its nodes of a suspension after its clock jumps', async () => {
   const machine = await Machine.withList()
-  const told: boolean[] = []
+  const wasSuspended: boolean[] = []
   const transition = (seen: Transition): void =>
-    void (seen.type === 'stepped' && told.push(seen.inputs.some(({ type }) => type === 'suspended')))
+    void (seen.type === 'stepped' && wasSuspended.push(seen.inputs.some(({ type }) => type === 'suspended')))
   await ListClient.open(machine.options('t1'), () => {}, { transition })
   await machine.clock.pass(5_000)
-  expect(told).not.toContain(true)
+  expect(wasSuspended).not.toContain(true)
   machine.clock.jump(60_000)
   await machine.clock.pass(1_000)
-  expect(told).toContain(true)
+  expect(wasSuspended).toContain(true)
 })
 
-test('K4: the founder of a list led its first term, so it voted for itself', async () => {
-  const founded = await found(new MemoryDisk(), MINTING, 'Camping', 'session')
-  expect(founded).toMatchObject({ ok: true, value: { saved: { term: 1, votedFor: 'a', commitIndex: 3 } } })
+test('K4: the first node of a new list starts in term 1, having voted for itself', async () => {
+  const created = await found(new MemoryDisk(), IDENTITY, 'Camping', 'session')
+  expect(created).toMatchObject({ ok: true, value: { saved: { term: 1, votedFor: 'a', commitIndex: 3 } } })
 })
 
-test('K4: a disk that has no room for the first record founds nothing', async () => {
+test('K4: creating a list fails if the disk is too full for the first record', async () => {
   const [disk, full] = [new MemoryDisk(), { type: 'full' } as const]
   disk.create = () => Promise.resolve({ ok: false, error: full })
-  expect(await found(disk, MINTING, 'Camping', 'session')).toEqual({ ok: false, error: full })
+  expect(await found(disk, IDENTITY, 'Camping', 'session')).toEqual({ ok: false, error: full })
 })
 
-test('K5: a lock that is granted after the farewell is released at once', async () => {
+test('K5: a lock that is granted after releaseAll() is released at once', async () => {
   const machine = await Machine.withList()
   const held = new HeldLocks(machine.locks.open())
   const taking = held.take('node:founder', 0)
@@ -236,7 +236,7 @@ test('K4: a tab that lost its storage joins as a new node', async () => {
   expect(await other.registry.nodes(ROOM)).toMatchObject([{ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false }])
 })
 
-test('A4: a guest joins as well, and its browser remembers nothing of its node', async () => {
+test('A4: a guest joins a list without adding its node to the registry', async () => {
   const [machine, other] = [await Machine.withList(), new Machine()]
   await ListClient.open(machine.options('t1'), () => {})
   const guest = await ListClient.open({ ...other.options('t2'), locks: null, transport: machine.net.open('t2') }, () => {})
@@ -246,45 +246,45 @@ test('A4: a guest joins as well, and its browser remembers nothing of its node',
   expect(await other.registry.nodes(ROOM)).toEqual([])
 })
 
-test('K4: nor does a tab with a damaged journal join in its place, whoever is in touch', async () => {
+test('K4: a tab with a damaged journal does not join as a new node, even with a connected peer', async () => {
   const [machine, other] = [await Machine.withList(), await Machine.withList()]
   await ListClient.open(machine.options('t1'), () => {})
   other.storage.journals.get('founder')!.get(1)![20]! ^= 1
   const supervisor = await ListClient.open({ ...other.options('t2'), transport: machine.net.open('t2') }, () => {})
   for (let k = 0; k < 200 && supervisor.host.routes.peers.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
-  await turn()
+  await nextTask()
   expect(supervisor.host.routes.peers.length).toBe(1)
   expect(supervisor.phase).toMatchObject({ at: 'stopped', why: { why: 'damaged' } })
   expect(supervisor.status.hosted).toEqual([])
 })
 
-test('K6: a tab that dies is known to be gone to its neighbours at once', async () => {
+test('K6: tabs of the same machine detect at once that a tab has died', async () => {
   const machine = await Machine.withList()
   const [dying, living] = [machine.options('t1'), machine.options('t2')]
-  const words: Input[] = []
+  const goneInputs: Input[] = []
   const transition = (seen: Transition): void =>
-    void (seen.type === 'stepped' && words.push(...seen.inputs.filter(({ type }) => type === 'gone')))
+    void (seen.type === 'stepped' && goneInputs.push(...seen.inputs.filter(({ type }) => type === 'gone')))
   await ListClient.open(dying, () => {})
   const supervisor = await ListClient.open(living, () => {}, { transition })
   while (supervisor.status.leader !== 'founder') await inSteps(machine, 10)
-  // By then it has looked for tabs of this browser.
+  // Wait for a tick, in which the supervisor starts watching the tabs of this browser.
   await inSteps(machine, 300)
-  expect(words).toEqual([])
+  expect(goneInputs).toEqual([])
   machine.locks.die(dying.locks as MemoryLocks)
-  await turn()
-  expect(words).toEqual([{ type: 'gone', nodes: ['founder'], isCertain: true }])
+  await nextTask()
+  expect(goneInputs).toEqual([{ type: 'gone', nodes: ['founder'], isCertain: true }])
 })
 
-test('K6: locks here say nothing about a tab of another machine', async () => {
+test('K6: a tab of another machine is not reported as gone just because its lock is free here', async () => {
   const [machine, other] = [await Machine.withList(), new Machine()]
-  const words: Input[] = []
+  const goneInputs: Input[] = []
   const transition = (seen: Transition): void =>
-    void (seen.type === 'stepped' && words.push(...seen.inputs.filter(({ type }) => type === 'gone')))
+    void (seen.type === 'stepped' && goneInputs.push(...seen.inputs.filter(({ type }) => type === 'gone')))
   await ListClient.open(machine.options('t1'), () => {})
   const options = { ...other.options('t2'), transport: machine.net.open('t2') }
   const supervisor = await ListClient.open(options, () => {}, { transition })
   const bothPass = (ms: number): Promise<unknown> => Promise.all([inSteps(machine, ms), inSteps(other, ms)])
   while (supervisor.status.leader !== 'founder') await bothPass(10)
   await bothPass(1_000)
-  expect(words).toEqual([])
+  expect(goneInputs).toEqual([])
 })

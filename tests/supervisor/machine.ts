@@ -1,4 +1,4 @@
-/** A browser in memory, one list stored in it, and tabs that open it. */
+/** An in-memory browser profile for tests: storage, locks, clock and network, and the options for tabs that open its list. */
 import { MemoryDisk, MemoryOutbox, MemoryRegistry, MemoryStorage } from '../../shared/adapters/memory-storage.ts'
 import type { Millis, NodeId } from '../../shared/host/ports.ts'
 import { mint } from '../../shared/host/node-start.ts'
@@ -14,7 +14,7 @@ import { ROOMY } from '../support/settings.ts'
 export const ROOM = 'room'
 const CLUSTER = '0'.repeat(32)
 
-/** A machine that stores `founder`, which has the list, and nodes that are created later. */
+/** A browser profile. `withList` creates one that stores the list in a node named `founder`. */
 export class Machine {
   readonly clock = new MemoryClock()
   readonly storage = new MemoryStorage()
@@ -35,16 +35,16 @@ export class Machine {
   static async withList(latency: Millis | null = null): Promise<Machine> {
     const machine = new Machine(latency)
     const id = await machine.registry.machine()
-    const founded = await found(machine.disk, { node: 'founder', machine: id, cluster: CLUSTER, nonce: 'n', at: 0 }, 'Camping', 'first')
-    if (founded.ok) founded.value.journal.close()
+    const created = await found(machine.disk, { node: 'founder', machine: id, cluster: CLUSTER, nonce: 'n', at: 0 }, 'Camping', 'first')
+    if (created.ok) created.value.journal.close()
     await machine.registry.putNode({ node: 'founder', room: ROOM, lastTerm: 1, lastIndex: 3, incarnation: 1, retired: false })
     return machine
   }
 
-  /** A node that has not received anything from its cluster yet. */
+  /** Stores a node with an empty log. */
   async newcomer(node: NodeId, cluster = CLUSTER): Promise<void> {
-    const minted = await mint(this.disk, { node, machine: await this.registry.machine(), cluster, nonce: 'n', at: 0 })
-    if (minted.ok) minted.value.journal.close()
+    const created = await mint(this.disk, { node, machine: await this.registry.machine(), cluster, nonce: 'n', at: 0 })
+    if (created.ok) created.value.journal.close()
     await this.registry.putNode({ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false })
   }
 

@@ -1,4 +1,4 @@
-/** Whoever was shown a list has it: a tab that was never admitted takes over a copy, keeps it, hands it on, and writes (I9). */
+/** State transfer without a leader (I9): a tab that was never admitted fetches the list, persists it, passes it on, and can edit. */
 import { describe, expect, test } from 'vitest'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
@@ -6,14 +6,14 @@ import { Machine } from './machine.ts'
 import { add } from './replicas.ts'
 import { Scene, texts } from './fixture.ts'
 
-interface Alone {
+interface Setup {
   readonly fixture: Scene
   readonly laptop: ListClient
   readonly phone: ListClient
 }
 
-/** Two machines vote. The phone is out of touch with the laptop, which leads. */
-async function alone(fixture?: Scene): Promise<Alone> {
+/** Two machines vote. The phone is cut off from the laptop, which is the leader. */
+async function leaderlessPhone(fixture?: Scene): Promise<Setup> {
   const all = fixture ?? (await Scene.open(5))
   const laptop = await all.tab(all.laptop, 'a')
   await all.give(laptop, add('milk'))
@@ -24,11 +24,11 @@ async function alone(fixture?: Scene): Promise<Alone> {
   return { fixture: all, laptop, phone }
 }
 
-const conflicting = (list: ListClient): readonly string[] =>
+const conflictTexts = (list: ListClient): readonly string[] =>
   list.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? [command.text] : [])))
 
-test('I9: a newcomer has the list from a member without a leader, hands it on, has it alone later, and its edits are agreed once', async () => {
-  const { fixture, laptop, phone } = await alone()
+test('I9: a newcomer fetches the list from a leaderless member, passes it on and persists it, and its edits are later agreed once', async () => {
+  const { fixture, laptop, phone } = await leaderlessPhone()
   const tablet = new Machine()
   const first = await fixture.tab(tablet, 'c')
   await fixture.until(() => texts(first).join() === 'milk')
@@ -64,7 +64,7 @@ test('I9, I2: a newcomer is admitted although the log was compacted past its cop
     const given = options(machine, tab)
     return { ...given, snapshotAfter: 2_000, settings: { ...given.settings, logTail: 5 } }
   }
-  const { laptop, phone } = await alone(fixture)
+  const { laptop, phone } = await leaderlessPhone(fixture)
   const tablet = new Machine()
   const first = await fixture.tab(tablet, 'c')
   await fixture.until(() => texts(first).join() === 'milk')
@@ -72,7 +72,7 @@ test('I9, I2: a newcomer is admitted although the log was compacted past its cop
   void first.submit(packCommand(add('tea')))
   await fixture.pass(300)
   first.leave()
-  // The laptop goes on alone (A7).
+  // The laptop keeps committing alone (A7).
   for (let k = 0; k < 60; k++) await fixture.give(laptop, add(`more ${k}`))
   expect(laptop.host.main!.log.base.index).toBeGreaterThan(log.lastIndex)
   fixture.laptop.net.get('a')!.heal()
@@ -82,8 +82,8 @@ test('I9, I2: a newcomer is admitted although the log was compacted past its cop
   await fixture.until(() => laptop.status.voters.length === 3)
 })
 
-test('I9, G4: a guest has the list in memory, and a browser that can store it goes on for both', async () => {
-  const { fixture, phone } = await alone()
+test('I9, G4: a guest fetches the list into memory, and a browser with storage forces a new cluster for it', async () => {
+  const { fixture, phone } = await leaderlessPhone()
   const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
   await fixture.until(() => texts(guest).join() === 'milk')
   void guest.submit(packCommand(add('tea')))
@@ -92,8 +92,8 @@ test('I9, G4: a guest has the list in memory, and a browser that can store it go
   await fixture.until(() => [guest, phone].every((one) => texts(one).length === 2 && one.status.leader !== null))
 })
 
-test('G4, G6: two newcomers alone go on without the others, unite, and come back to them with their edits', async () => {
-  const { fixture, laptop, phone } = await alone()
+test('G4, G6: two newcomers each force a cluster, merge them, and later rejoin the original cluster with their edits', async () => {
+  const { fixture, laptop, phone } = await leaderlessPhone()
   const [c, d] = [await fixture.tab(new Machine(), 'c'), await fixture.tab(new Machine(), 'd')]
   await fixture.until(() => [c, d].every((one) => texts(one).join() === 'milk'))
   phone.leave()
@@ -109,23 +109,26 @@ test('G4, G6: two newcomers alone go on without the others, unite, and come back
   expect(new Set(all.map(({ host }) => host.cluster)).size).toBe(1)
 })
 
-describe('the list has gone on elsewhere, and the newcomer has only the copy that a member left behind lent to it', () => {
-  /** Three vote. One of them goes on alone, and the other two agree on something else. Then only the second is there, and somebody comes. */
-  async function behind() {
+describe('a newcomer that fetched its state from a member of an abandoned cluster', () => {
+  /**
+   * Of three voters, one forces its own cluster while the other two agree on a conflicting edit. Then only one of those two remains, and a
+   * newcomer fetches its state.
+   */
+  async function abandonedCluster() {
     const fixture = await Scene.open(5)
     const a = await fixture.tab(fixture.laptop, 'a')
     await fixture.give(a, add('milk'))
     const b = await fixture.tab(fixture.phone, 'b')
-    const on = await fixture.tab(new Machine(), 'c')
-    await fixture.until(() => on.status.voters.length === 3 && [on, b].every((one) => texts(one).length === 1))
+    const forced = await fixture.tab(new Machine(), 'c')
+    await fixture.until(() => forced.status.voters.length === 3 && [forced, b].every((one) => texts(one).length === 1))
     const { net } = fixture.laptop
     net.get('c')!.cut(['a', 'b', 'b2', 'n'])
-    await fixture.until(() => on.canForceNewCluster)
+    await fixture.until(() => forced.canForceNewCluster)
     const milk = a.replica.agreed.view().items[0]!.id
     await fixture.give(a, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
     await fixture.until(() => texts(b).join() === 'soy milk')
-    await on.forceNewCluster()
-    await fixture.give(on, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
+    await forced.forceNewCluster()
+    await fixture.give(forced, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
     net.crash('a')
     a.leave()
     b.leave()
@@ -133,27 +136,27 @@ describe('the list has gone on elsewhere, and the newcomer has only the copy tha
     const member = await fixture.tab(fixture.phone, 'b2')
     const newcomer = await fixture.tab(new Machine(), 'n')
     await fixture.until(() => texts(newcomer).join() === 'soy milk')
-    return { fixture, on, member, newcomer }
+    return { fixture, on: forced, member, newcomer }
   }
 
-  test('G9: the member is asked about what conflicts, not the newcomer', async () => {
-    const { fixture, on, member, newcomer } = await behind()
+  test('G9: a conflict is shown to the member that stored the log, not to a newcomer that fetched its state', async () => {
+    const { fixture, on: forced, member, newcomer } = await abandonedCluster()
     fixture.laptop.net.get('c')!.heal()
-    await fixture.until(() => [member, newcomer].every((one) => one.host.cluster === on.host.cluster && !one.isMoving))
+    await fixture.until(() => [member, newcomer].every((one) => one.host.cluster === forced.host.cluster && !one.isMoving))
     await fixture.pass(30_000)
-    expect([on, member, newcomer].map(conflicting)).toEqual([[], ['soy milk'], []])
+    expect([forced, member, newcomer].map(conflictTexts)).toEqual([[], ['soy milk'], []])
   })
 
-  test('G9: if the member does not come soon, the newcomer is asked, and later the member, too', async () => {
-    const { fixture, on, member, newcomer } = await behind()
+  test('G9: a conflict is shown to the newcomer if the member stays away, and to the member when it returns', async () => {
+    const { fixture, on: forced, member, newcomer } = await abandonedCluster()
     member.leave()
     fixture.laptop.net.get('c')!.heal()
-    await fixture.until(() => newcomer.host.cluster === on.host.cluster && !newcomer.isMoving)
+    await fixture.until(() => newcomer.host.cluster === forced.host.cluster && !newcomer.isMoving)
     await fixture.pass(30_000)
-    expect(conflicting(newcomer)).toEqual(['soy milk'])
+    expect(conflictTexts(newcomer)).toEqual(['soy milk'])
     const back = await fixture.tab(fixture.phone, 'b3')
-    await fixture.until(() => back.host.cluster === on.host.cluster && !back.isMoving)
+    await fixture.until(() => back.host.cluster === forced.host.cluster && !back.isMoving)
     await fixture.pass(30_000)
-    expect(conflicting(back)).toEqual(['soy milk'])
+    expect(conflictTexts(back)).toEqual(['soy milk'])
   })
 })

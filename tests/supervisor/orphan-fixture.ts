@@ -1,4 +1,4 @@
-/** A machine with nodes that no tab hosts. */
+/** Test fixture: a machine with stored nodes that no tab hosts. */
 import { HeldLocks } from '../../shared/supervisor/held-locks.ts'
 import { Orphans } from '../../shared/supervisor/orphans.ts'
 import type { OpenedOrphans } from '../../shared/supervisor/orphans.ts'
@@ -21,15 +21,15 @@ export class Scene {
   readonly held = new HeldLocks(this.options.locks)
   readonly orphans = new Orphans(this.options, this.held)
 
-  /** A journal whose log ends with these configurations, the last one at `lastIndex`. */
+  /** Stores a node whose log has these configurations, padded with no-ops up to `lastIndex`. */
   async store(node: string, lastIndex: number, ...configurations: readonly Configuration[]): Promise<this> {
     const bodies = [
       ...configurations.map((configuration) => ({ type: 'configuration', configuration }) as const),
       ...Array.from({ length: lastIndex - configurations.length }, () => ({ type: 'noop' }) as const),
     ]
     const entries = bodies.map((body, at): Entry => ({ index: at + 1, term: 1, time: 0, body }))
-    const birth = { node, machine: HERE, cluster: '0'.repeat(32), nonce: 'n', createdAt: 0, term: 1, votedFor: null, commitIndex: 0 }
-    await this.machine.disk.create(node, encodeRecord(1, { kind: 'birth', incarnation: 1, ...birth, entries }))
+    const creation = { node, machine: HERE, cluster: '0'.repeat(32), nonce: 'n', createdAt: 0, term: 1, votedFor: null, commitIndex: 0 }
+    await this.machine.disk.create(node, encodeRecord(1, { kind: 'birth', incarnation: 1, ...creation, entries }))
     await this.remember(node, lastIndex)
     return this
   }
@@ -38,7 +38,7 @@ export class Scene {
     await this.machine.registry.putNode({ node, room: ROOM, lastTerm: 1, lastIndex, incarnation: 1, retired: false })
   }
 
-  /** Another tab of this machine hosts it. */
+  /** Makes another tab of this machine host the node. */
   async hostElsewhere(node: string): Promise<this> {
     const document = this.machine.locks.open()
     await document.take(`node:${node}`, 0)
@@ -50,7 +50,7 @@ export class Scene {
     this.machine.storage.journals.get(node)!.get(1)![20]! ^= 1
   }
 
-  /** Another host writes its journal. */
+  /** Fills the node's journal as another host would, so that its next write collides. */
   async collide(node: string): Promise<void> {
     const journal = this.machine.storage.journals.get(node)!
     for (let number = 1; number < 100; number++) if (!journal.has(number)) journal.set(number, Uint8Array.of(1))
@@ -68,14 +68,14 @@ export class Scene {
   }
 }
 
-export function inWords({ alive, trouble }: OpenedOrphans): string {
+export function inWords({ alive, trouble: failure }: OpenedOrphans): string {
   const nodes = alive.map(({ saved }) => saved.node).join(' ')
-  return trouble === null ? nodes : `${nodes} | ${trouble.why}`
+  return failure === null ? nodes : `${nodes} | ${failure.why}`
 }
 
 export const grown = [voting('a'), voting('a', 'b'), voting('a', 'b', 'c')]
 
-/** Three voters of this machine. This tab hosted `a` before. */
+/** Three stored voters of this machine. This tab hosted `a` before. */
 export async function three(): Promise<Scene> {
   const fixture = new Scene()
   await fixture.store('a', 4, ...grown)

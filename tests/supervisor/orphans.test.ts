@@ -8,28 +8,28 @@ import { MemoryClock } from '../support/memory-clock.ts'
 import { Machine, ROOM } from './machine.ts'
 import { grown, HERE, inWords, Scene, three, voting } from './orphan-fixture.ts'
 
-describe('K2: at the start', () => {
-  test('as many are opened at once as a majority needs, where no machine but this one votes; the newest log comes first', async () => {
+describe('K2: opening orphans at start', () => {
+  test('opens as many nodes as a majority needs, newest log first, when all voters are on this machine', async () => {
     const fixture = await three()
     expect(await fixture.open()).toBe('c a')
     expect(['a', 'b', 'c'].map((node) => fixture.held.has(`node:${node}`))).toEqual([true, false, true])
   })
 
-  test('the first is there before the others where none of them is known to be newer', async () => {
+  test('returns the first node before opening the others when none of them is known to be newer', async () => {
     const fixture = await three()
     for (const node of ['b', 'c']) await fixture.remember(node, 4)
     expect(await fixture.open()).toBe('a, then b')
     expect(['a', 'b', 'c'].map((node) => fixture.held.has(`node:${node}`))).toEqual([true, true, false])
   })
 
-  test('a retired node is no reason to wait, however new it is', async () => {
+  test('does not wait for a retired node, however new its log is', async () => {
     const fixture = await three()
     for (const node of ['b', 'c']) await fixture.remember(node, 4)
     await fixture.machine.registry.putNode({ node: 'old', room: ROOM, lastTerm: 9, lastIndex: 9, incarnation: 1, retired: true })
     expect(await fixture.open()).toBe('a, then b')
   })
 
-  test('a node that cannot be opened is reported, even if another can be opened after it', async () => {
+  test('reports a node that cannot be opened, even if another can be opened after it', async () => {
     const fixture = new Scene()
     const five = voting('a', 'b', 'c', 'd', 'e')
     await Promise.all(['a', 'b', 'c'].map((node, k) => fixture.store(node, 4 + k, five)))
@@ -38,7 +38,7 @@ describe('K2: at the start', () => {
     expect(await fixture.open()).toBe('b a | damaged')
   })
 
-  test('one alone where others vote elsewhere, or where a majority runs in other tabs', async () => {
+  test('opens only one node when another machine votes, or when other tabs complete the majority', async () => {
     const fixture = new Scene()
     await fixture.store('a', 4, voting('a', 'b', 'far'))
     await fixture.store('b', 5, voting('a', 'b', 'far'))
@@ -46,7 +46,7 @@ describe('K2: at the start', () => {
     expect(await (await (await three()).hostElsewhere('b')).open()).toBe('a')
   })
 
-  test('one alone where its log knows no configuration yet', async () => {
+  test('opens only one node when its log has no configuration yet', async () => {
     const fixture = new Scene()
     await fixture.store('z', 1)
     await fixture.store('a', 4, ...grown)
@@ -54,7 +54,7 @@ describe('K2: at the start', () => {
     expect(await fixture.open()).toBe('z')
   })
 
-  test('the newest log comes first also where another was taken for it', async () => {
+  test('orders opened nodes by their actual logs, not by their registry records', async () => {
     const fixture = new Scene()
     await fixture.store('a', 4, ...grown)
     await fixture.store('b', 0)
@@ -63,7 +63,7 @@ describe('K2: at the start', () => {
     expect(await fixture.open()).toBe('a b')
   })
 
-  test('a node that cannot be opened beside the first is reported', async () => {
+  test('reports and retires a damaged node that is opened after the first', async () => {
     const fixture = await three()
     fixture.damage('c')
     expect(await fixture.open()).toBe('a | damaged')
@@ -72,19 +72,19 @@ describe('K2: at the start', () => {
   })
 })
 
-describe('K2: a page that opens', () => {
+describe('K2: a page that opens with orphans', () => {
   async function opened(fixture: Scene): Promise<ListClient> {
     fixture.machine.registry.machine = () => Promise.resolve(HERE)
     return ListClient.open(fixture.options, () => {})
   }
 
-  test('hosts them, and remembers the one with the newest log for its next start', async () => {
+  test('a page hosts the nodes that a majority needs, and remembers the one with the newest log', async () => {
     const fixture = await three()
     expect((await opened(fixture)).status.hosted).toEqual(['c', 'a'])
     expect(fixture.machine.remembered).toBe('c')
   })
 
-  test('is there with the first of them, and soon hosts the others', async () => {
+  test('a page is ready with its first node, and hosts the others once they are open', async () => {
     const fixture = await three()
     for (const node of ['b', 'c']) await fixture.remember(node, 4)
     const { disk, clock } = fixture.machine
@@ -103,7 +103,7 @@ describe('K2: a page that opens', () => {
     expect([supervisor.status.hosted, supervisor.status.role, supervisor.phase]).toEqual([['a', 'b'], 'leader', { at: 'here' }])
   })
 
-  test('goes on with what it has where another cannot be opened', async () => {
+  test('a page continues with its first node when another is damaged, and later adopts a third', async () => {
     const fixture = await (await three()).store('no-voter', 9, ...grown)
     fixture.damage('c')
     const supervisor = await opened(fixture)
@@ -112,7 +112,7 @@ describe('K2: a page that opens', () => {
     expect([supervisor.phase, supervisor.status.hosted]).toEqual([{ at: 'here' }, ['a', 'b']])
   })
 
-  test('takes another in the place of one that stops', async () => {
+  test('a page adopts another node when one of its nodes stops', async () => {
     const fixture = await three()
     const supervisor = await opened(fixture)
     await fixture.collide('a')
@@ -120,7 +120,7 @@ describe('K2: a page that opens', () => {
     expect(fixture.held.has('node:a')).toBe(false)
   })
 
-  test('says so where its only one stops, which may run again', async () => {
+  test('a page stops with a storage error when its only node collides, and does not retire the node', async () => {
     const fixture = await new Scene().store('a', 4, voting('a'))
     const supervisor = await opened(fixture)
     await fixture.collide('a')
@@ -131,7 +131,7 @@ describe('K2: a page that opens', () => {
     expect(await fixture.stored()).toEqual(['a'])
   })
 
-  test('takes one that knows more where nobody leads for long, and one that knows less only after many looks in vain', async () => {
+  test('a leaderless page adopts a node with a newer log soon, and one with an older log only after many attempts', async () => {
     const fixture = await new Scene().store('a', 4, voting('a', 'far'))
     await fixture.store('older', 3, voting('older'))
     fixture.machine.remembered = 'a'
@@ -145,7 +145,7 @@ describe('K2: a page that opens', () => {
     expect(supervisor.status.hosted).toContain('older')
   })
 
-  test('had nothing stored when it opened, though it takes something later', async () => {
+  test('hadStored stays false when a page that joined as a new node later adopts a stored one', async () => {
     const [fixture, elsewhere] = [new Scene(), await Machine.withList()]
     await ListClient.open(elsewhere.options('t0'), () => {})
     const supervisor = await ListClient.open({ ...fixture.options, transport: elsewhere.net.open('t1') }, () => {})
@@ -158,7 +158,7 @@ describe('K2: a page that opens', () => {
     expect(supervisor.hadStored).toBe(false)
   })
 
-  test('takes nothing in the place of one that is damaged, however long it waits', async () => {
+  test('a page whose first node is damaged adopts no other, however long it waits', async () => {
     const fixture = new Scene()
     await fixture.store('a', 4, voting('a', 'b'))
     await fixture.store('b', 5, voting('a', 'b'))
@@ -169,8 +169,8 @@ describe('K2: a page that opens', () => {
   })
 })
 
-describe('K1: which is opened', () => {
-  test('the next best where the best runs elsewhere, and none where all do', async () => {
+describe('K1: which orphan is opened', () => {
+  test('opens the next candidate when the best runs in another tab, and none when all are taken', async () => {
     const fixture = new Scene()
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.store('b', 5, voting('a', 'far'))
@@ -179,7 +179,7 @@ describe('K1: which is opened', () => {
     expect(await fixture.open()).toBe('')
   })
 
-  test('a newer one beside that of a tab that is opened again, so that the page does not show its old copy', async () => {
+  test('opens a newer node in addition to the remembered one, so that the page does not show a stale state', async () => {
     const fixture = new Scene()
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.store('b', 5, voting('a', 'far'))
@@ -189,7 +189,7 @@ describe('K1: which is opened', () => {
     expect(await fixture.open()).toBe('b a')
   })
 
-  test('the next best where its journal is gone, which is then forgotten', async () => {
+  test("opens the next candidate and deletes the registry record when a node's journal is missing", async () => {
     const fixture = new Scene()
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.remember('gone', 9)
@@ -198,7 +198,7 @@ describe('K1: which is opened', () => {
     expect(fixture.held.has('node:gone')).toBe(false)
   })
 
-  test('none in the place of one that is damaged', async () => {
+  test('opens no other node in place of a damaged one until the next start', async () => {
     const fixture = new Scene()
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.store('b', 5, voting('a', 'far'))
@@ -208,20 +208,20 @@ describe('K1: which is opened', () => {
     expect(await fixture.open()).toBe('a')
   })
 
-  test('none in the place of one that the disk does not give', async () => {
+  test('reports a storage error and opens nothing when the disk fails to open a journal', async () => {
     const fixture = new Scene()
     await fixture.store('a', 4, voting('a', 'far'))
     const open = fixture.machine.disk.open.bind(fixture.machine.disk)
     for (const error of [{ type: 'full' }, { type: 'collision' }, { type: 'aborted', why: 'test' }] as const) {
       fixture.machine.disk.open = () => Promise.resolve({ ok: false, error })
       const opened = await fixture.orphans.openAtStart(HERE, await fixture.machine.registry.nodes(ROOM))
-      expect(opened).toEqual({ first: { alive: [], trouble: { why: 'storage', error } }, more: null })
+      expect(opened).toEqual({ first: { nodes: [], failure: { why: 'storage', error } }, more: null })
     }
     fixture.machine.disk.open = open
     expect(await fixture.open()).toBe('a')
   })
 
-  test('the next best where the best was retired before, of which nothing is said again', async () => {
+  test("opens the next candidate without an error when the best node's journal is already retired", async () => {
     const fixture = new Scene()
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.store('b', 5, voting('a', 'far'))
@@ -230,7 +230,7 @@ describe('K1: which is opened', () => {
     expect(await fixture.stored()).toEqual(['a', 'b retired'])
   })
 
-  test('only a reload waits for the one it hosted, and not for longer than two seconds', async () => {
+  test('waits only for the lock of the remembered node, and for at most two seconds', async () => {
     const fixture = new Scene()
     const { clock } = fixture.machine
     await fixture.store('a', 4, voting('a', 'far'))
@@ -238,7 +238,7 @@ describe('K1: which is opened', () => {
     expect(await fixture.open()).toBe('')
     fixture.machine.remembered = 'a'
     let opened: string | null = null
-    void fixture.open().then((words) => (opened = words))
+    void fixture.open().then((result) => (opened = result))
     await inSteps(clock, 1_990)
     expect(opened).toBe(null)
     await inSteps(clock, 20)
@@ -246,16 +246,16 @@ describe('K1: which is opened', () => {
   })
 })
 
-test('K5: a guest, which can hold no lock, opens nothing', async () => {
+test('K5: a guest, which has no locks, opens no stored node', async () => {
   const { machine, options } = await new Scene().store('a', 4, voting('a'))
   const guest = new Orphans({ ...options, locks: null }, new HeldLocks(null))
   machine.remembered = 'a'
   expect(inWords((await guest.openAtStart(HERE, await machine.registry.nodes(ROOM))).first)).toBe('')
-  const calm = { cluster: null, hosted: [], linked: [], votersByAny: [], membersByAny: [], newest: null, isUrgent: true, trustsHeld: true }
-  expect(inWords(await guest.openNeeded({ configuration: voting('a'), ...calm }))).toBe('')
+  const defaults = { cluster: null, hosted: [], linked: [], votersByAny: [], membersByAny: [], newest: null, isUrgent: true, trustsHeld: true }
+  expect(inWords(await guest.openNeeded({ configuration: voting('a'), ...defaults }))).toBe('')
 })
 
-/** Advances in steps, so that newly started work gets time too. */
+/** Advances the clock in small steps, so that newly started work runs too. */
 async function inSteps(clock: MemoryClock, ms: number): Promise<void> {
   for (let passed = 0; passed < ms; passed += 10) {
     await new Promise((resolve) => setImmediate(resolve))

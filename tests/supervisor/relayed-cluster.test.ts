@@ -46,7 +46,7 @@ class Room {
   }
 }
 
-test('N7: a follower that cannot reach its leader goes on over a third tab, and no term rises', async () => {
+test('N7: a follower that cannot reach its leader is relayed by a third tab, and no election happens', async () => {
   const room = await Room.of('a', 'b', 'c')
   const { clock } = room.machine
   const { leader, terms } = room
@@ -61,7 +61,7 @@ test('N7: a follower that cannot reach its leader goes on over a third tab, and 
   expect(follower.status).toMatchObject({ majority: true, leader: room.get(leader).status.id })
 })
 
-test('N7: a newcomer that reaches only a follower is given the list', async () => {
+test('N7: a newcomer that reaches only a follower receives the list', async () => {
   const room = await Room.of('a', 'b', 'c')
   const { leader } = room
   room.air.part(leader, 'd')
@@ -70,7 +70,7 @@ test('N7: a newcomer that reaches only a follower is given the list', async () =
   expect(room.get('d').replica.agreed.view().name).toBe('Camping')
 })
 
-test('N7: whichever pairs are kept apart, whoever shares a third tab with the leader has its edits agreed', async () => {
+test("N7: every tab's edits are agreed when any two of the peer links among five tabs are broken", async () => {
   for (let seed = 1; seed <= 3; seed += 1) {
     const room = await Room.of('a', 'b', 'c', 'd', 'e')
     const { clock } = room.machine
@@ -87,12 +87,12 @@ test('N7: whichever pairs are kept apart, whoever shares a third tab with the le
       }
       await clock.pass(4_000)
       let agreed = 0
-      for (const supervisor of room.lives.values()) {
-        void supervisor.submit(packCommand({ type: 'add', after: null, text: `${(count += 1)}` })).then(() => (agreed += 1))
+      for (const client of room.lives.values()) {
+        void client.submit(packCommand({ type: 'add', after: null, text: `${(count += 1)}` })).then(() => (agreed += 1))
       }
       await clock.pass(2_000)
       expect(agreed, `seed ${seed}, round ${round}`).toBe(room.lives.size)
     }
-    for (const supervisor of room.lives.values()) expect(supervisor.replica.agreed.view().items.length, `seed ${seed}`).toBe(count)
+    for (const client of room.lives.values()) expect(client.replica.agreed.view().items.length, `seed ${seed}`).toBe(count)
   }
 })

@@ -1,4 +1,4 @@
-/** A replicated list with its log, which can continue in two places. */
+/** Test helper: a list replica that commits commands directly, and can be cloned to simulate two diverging clusters. */
 import { ListReplica } from '../../shared/list-client/list-replica.ts'
 import { unionOf } from '../../shared/list-client/union-plan.ts'
 import type { UnionPlan } from '../../shared/list-client/union-plan.ts'
@@ -40,7 +40,7 @@ export class Copy {
     return this.commit(session, seq, packCommand(command), settled)
   }
 
-  /** The result. Null if the client has confirmed it, or if there will never be one. */
+  /** Commits a command and returns its result. Null if the client has acknowledged the result, or if there will never be one. */
   commit(session: string, seq: number, bytes: Uint8Array, settled = seq - 1): CommandResult | null {
     if (bytes.length > LIMITS.entryBytes || !this.replica.isValid(bytes)) throw new Error('a leader would refuse it')
     const command = { header: { session, seq, settled }, bytes }
@@ -48,7 +48,7 @@ export class Copy {
     return this.replica.apply(entry)?.result ?? null
   }
 
-  /** Adds what the other copy has. Returns the result of the last part. */
+  /** Merges the other copy into this one with union commands. Returns the result of the last one. */
   unite(other: Copy, session: string, union: UnionPlan = unionOf(other.replica, this.replica, 0)): CommandResult | null {
     const results = union.commands.map((bytes, at) => this.commit(session, at + 1, bytes))
     return results.at(-1) ?? null

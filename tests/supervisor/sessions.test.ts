@@ -14,8 +14,8 @@ const add = (text: string): Command => ({ type: 'add', after: null, text })
 const ONE: SessionLimits = { from: 2, count: 1, idle: Infinity }
 const GONE = 't0_gone'
 
-/** A tab of a list that remembers only one session, unless stated otherwise. */
-class Scene {
+/** A tab of a list whose session table holds only one session, unless stated otherwise. */
+class Fixture {
   readonly told: (readonly [string, CommandResult])[] = []
   readonly machine: Machine
   readonly supervisor: ListClient
@@ -27,15 +27,15 @@ class Scene {
     this.edits = new Edits(supervisor)
   }
 
-  static async open(sessions: SessionLimits = ONE, opened?: Machine): Promise<Scene> {
+  static async open(sessions: SessionLimits = ONE, opened?: Machine): Promise<Fixture> {
     const machine = opened ?? (await Machine.withList())
-    let fixture: Scene | null = null
+    let fixture: Fixture | null = null
     const settled = (command: PendingCommand, result: CommandResult): void => {
       fixture?.told.push([`${command.session}.${command.seq}`, result])
       fixture?.edits.settled(command, result)
     }
     const supervisor = await ListClient.open({ ...machine.options('t1'), replication: { ...REPLICA, sessions } }, () => {}, { settled })
-    fixture = new Scene(machine, supervisor)
+    fixture = new Fixture(machine, supervisor)
     await machine.clock.pass(3_000)
     return fixture
   }
@@ -49,7 +49,7 @@ class Scene {
     await this.machine.clock.pass(500)
   }
 
-  /** A tab with an expired session closes before it learns the results of these commands. */
+  /** Leaves these commands in the outbox, as a tab that closed before learning their results, and waits for the takeover. */
   async leave(session: string, ...commands: readonly Command[]): Promise<void> {
     const { outbox } = this.machine.options('t2')
     for (const [at, command] of commands.entries()) await outbox.put(ROOM, session, at + 1, packCommand(command))
@@ -57,9 +57,9 @@ class Scene {
   }
 }
 
-describe('commands that a tab left behind in a session that expired meanwhile', () => {
-  test('C16: is applied by nobody, stays with its words, and is added again once its writer wants it', async () => {
-    const fixture = await Scene.open()
+describe('commands that a closed tab left in an expired session', () => {
+  test('C16: an add from an expired session is not applied, is shown as refused with its text, and can be retried', async () => {
+    const fixture = await Fixture.open()
     await fixture.submit(add('milk'))
     await fixture.leave(GONE, add('bread'))
     expect(fixture.told.at(-1)).toEqual([`${GONE}.1`, { ok: false, reason: 'unknown' }])
@@ -73,8 +73,8 @@ describe('commands that a tab left behind in a session that expired meanwhile', 
     expect([fixture.texts, fixture.edits.refused]).toEqual([['bread', 'milk'], []])
   })
 
-  test('C16: or dropped', async () => {
-    const fixture = await Scene.open()
+  test('C16: a refused add from an expired session can be dismissed', async () => {
+    const fixture = await Fixture.open()
     await fixture.submit(add('milk'))
     await fixture.leave(GONE, add('bread'))
     fixture.edits.dismiss(`${GONE}.1`)
@@ -82,8 +82,8 @@ describe('commands that a tab left behind in a session that expired meanwhile', 
     expect([fixture.texts, fixture.edits.refused]).toEqual([['milk'], []])
   })
 
-  test('C16: an edit that nobody knows of is made again on the item itself; other changes are asked about together', async () => {
-    const fixture = await Scene.open()
+  test('C16: a text edit with an unknown outcome is retried on its item, and other such changes are retried together from one toast', async () => {
+    const fixture = await Fixture.open()
     await fixture.submit(add('milk'))
     const id = fixture.supervisor.replica.agreed.view().items[0]!.id
     await fixture.leave(
@@ -100,14 +100,14 @@ describe('commands that a tab left behind in a session that expired meanwhile', 
     expect(fixture.edits.toasts).toEqual([])
   })
 
-  test('C16: is seen in the list where it was applied, and then it is agreed', async () => {
-    const before = await Scene.open()
+  test('C16: an add from an expired session counts as agreed if its item is in the list', async () => {
+    const before = await Fixture.open()
     const { session } = before.supervisor.proposals
     await before.submit(add('bread'))
     await before.machine.clock.pass(1_000)
     before.supervisor.leave()
     await before.machine.options('t2').outbox.drop(ROOM, session)
-    const fixture = await Scene.open(ONE, before.machine)
+    const fixture = await Fixture.open(ONE, before.machine)
     await fixture.submit(add('milk'))
     expect([fixture.texts, fixture.supervisor.replica.lastSeq(session)]).toEqual([['milk', 'bread'], 0])
     await fixture.leave(session, add('bread'))
@@ -116,8 +116,8 @@ describe('commands that a tab left behind in a session that expired meanwhile', 
   })
 })
 
-test('C5: if a page had begun another session, both are settled', async () => {
-  const fixture = await Scene.open()
+test('C5: takes over both sessions of a closed page that had started a second one', async () => {
+  const fixture = await Fixture.open()
   const { outbox } = fixture.machine.options('t2')
   await outbox.put(ROOM, 't0_gone', 1, packCommand(add('bread')))
   await outbox.put(ROOM, 't1_gone', 1, packCommand(add('butter')))
@@ -125,8 +125,8 @@ test('C5: if a page had begun another session, both are settled', async () => {
   expect(fixture.texts.toSorted()).toEqual(['bread', 'butter'])
 })
 
-test('C17: a page begins another session when the log has moved on from the birth of its own', async () => {
-  const fixture = await Scene.open({ from: 2, count: Infinity, idle: 8_000 })
+test("C17: a page starts a new session when the log time has moved far past its session's creation", async () => {
+  const fixture = await Fixture.open({ from: 2, count: Infinity, idle: 8_000 })
   const { proposals, replica } = fixture.supervisor
   expect(birthOf(proposals.session)).toBe(0)
   await fixture.leave(GONE, add('bread'))
@@ -137,29 +137,29 @@ test('C17: a page begins another session when the log has moved on from the birt
 })
 
 test.each([
-  ['that came to an end meanwhile', () => Promise.resolve([])],
-  ['of which nothing can be read', () => Promise.reject(new Error('the database is gone'))],
-])('C5: for a session %s the lock is released', async (_, secondLook) => {
+  ['that was completed in the meantime', () => Promise.resolve([])],
+  ['that cannot be read', () => Promise.reject(new Error('the database is gone'))],
+])('C5: releases the lock of an abandoned session %s', async (_, secondRead) => {
   const machine = await Machine.withList()
   const options = machine.options('t1')
   const [left] = [{ session: 't0_gone', settled: 0, last: 1, commands: [] }]
-  const looks = [() => Promise.resolve([left]), secondLook]
-  options.outbox.sessions = () => (looks.shift() ?? (() => Promise.resolve([])))()
+  const reads = [() => Promise.resolve([left]), secondRead]
+  options.outbox.sessions = () => (reads.shift() ?? (() => Promise.resolve([])))()
   const { proposals } = await ListClient.open(options, () => {})
-  expect(looks).toEqual([])
+  expect(reads).toEqual([])
   expect([...machine.locks.held()].toSorted()).toEqual(['node:founder', sessionLock(proposals.session), 'tab:t1'])
 })
 
-test('C5: commands that a page wrote until its lock was free are settled as well', async () => {
+test('C5: takes over commands that a closing page wrote just before releasing its lock', async () => {
   const machine = await Machine.withList()
   const options = machine.options('t1')
   const { outbox } = options
   await outbox.put(ROOM, 't0_gone', 1, packCommand(add('bread')))
   const sessions = outbox.sessions.bind(outbox)
-  let looks = 0
+  let reads = 0
   outbox.sessions = async (room) => {
     const seen = await sessions(room)
-    if (++looks === 1) await outbox.put(ROOM, 't0_gone', 2, packCommand(add('butter')))
+    if (++reads === 1) await outbox.put(ROOM, 't0_gone', 2, packCommand(add('butter')))
     return seen
   }
   const supervisor = await ListClient.open(options, () => {})

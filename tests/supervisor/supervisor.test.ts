@@ -1,4 +1,4 @@
-/** One tab of one machine, alone: what it hosts, over memory. */
+/** A single tab on in-memory storage: which nodes it hosts, and how it reports storage failures. */
 import { describe, expect, test, vi } from 'vitest'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { NotStored } from '../../shared/supervisor/ports.ts'
@@ -8,8 +8,8 @@ import { Scene, voting } from './orphan-fixture.ts'
 
 const nameIn = (supervisor: ListClient): string => supervisor.replica.agreed.view().name
 
-describe('K: what is stored here is found, whatever a tab hosts by itself', () => {
-  test('a tab reloaded before its new node heard anything takes the node that holds the list', async () => {
+describe('K: finding the stored list', () => {
+  test('a tab that reloads with an empty node adopts the node that holds the list', async () => {
     const machine = await Machine.withList()
     await machine.newcomer('newcomer')
     machine.remembered = 'newcomer'
@@ -20,7 +20,7 @@ describe('K: what is stored here is found, whatever a tab hosts by itself', () =
     expect(supervisor.status).toMatchObject({ majority: true, voters: ['founder'] })
   })
 
-  test('a copy whose log does not know its own node yet takes the place of a node that has received nothing', async () => {
+  test('a node whose log does not contain its own admission yet still replaces an empty node', async () => {
     const fixture = await new Scene().store('copy', 3, voting('far'))
     await fixture.machine.newcomer('newcomer')
     fixture.machine.remembered = 'newcomer'
@@ -30,7 +30,7 @@ describe('K: what is stored here is found, whatever a tab hosts by itself', () =
     expect([supervisor.status.hosted, supervisor.host.main?.log.lastIndex]).toEqual([['copy'], 3])
   })
 
-  test('a tab that looked while another hosted the list takes it when that one has gone', async () => {
+  test("a tab adopts the list's node once the tab that hosted it has died", async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
     const other = machine.locks.open()
@@ -47,7 +47,7 @@ describe('K: what is stored here is found, whatever a tab hosts by itself', () =
     expect(nameIn(supervisor)).toBe('Camping')
   })
 
-  test('J6: a journal that is older than a start which this browser remembers is retired, and says so', async () => {
+  test("J6: a journal older than the registry's incarnation is retired and reported as rolled back", async () => {
     const machine = await Machine.withList()
     const before = new Map(machine.storage.journals.get('founder'))
     const first = await ListClient.open(machine.options('t1'), () => {})
@@ -72,8 +72,8 @@ describe('K: what is stored here is found, whatever a tab hosts by itself', () =
   })
 })
 
-describe('K: a browser that stores nothing is told of, and stops nothing else', () => {
-  test('a registry that stops answering while the list opens ends in words', async () => {
+describe('K: storage failures', () => {
+  test('a registry failure while the list opens stops the tab with a storage error', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
     const stored = await machine.registry.nodes(options.room)
@@ -83,7 +83,7 @@ describe('K: a browser that stores nothing is told of, and stops nothing else', 
     expect(supervisor.phase).toMatchObject({ at: 'stopped', why: { why: 'storage' } })
   })
 
-  test('a list that does not open because its person is unknown holds no locks', async () => {
+  test('opening rejects and holds no locks when the registry cannot return the person', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
     machine.registry.person = () => Promise.reject(new Error('the database is gone'))
@@ -91,7 +91,7 @@ describe('K: a browser that stores nothing is told of, and stops nothing else', 
     expect(await machine.locks.open().held()).toEqual(new Set())
   })
 
-  test('an outbox that rejects keeps no list from opening', async () => {
+  test('a list opens even if its outbox cannot be read', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
     options.outbox.sessions = () => Promise.reject(new Error('the database is gone'))
@@ -101,7 +101,7 @@ describe('K: a browser that stores nothing is told of, and stops nothing else', 
   })
 })
 
-test('K4: a tab without room for a node of its own joins nothing, and says why', async () => {
+test('K4: a tab whose disk is too full for a new node does not join, and reports a storage error', async () => {
   const [machine, other] = [await Machine.withList(), new Machine()]
   await ListClient.open(machine.options('t1'), () => {})
   other.disk.create = () => Promise.resolve({ ok: false, error: { type: 'full' } })
@@ -111,7 +111,7 @@ test('K4: a tab without room for a node of its own joins nothing, and says why',
   expect(supervisor.status.hosted).toEqual([])
 })
 
-test('K1: the memory of a log is written when it changes, and again if that failed', async () => {
+test("K1: a node's registry record is written only when it changes, and again after a failed write", async () => {
   const machine = await Machine.withList()
   const putNode = machine.registry.putNode.bind(machine.registry)
   const asked: number[] = []
@@ -129,8 +129,8 @@ test('K1: the memory of a log is written when it changes, and again if that fail
   expect(asked[2]).toBe(asked[1])
 })
 
-describe('K: what a page can say of its tab', () => {
-  test('whether edits may be lost with it, since its browser has no room for them', async () => {
+describe('K: the state that a tab reports', () => {
+  test('reports a storage error when the quota is too full for a pending edit', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
     let changes = 0
@@ -146,7 +146,7 @@ describe('K: what a page can say of its tab', () => {
     expect(supervisor.lack).toBe('full')
   })
 
-  test('the removal of its node is no storage trouble, and the lock is free', async () => {
+  test('removing a node releases its lock and does not stop the tab', async () => {
     const machine = await Machine.withList()
     const supervisor = await ListClient.open(machine.options('t1'), () => {})
     supervisor.host.remove('founder')
@@ -154,7 +154,7 @@ describe('K: what a page can say of its tab', () => {
     expect(machine.locks.held().has('node:founder')).toBe(false)
   })
 
-  test('A4: a guest, which can hold no lock, asks for no vote', async () => {
+  test('A4: a guest, which has no locks, does not offer to vote', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
     const [guest, other] = [

@@ -43,21 +43,21 @@ const contents = (all: readonly RecordContent[], first: number): Raw[] =>
 const save = (from: number, more: Partial<Extract<RecordContent, { kind: 'save' }>> = {}): RecordContent => {
   return { kind: 'save', term: 4, votedFor: 'a', commitIndex: 10, from, entries: [], ...more }
 }
-const why = (records: readonly Raw[]): unknown => {
+const replayOutcome = (records: readonly Raw[]): unknown => {
   const result = replay(records)
   return result.ok ? 'accepted' : 'why' in result.error ? result.error.why : result.error.type
 }
 
-describe('J7: a journal that begins anew with a snapshot', () => {
+describe('J7: compacted journals', () => {
   const records = rewrite(WHOLE, 20)
 
-  test('adds up to what it was written from, snapshot and tail', () => {
+  test('a compacted journal replays to the snapshot and log tail that were written', () => {
     expect(records.length).toBe(5)
     const result = replay(raw(records, 20))
     expect(same(result, { ok: true, value: { ...WHOLE, records: 5, last: 24 } })).toBe(true)
   })
 
-  test('goes on with saves, hints and starts as any', () => {
+  test('a compacted journal accepts further save, hint and start records', () => {
     const more = contents(
       [
         save(11, { entries: [entry(11, 4), entry(12, 4)] }),
@@ -73,52 +73,52 @@ describe('J7: a journal that begins anew with a snapshot', () => {
     expect({ commitIndex, incarnation, last }).toEqual({ commitIndex: 12, incarnation: 4, last: 27 })
   })
 
-  test('makes everything before it void, whether it was kept or written late', () => {
-    const kept = contents([{ kind: 'start', incarnation: 3, nonce: 'n' }], 12)
+  test('replay ignores all records before the newest compaction, whether retained or written late', () => {
+    const retained = contents([{ kind: 'start', incarnation: 3, nonce: 'n' }], 12)
     const late = contents([save(1, { term: 9, votedFor: 'z' })], 14)
-    const lateAnew = raw(rewrite({ ...WHOLE, term: 9, compaction: compaction(STATE.slice(0, 10)) }, 16), 16)
+    const lateRewrite = raw(rewrite({ ...WHOLE, term: 9, compaction: compaction(STATE.slice(0, 10)) }, 16), 16)
     const whole = { ok: true, value: { ...WHOLE, records: 5, last: 24 } }
-    for (const before of [kept, late, lateAnew, [...kept, ...late, ...lateAnew]])
+    for (const before of [retained, late, lateRewrite, [...retained, ...late, ...lateRewrite]])
       expect(same(replay([...before, ...raw(records, 20)]), whole)).toBe(true)
   })
 
-  test('is refused unless it is whole', () => {
+  test('replay rejects an incomplete or reordered compaction', () => {
     const all = raw(records, 20)
-    for (let length = 1; length < all.length; length++) expect(why(all.slice(0, length)), `${length}`).toBe('a rewrite without its end')
-    expect(why([...all.slice(0, 2), ...contents([{ kind: 'hint', commitIndex: 3 }], 22)])).toBe('a rewrite without its end')
-    expect(why([...all.slice(0, 3), all[4]!])).toBe('gap')
+    for (let length = 1; length < all.length; length++) expect(replayOutcome(all.slice(0, length)), `${length}`).toBe('a rewrite without its end')
+    expect(replayOutcome([...all.slice(0, 2), ...contents([{ kind: 'hint', commitIndex: 3 }], 22)])).toBe('a rewrite without its end')
+    expect(replayOutcome([...all.slice(0, 3), all[4]!])).toBe('gap')
     const [first, one, two, three] = all as [Raw, Raw, Raw, Raw]
     const moved = [one, three, two].map(({ bytes }, k) => ({ number: 21 + k, bytes }))
-    expect(why([first, ...moved])).toBe('unreadable')
+    expect(replayOutcome([first, ...moved])).toBe('unreadable')
   })
 
-  test('is refused where its snapshot is not the one that it names', () => {
+  test('replay rejects a snapshot with the wrong hash or size, and a stray chunk', () => {
     const [first] = rewrite(WHOLE, 1)
     const pieces = (bytes: Uint8Array): Raw[] => contents([{ kind: 'piece', bytes }], 2)
     const wrong = STATE.slice()
     wrong[7]! ^= 1
-    expect(why([...raw([first!], 1), ...pieces(wrong)])).toBe('a snapshot of another hash')
-    expect(why([...raw([first!], 1), ...pieces(new Uint8Array(STATE.length + 1))])).toBe('a snapshot of another size')
-    expect(why([...raw([first!], 1), ...pieces(new Uint8Array(0))])).toBe('a snapshot of another size')
-    expect(why([...raw(records, 20), ...contents([{ kind: 'piece', bytes: STATE.slice(0, 3) }], 25)])).toBe('a piece of no snapshot')
+    expect(replayOutcome([...raw([first!], 1), ...pieces(wrong)])).toBe('a snapshot of another hash')
+    expect(replayOutcome([...raw([first!], 1), ...pieces(new Uint8Array(STATE.length + 1))])).toBe('a snapshot of another size')
+    expect(replayOutcome([...raw([first!], 1), ...pieces(new Uint8Array(0))])).toBe('a snapshot of another size')
+    expect(replayOutcome([...raw(records, 20), ...contents([{ kind: 'piece', bytes: STATE.slice(0, 3) }], 25)])).toBe('a piece of no snapshot')
   })
 
-  test('takes back nothing that the snapshot holds', () => {
-    expect(why([...raw(records, 20), ...contents([save(8, { entries: [entry(8, 2)] })], 25)])).toBe('entries from before the snapshot')
-    expect(why([...raw(records, 20), ...contents([save(9)], 25)])).toBe('a committed entry is dropped')
-    expect(why([...raw(records, 20), ...contents([save(9, { entries: [entry(9, 1), entry(10, 3)] })], 25)])).toBe('a term in the log falls')
+  test('records after a compaction cannot undo anything that its snapshot covers', () => {
+    expect(replayOutcome([...raw(records, 20), ...contents([save(8, { entries: [entry(8, 2)] })], 25)])).toBe('entries from before the snapshot')
+    expect(replayOutcome([...raw(records, 20), ...contents([save(9)], 25)])).toBe('a committed entry is dropped')
+    expect(replayOutcome([...raw(records, 20), ...contents([save(9, { entries: [entry(9, 1), entry(10, 3)] })], 25)])).toBe('a term in the log falls')
     const hinted = replay([...raw(records, 20), ...contents([{ kind: 'hint', commitIndex: 1 }], 25)])
     expect(hinted.ok && hinted.value.commitIndex).toBe(10)
   })
 
-  test('is written anew by a start that finds too many records, with its snapshot', () => {
+  test('a start rewrites a compacted journal with too many records, and preserves its snapshot', () => {
     const hints = Array.from({ length: LIMITS.journalRecordsBeforeRewrite }, (): RecordContent => ({ kind: 'hint', commitIndex: 11 }))
     const started = beginStart('fresh')([...raw(records, 20), ...contents(hints, 25)])
     if (!started.ok) throw new Error(started.error.type)
-    const { replace, records: anew, state } = started.value
-    expect([replace, anew.length, state.records]).toEqual([true, 5, 5])
+    const { replace, records: rewritten, state } = started.value
+    expect([replace, rewritten.length, state.records]).toEqual([true, 5, 5])
     expect(same(state.compaction, WHOLE.compaction)).toBe(true)
-    const again = replay(raw(anew, 25 + hints.length))
+    const again = replay(raw(rewritten, 25 + hints.length))
     if (!again.ok) throw new Error(again.error.type)
     const { incarnation, nonce, entries } = again.value
     expect({ incarnation, nonce, entries }).toEqual({ incarnation: 4, nonce: 'fresh', entries: TAIL })

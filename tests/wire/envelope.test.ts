@@ -11,8 +11,8 @@ const all = Object.values(MESSAGES)
 // Compared with isDeepStrictEqual, because toEqual takes minutes for megabytes.
 const size = LIMITS.entryBytes - 100
 
-/** The messages in frames that are read one after the other. */
-function arrive(frames: readonly Uint8Array[]): Message[] {
+/** Decodes these frames in order and returns their messages. */
+function decodeAll(frames: readonly Uint8Array[]): Message[] {
   return frames.flatMap((bytes) => {
     expect(bytes.length).toBeLessThanOrEqual(LIMITS.messageBytes)
     const frame = decodeFrame(bytes)
@@ -22,28 +22,28 @@ function arrive(frames: readonly Uint8Array[]): Message[] {
   })
 }
 
-describe('a frame', () => {
-  test('carries several messages in order', () => {
+describe('message frames', () => {
+  test('one frame carries several messages in order', () => {
     const [frame, ...more] = encodeFrames(CLUSTER, all)
     expect(more).toEqual([])
     expect(decodeFrame(frame!)).toEqual({ ok: true, value: { cluster: CLUSTER, messages: all, refused: [] } })
     expect(frame).toEqual(encodeFrame(CLUSTER, all))
   })
 
-  test('is not made of nothing', () => {
+  test('no frame is produced for an empty list of messages', () => {
     expect(encodeFrames(CLUSTER, [])).toEqual([])
   })
 
-  test('more than LIMITS.messageBytes go in several frames, in order', () => {
+  test('messages that exceed LIMITS.messageBytes are split over several frames, in order', () => {
     const appends = Array.from({ length: 600 }, (_, k) => {
       return { ...APPEND, entries: [entry(1, 1, command(1, new Uint8Array(size)))], leaderCommit: k }
     })
     const frames = encodeFrames(CLUSTER, appends)
     expect(frames.length).toBe(3)
-    expect(isDeepStrictEqual(arrive(frames), appends)).toBe(true)
+    expect(isDeepStrictEqual(decodeAll(frames), appends)).toBe(true)
   })
 
-  test('a full outbox in one Propose arrives as several, in order of seq', () => {
+  test('an oversized Propose is split into several, in order of seq', () => {
     const propose: Propose = {
       type: 'Propose',
       from: 'a',
@@ -51,13 +51,13 @@ describe('a frame', () => {
       term: 3,
       commands: Array.from({ length: LIMITS.proposalsInFlight }, (_, k) => command(k + 1, new Uint8Array(size)).command),
     }
-    const arrived = arrive(encodeFrames(CLUSTER, [propose]))
+    const arrived = decodeAll(encodeFrames(CLUSTER, [propose]))
     expect(arrived.length).toBeGreaterThan(1)
     const commands = arrived.flatMap((message) => (message.type === 'Propose' ? message.commands : []))
     expect(isDeepStrictEqual(commands, propose.commands)).toBe(true)
   })
 
-  test('W3: a message that nobody here knows takes no other with it', () => {
+  test('W3: a message of an unknown type is rejected without affecting the others in its frame', () => {
     const strange = encodeMessage(MESSAGES['TimeoutNow']!)
     strange[1] = 99
     const frame = encodeFrame(CLUSTER, [MESSAGES['RequestVoteReply']!, MESSAGES['TimeoutNow']!, APPEND])
@@ -74,9 +74,9 @@ describe('a frame', () => {
 
   test.each<[string, (frame: Uint8Array) => Uint8Array, unknown]>([
     ['of no bytes', () => new Uint8Array(0), { type: 'malformed', why: 'cut short' }],
-    ['that is cut in its head', (frame) => frame.subarray(0, 17), { type: 'malformed', why: 'cut short' }],
-    ['that is cut in a message', (frame) => frame.subarray(0, -1), { type: 'malformed', why: 'cut short' }],
-    ['that is cut in a length', (frame) => frame.subarray(0, 21), { type: 'malformed', why: 'cut short' }],
+    ['that is truncated in its header', (frame) => frame.subarray(0, 17), { type: 'malformed', why: 'cut short' }],
+    ['that is truncated in a message', (frame) => frame.subarray(0, -1), { type: 'malformed', why: 'cut short' }],
+    ['that is truncated in a length field', (frame) => frame.subarray(0, 21), { type: 'malformed', why: 'cut short' }],
     ['of a report', (frame) => frame.with(0, 1), { type: 'unknown', what: 'frame', got: 1 }],
     ['of an unknown kind', (frame) => frame.with(0, 2), { type: 'unknown', what: 'frame', got: 2 }],
     ['of a newer version', (frame) => frame.with(1, 2), { type: 'version', got: 2 }],
@@ -87,11 +87,11 @@ describe('a frame', () => {
       () => new Uint8Array(LIMITS.messageBytes + 1),
       { type: 'too-large', bytes: LIMITS.messageBytes + 1, limit: LIMITS.messageBytes },
     ],
-  ])('%s is refused', (_, change, error) => {
+  ])('a frame %s is rejected', (_, change, error) => {
     expect(decodeFrame(change(encodeFrame(CLUSTER, [APPEND])))).toEqual({ ok: false, error })
   })
 
-  test('of messages that cannot be read is refused before all of them are looked at', () => {
+  test('a frame with more than 64 unreadable messages is rejected as a whole', () => {
     const head = encodeFrame(CLUSTER, [])
     const empty = (count: number): Uint8Array => Uint8Array.from([...head, ...new Uint8Array(5 * count)])
     const allowed = decodeFrame(empty(64))
@@ -99,7 +99,7 @@ describe('a frame', () => {
     expect(decodeFrame(empty(65))).toEqual({ ok: false, error: { type: 'malformed', why: 'little that can be read' } })
   })
 
-  test('is told from a report by its first byte', () => {
+  test('the first byte distinguishes a message frame from a report', () => {
     expect(frameKind(encodeFrame(CLUSTER, all))).toBe('messages')
     expect(frameKind(encodeReport(REPORT))).toBe('report')
     expect(frameKind(Uint8Array.of(255))).toBe(null)
@@ -107,7 +107,7 @@ describe('a frame', () => {
     expect(decodeReport(encodeFrame(CLUSTER, all))).toEqual({ ok: false, error: { type: 'unknown', what: 'frame', got: 0 } })
   })
 
-  test('of a cluster whose id is no id is not made', () => {
+  test('encoding a frame throws for an invalid cluster id', () => {
     expect(() => encodeFrame('00', all)).toThrow('32 hexadecimal digits')
     expect(() => encodeFrame('G'.repeat(32), all)).toThrow('lower case hexadecimal')
   })

@@ -1,4 +1,4 @@
-/** The formats as bytes. If one of these changes, the format needs a new version, and the old one must still be read. */
+/** Golden bytes for every format. If one of these changes, the format needs a new version, and the old one must still be readable. */
 import { describe, expect, test } from 'vitest'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { decodeChecksum, encodeChecksum } from '../../shared/wire/checksum-frame.ts'
@@ -40,17 +40,17 @@ const GOLDEN_MESSAGES: Readonly<Record<string, string>> = {
   'AppendEntries at rest': '9d02a161a16203050204cb40934a00000000009090cd0258c2c3',
   'AppendEntriesReply at rest': '9903a161a1620301049105cc96c3',
   'AppendEntriesReply, it matches': '9803a161a16203cb40934a0000000000049105cc96',
-  'AppendEntriesReply, look there': '9803a161a16203010493090602cc96',
+  'AppendEntriesReply, rejected with a hint': '9803a161a16203010493090602cc96',
   'AppendEntriesReply with a pace': '9803a161a1620301049105cc96',
   TimeoutNow: '9404a161a16203',
   Propose: '9505a161a162039295a4736573730100c403010203c095a4736573730201c403010203c0',
   ProposeRefused: '9806a161a16203a473657373040102',
   ReadIndex: '9508a161a16203cd012c',
-  'ReadIndexReply, as of there': '9609a161a16203cd012c04',
-  'ReadIndexReply, not here': '9609a161a16203cd012cc0',
+  'ReadIndexReply with an index': '9609a161a16203cd012c04',
+  'ReadIndexReply without an index': '9609a161a16203cd012cc0',
   'InstallSnapshot, a chunk':
     '9e0aa161a16203cb40934a00000000000502cf000001a0c4506c0501929195a161a26d610102c39195a163a26d630102c204cf000800000000000702c402cafe',
-  'InstallSnapshot, how much is there':
+  'InstallSnapshot, a progress probe':
     '9e0aa161a16203cb40934a00000000000502cf000001a0c4506c0501929195a161a26d610102c39195a163a26d630102c204cf000800000000000700c400',
   InstallSnapshotReply: '970ba161a16203cb40934a00000000000502',
   'Farewell of a follower': '9707a161a1620392a1610290c0',
@@ -77,40 +77,40 @@ const GOLDEN_HELLO =
 const GOLDEN_REPORT = '019301c410000102030405060708090a0b0c0d0e0f9296a1610303a161050496a1780103c0cd012c04'
 const GOLDEN_COMMAND = '920193a3616464a46d696c6bc0'
 
-describe('the formats stay as they are', () => {
-  test('every message and every record has its bytes here', () => {
+describe('golden encodings', () => {
+  test('every sample message and record has golden bytes', () => {
     expect(Object.keys(GOLDEN_MESSAGES)).toEqual(Object.keys(MESSAGES))
     expect(Object.keys(GOLDEN_RECORDS)).toEqual(Object.keys(RECORDS))
   })
 
-  test.each(Object.entries(MESSAGES))('%s', (name, message) => {
+  test.each(Object.entries(MESSAGES))('the message "%s" matches its golden bytes', (name, message) => {
     expect(hex(encodeMessage(message))).toBe(GOLDEN_MESSAGES[name])
     expect(decodeMessage(unhex(GOLDEN_MESSAGES[name]!))).toEqual({ ok: true, value: message })
   })
 
-  test.each(Object.entries(RECORDS))('record %s under number 7', (name, content) => {
+  test.each(Object.entries(RECORDS))('the %s record matches its golden bytes', (name, content) => {
     const number = name === 'birth' ? 1 : 7
     expect(hex(encodeRecord(number, content))).toBe(GOLDEN_RECORDS[name])
     expect(decodeRecord(number, unhex(GOLDEN_RECORDS[name]!))).toEqual({ ok: true, value: content })
   })
 
-  test('a frame of a vote and a TimeoutNow', () => {
+  test('a frame with a RequestVote and a TimeoutNow matches its golden bytes', () => {
     const messages = [MESSAGES['RequestVote by timeout']!, MESSAGES['TimeoutNow']!]
     expect(hex(encodeFrame(CLUSTER, messages))).toBe(GOLDEN_FRAME)
     expect(decodeFrame(unhex(GOLDEN_FRAME))).toEqual({ ok: true, value: { cluster: CLUSTER, messages, refused: [] } })
   })
 
-  test('HELLO', () => {
+  test('HELLO matches its golden bytes', () => {
     expect(hex(encodeHello(HELLO))).toBe(GOLDEN_HELLO)
     expect(decodeHello(unhex(GOLDEN_HELLO))).toEqual({ ok: true, value: HELLO })
   })
 
-  test('a report', () => {
+  test('a report matches its golden bytes', () => {
     expect(hex(encodeReport(REPORT))).toBe(GOLDEN_REPORT)
     expect(decodeReport(unhex(GOLDEN_REPORT))).toEqual({ ok: true, value: REPORT })
   })
 
-  test('what is borrowed and lent', () => {
+  test('borrow and lend frames match their golden bytes', () => {
     const borrow = { cluster: CLUSTER, index: 9, offset: 300, isForDisplay: false }
     expect(hex(encodeBorrow(borrow))).toBe(GOLDEN_BORROW)
     expect(decodeBorrow(unhex(GOLDEN_BORROW))).toEqual({ ok: true, value: borrow })
@@ -118,7 +118,7 @@ describe('the formats stay as they are', () => {
     expect(decodeLend(unhex(GOLDEN_LEND))).toEqual({ ok: true, value: LEND })
   })
 
-  test('what tabs up to protocol 6 borrow and lend', () => {
+  test('version 1 borrow and lend frames, for tabs up to protocol 6, match their golden bytes', () => {
     const borrow = { cluster: CLUSTER, index: 9, offset: 300, isForDisplay: true }
     expect(hex(encodeBorrow(borrow))).toBe(GOLDEN_BORROW_1)
     expect(decodeBorrow(unhex(GOLDEN_BORROW_1))).toEqual({ ok: true, value: borrow })
@@ -127,7 +127,7 @@ describe('the formats stay as they are', () => {
     expect(decodeLend(unhex(GOLDEN_LEND_1))).toEqual({ ok: true, value: lend })
   })
 
-  test('what a cluster panel asks for, is told, and does on practice lists', () => {
+  test('the watch, seen and faults frames of cluster panels match their golden bytes', () => {
     expect(hex(encodeWatch(WATCH))).toBe(GOLDEN_WATCH)
     expect(decodeWatch(unhex(GOLDEN_WATCH))).toEqual({ ok: true, value: WATCH })
     expect(hex(encodeSeen(SEEN))).toBe(GOLDEN_SEEN)
@@ -136,23 +136,23 @@ describe('the formats stay as they are', () => {
     expect(decodeFaults(unhex(GOLDEN_FAULTS))).toEqual({ ok: true, value: FAULTS })
   })
 
-  test('where somebody types', () => {
-    const nowhere = { cluster: CLUSTER, caret: null }
+  test('caret frames match their golden bytes', () => {
+    const noCaret = { cluster: CLUSTER, caret: null }
     expect(hex(encodeEditing(EDITING))).toBe(GOLDEN_EDITING)
     expect(decodeEditing(unhex(GOLDEN_EDITING))).toEqual({ ok: true, value: EDITING })
-    expect(hex(encodeEditing(nowhere))).toBe(GOLDEN_NOT_EDITING)
-    expect(decodeEditing(unhex(GOLDEN_NOT_EDITING))).toEqual({ ok: true, value: nowhere })
+    expect(hex(encodeEditing(noCaret))).toBe(GOLDEN_NOT_EDITING)
+    expect(decodeEditing(unhex(GOLDEN_NOT_EDITING))).toEqual({ ok: true, value: noCaret })
   })
 
   test.each([
     ['request', { ...CHECKSUM, hash: null }, '089401c410000102030405060708090a0b0c0d0e0fcd012cc0'],
     ['answer', CHECKSUM, '089401c410000102030405060708090a0b0c0d0e0fcd012cc4080102030405060708'],
-  ])('a checksum %s has the documented bytes', (_, frame, golden) => {
+  ])('a checksum %s matches its golden bytes', (_, frame, golden) => {
     expect(hex(encodeChecksum(frame))).toBe(golden)
     expect(decodeChecksum(unhex(golden))).toEqual({ ok: true, value: frame })
   })
 
-  test('a probe ends with quiet, rests and prevLogTime, which tabs below protocol 8 are not sent', () => {
+  test('an AppendEntries probe ends with quiet, rests and prevLogTime, which are stripped below protocol 8', () => {
     const addressed = { type: 'AppendEntries', from: 'a', to: 'b', term: 3, sentAt: 0, pace: 150, quiet: false } as const
     const heartbeat = { ...addressed, prevLogIndex: 7, prevLogTerm: 2, leaderCommit: 6, entries: [], matches: [] }
     const probe = { ...heartbeat, prevLogTime: 300 }
@@ -161,7 +161,7 @@ describe('the formats stay as they are', () => {
     expect([inProtocol(probe, 8), inProtocol(probe, 7)]).toStrictEqual([probe, heartbeat])
   })
 
-  test('the bytes of a command', () => {
+  test('a packed command matches its golden bytes', () => {
     expect(hex(packCommand(['add', 'milk', null]))).toBe(GOLDEN_COMMAND)
   })
 })

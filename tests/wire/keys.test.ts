@@ -19,7 +19,7 @@ function chain(secret: string): Record<string, string> {
   }
 }
 
-describe('the key chain', () => {
+describe('key derivation', () => {
   test.each([
     [
       ZERO,
@@ -35,12 +35,12 @@ describe('the key chain', () => {
         signalKey: '57117ad974d78751fc083df95da84f16c6905a4bc31c941ca88fd6735b4af568',
       },
     ],
-  ])('of %s is known', (secret, known) => {
+  ])('the keys derived from secret %s match the known values', (secret, known) => {
     const { room, signalKey } = keysOf(secret)
     expect({ room, signalKey: hex(signalKey) }).toEqual(known)
   })
 
-  test('is HKDF-SHA256 as others compute it', () => {
+  test("derived keys match Node's HKDF-SHA256", () => {
     for (let k = 0; k < 50; k++) {
       const secret = mintSecret(createHmac('sha256', 'seed').update(String(k)).digest().subarray(0, 16))
       const { room, signalKey } = keysOf(secret)
@@ -48,7 +48,7 @@ describe('the key chain', () => {
     }
   })
 
-  test('a secret is its bytes in base64url', () => {
+  test('a secret is 16 bytes in base64url, and other lengths throw', () => {
     for (let k = 0; k < 200; k++) {
       const bytes = createHmac('sha256', 'bytes').update(String(k)).digest().subarray(0, 16)
       expect(mintSecret(bytes)).toBe(bytes.toString('base64url'))
@@ -73,8 +73,8 @@ describe('the key chain', () => {
   })
 })
 
-describe('the link', () => {
-  test.each(['list', 'cluster', 'lab'] as const)('of the %s is read as it was written', (page) => {
+describe('share links', () => {
+  test.each(['list', 'cluster', 'lab'] as const)('a share link to the %s page survives formatting and parsing', (page) => {
     const link = formatLink({ secret: COUNTING, page })
     expect(link).toBe(page === 'list' ? `/#${COUNTING}` : `/#${COUNTING}/${page}`)
     expect(parseFragment(new URL(link, 'https://example.org').hash)).toEqual({ secret: COUNTING, page })
@@ -93,12 +93,12 @@ describe('the link', () => {
     `#/${ZERO}`,
     `#${ZERO}?x`,
     `# ${ZERO}`,
-  ])('%j is none of ours', (fragment) => {
+  ])('parseFragment rejects %j', (fragment) => {
     expect(parseFragment(fragment)).toBe(null)
   })
 })
 
-test('the secret of a practice list says so, and keeps 80 random bits', () => {
+test("a practice list's secret has the practice prefix and 80 random bits", () => {
   const bytes = Uint8Array.from({ length: 16 }, (_, at) => at)
   const secret = mintPracticeSecret(bytes)
   expect(secret).toBe(`practice${COUNTING.slice(8)}`)

@@ -26,14 +26,14 @@ const save = (term: number, from: number, terms: readonly number[] = [], more: P
   ...more,
 })
 
-/** The terms of the log, or the reason why there is none. */
+/** The terms of the replayed log, or the replay error. */
 function terms(contents: readonly RecordContent[], first = 1): unknown {
   const result = replay(journal(contents, first))
   return result.ok ? result.value.entries.map((one) => one.term).join(' ') : result.error
 }
 
-describe('a journal adds up', () => {
-  test('to what was saved last', () => {
+describe('replaying a valid journal', () => {
+  test('replay returns the state that was saved last', () => {
     const result = replay(journal([BIRTH, RECORDS['start']!, RECORDS['save']!, RECORDS['hint']!]))
     const { cluster, node, machine, createdAt } = BIRTH
     const expected = {
@@ -52,40 +52,40 @@ describe('a journal adds up', () => {
     expect(result).toEqual({ ok: true, value: { ...expected, records: 4, last: 4 } })
   })
 
-  test('a birth alone is a first incarnation', () => {
+  test('a journal with only a `birth` record replays as incarnation 1', () => {
     expect(replay(journal([BIRTH]))).toMatchObject({ ok: true, value: { incarnation: 1, nonce: 'n1', records: 1, last: 1 } })
   })
 
-  test('a later `from` truncates', () => {
+  test('a save truncates the log at its `from` index', () => {
     expect(terms([EMPTY, save(1, 1, [1, 1, 1]), save(2, 2, [2]), save(2, 3, [2])])).toBe('1 2 2')
     expect(terms([EMPTY, save(1, 1, [1, 1, 1]), save(2, 1)])).toBe('')
   })
 
-  test('commitIndex is clamped to the last index, and grows with the log again', () => {
+  test("replay clamps commitIndex to the last index, and uses the newest record's value", () => {
     const contents = [EMPTY, save(1, 1, [1, 1], { commitIndex: 4 })]
     expect(replay(journal(contents))).toMatchObject({ value: { commitIndex: 2 } })
     expect(replay(journal([...contents, save(2, 3, [2, 2], { commitIndex: 2 })]))).toMatchObject({ value: { commitIndex: 2 } })
     expect(replay(journal([...contents, { kind: 'hint', commitIndex: 1 }]))).toMatchObject({ value: { commitIndex: 1 } })
   })
 
-  test('committed entries may be written again as they were', () => {
+  test('a save may rewrite committed entries unchanged', () => {
     expect(terms([EMPTY, save(1, 1, [1, 1], { commitIndex: 2 }), save(2, 1, [1, 1, 2])])).toBe('1 1 2')
   })
 })
 
-describe('damage is told, never passed over', () => {
-  test('nothing at all', () => {
+describe('replaying a damaged journal', () => {
+  test('replay rejects an empty journal', () => {
     expect(replay([])).toEqual({ ok: false, error: { type: 'empty' } })
   })
 
-  test('a record missing between others', () => {
+  test('replay reports a gap for a missing or repeated record', () => {
     const [a, b, c] = journal([EMPTY, save(1, 1, [1]), save(1, 2, [1])])
     expect(replay([a!, c!])).toEqual({ ok: false, error: { type: 'gap', expected: 2, got: 3 } })
     expect(replay([b!, c!])).toEqual({ ok: false, error: { type: 'gap', expected: 1, got: 2 } })
     expect(replay([a!, b!, b!])).toEqual({ ok: false, error: { type: 'gap', expected: 3, got: 2 } })
   })
 
-  test('any bit of any record flipped', () => {
+  test('flipping any bit of any record fails its checksum', () => {
     for (const [name, content] of Object.entries(RECORDS)) {
       const bytes = encodeRecord(1, content)
       for (let bit = 0; bit < bytes.length * 8; bit++) {
@@ -96,7 +96,7 @@ describe('damage is told, never passed over', () => {
     }
   })
 
-  test('any record cut anywhere', () => {
+  test('truncating any record at any length fails its checksum', () => {
     for (const content of Object.values(RECORDS)) {
       const bytes = encodeRecord(1, content)
       for (let length = 0; length < bytes.length; length++) {
@@ -105,32 +105,32 @@ describe('damage is told, never passed over', () => {
     }
   })
 
-  test('a record under another number', () => {
+  test('replay rejects a record stored under another number', () => {
     const [a, b] = journal([EMPTY, save(1, 1, [1])])
     const error = { type: 'bad-field', field: 'number', why: 'is 2' }
     expect(replay([a!, b!, { number: 3, bytes: b!.bytes }])).toEqual({ ok: false, error: { type: 'unreadable', number: 3, error } })
   })
 
   test.each<[string, readonly RecordContent[], string]>([
-    ['a term that falls', [EMPTY, save(2, 1), save(1, 1)], 'the term falls'],
+    ['a decreasing term', [EMPTY, save(2, 1), save(1, 1)], 'the term falls'],
     ['two votes in one term', [EMPTY, save(2, 1, [], { votedFor: 'a' }), save(2, 1, [], { votedFor: 'b' })], 'two votes in one term'],
     ['a vote taken back', [EMPTY, save(2, 1, [], { votedFor: 'a' }), save(2, 1)], 'two votes in one term'],
     ['entries that are missing', [EMPTY, save(1, 2, [1])], 'entries are missing'],
     ['terms that fall from record to record', [EMPTY, save(2, 1, [2]), save(2, 2, [1])], 'a term in the log falls'],
     ['a committed entry dropped', [EMPTY, save(1, 1, [1, 1], { commitIndex: 2 }), save(2, 2)], 'a committed entry is dropped'],
     ['a committed entry replaced', [EMPTY, save(1, 1, [1, 1], { commitIndex: 2 }), save(2, 2, [2])], 'a committed entry is replaced'],
-    ['a second birth', [EMPTY, EMPTY], 'a birth after other records'],
+    ['a second birth record', [EMPTY, EMPTY], 'a birth after other records'],
     ['a rewrite after other records', [EMPTY, BASE], 'a base after other records'],
     ['an incarnation skipped', [EMPTY, { kind: 'start', incarnation: 3, nonce: 'n' }], 'an incarnation that does not follow'],
-    ['an incarnation again', [EMPTY, { kind: 'start', incarnation: 1, nonce: 'n' }], 'an incarnation that does not follow'],
+    ['a repeated incarnation', [EMPTY, { kind: 'start', incarnation: 1, nonce: 'n' }], 'an incarnation that does not follow'],
     ['a rewrite without its end', [BASE], 'a rewrite without its end'],
     ['a rewrite cut by a start', [BASE, { kind: 'start', incarnation: 4, nonce: 'n' }], 'a rewrite without its end'],
-    ['a rewrite that goes on elsewhere', [BASE, save(2, 5, [2], { votedFor: 'b' })], 'a rewrite without its end'],
-  ])('%s', (_, contents, why) => {
+    ['a rewrite that continues at the wrong index', [BASE, save(2, 5, [2], { votedFor: 'b' })], 'a rewrite without its end'],
+  ])('replay rejects a journal with %s', (_, contents, why) => {
     expect(terms(contents)).toEqual({ type: 'contradiction', number: contents.length, why })
   })
 
-  test('a rewrite interrupted, or begun again in the middle, though its end comes', () => {
+  test('replay rejects a rewrite that is interrupted or overlaps itself, even if it reaches its last index', () => {
     const base = { ...BASE, lastIndex: 6 }
     const rest = { votedFor: 'b', commitIndex: 5 }
     const refused = { type: 'contradiction', number: 2, why: 'a rewrite without its end' }
@@ -139,7 +139,7 @@ describe('damage is told, never passed over', () => {
     expect(terms([base, save(2, 5, [2, 2], rest)])).toEqual(refused)
   })
 
-  test('but not a log that is cut shorter after a rewrite was whole', () => {
+  test('replay accepts a log that is truncated after a rewrite has completed', () => {
     const cut = save(3, 4, [], { votedFor: 'c', commitIndex: 3 })
     expect(terms([{ ...BASE, lastIndex: 5, commitIndex: 3 }, cut], 4)).toBe('1 1 1')
     expect(terms([{ ...BASE, lastIndex: 5, commitIndex: 3 }, cut, RECORDS['hint']!, save(3, 4, [3], { votedFor: 'c' })], 4)).toBe('1 1 1 3')
@@ -147,17 +147,17 @@ describe('damage is told, never passed over', () => {
     expect(terms(inTwo, 4)).toBe('1 1 1')
   })
 
-  test('a birth that is not the first record', () => {
+  test('replay rejects a `birth` record that is not record 1', () => {
     expect(terms([EMPTY], 2)).toEqual({ type: 'contradiction', number: 2, why: 'a birth that is not the first record' })
   })
 
-  test('a retired node does not come back', () => {
+  test('a journal with a `retired` record can be neither replayed nor started', () => {
     expect(terms([EMPTY, RECORDS['retired']!])).toEqual({ type: 'retired', number: 2, why: 'removed' })
     expect(terms([RECORDS['retired']!])).toEqual({ type: 'retired', number: 1, why: 'removed' })
     expect(beginStart('n')(journal([EMPTY, RECORDS['retired']!]))).toMatchObject({ ok: false, error: { type: 'retired' } })
   })
 
-  test('a birth of another incarnation than the first', () => {
+  test('rejects a `birth` record whose incarnation is not 1', () => {
     const packed = unpack(encodeRecord(1, BIRTH).subarray(8), 10_000)
     if (!packed.ok) throw new Error('the sample is broken')
     const changed = pack((packed.value as unknown[]).with(7, 2))
@@ -165,7 +165,7 @@ describe('damage is told, never passed over', () => {
     expect(decodeRecord(1, bytes)).toEqual({ ok: false, error: { type: 'bad-field', field: 'incarnation', why: 'of a birth is 1' } })
   })
 
-  test('entries that no start could read are not written', () => {
+  test('encodeRecord throws for a record that could not be decoded again', () => {
     expect(() => encodeRecord(1, save(1, 1, [2]))).toThrow('a term of the future')
     expect(() => encodeRecord(1, save(1, 1, [1], { votedFor: 'NODE' }))).toThrow('votedFor')
     expect(() => encodeRecord(1, { ...save(1, 1), entries: [{ ...entry(1, 1), time: 0.5 }] })).toThrow('entry.time')
@@ -175,8 +175,8 @@ describe('damage is told, never passed over', () => {
   })
 })
 
-describe('a start', () => {
-  test('J3: adds the next incarnation under the next number', () => {
+describe('beginStart', () => {
+  test('J3: a start adds a record with the next incarnation under the next number', () => {
     const found = journal([EMPTY, save(1, 1, [1])])
     const started = beginStart('fresh')(found)
     if (!started.ok) throw new Error(started.error.type)
@@ -186,20 +186,20 @@ describe('a start', () => {
     expect(replay([...found, { number: 3, bytes: records[0]! }])).toEqual({ ok: true, value: state })
   })
 
-  test('of a damaged journal adds nothing', () => {
+  test('a start fails for a rolled-back or empty journal', () => {
     expect(beginStart('fresh', 2)(journal([EMPTY]))).toEqual({ ok: false, error: { type: 'rolled-back', incarnation: 1, remembered: 2 } })
     expect(beginStart('fresh', 1)(journal([EMPTY])).ok).toBe(true)
     expect(beginStart('fresh')([])).toEqual({ ok: false, error: { type: 'empty' } })
   })
 
-  test('after more than LIMITS.journalRecordsBeforeRewrite records, and not before, writes the journal anew', () => {
+  test('a start rewrites the journal only above LIMITS.journalRecordsBeforeRewrite records', () => {
     const saves = Array.from({ length: LIMITS.journalRecordsBeforeRewrite }, (_, k) => save(1, k + 1, [1]))
     const found = journal([EMPTY, ...saves])
     expect(beginStart('n')(found.slice(0, -1))).toMatchObject({ ok: true, value: { replace: false } })
     expect(beginStart('n')(found)).toMatchObject({ ok: true, value: { replace: true, state: { incarnation: 2, nonce: 'n' } } })
   })
 
-  test('a rewrite of large entries takes several records below 1 MiB, and adds up to the same', () => {
+  test('a rewrite of large entries uses several records below 1 MiB, and replays to the same state', () => {
     const saves = Array.from({ length: 1_000 }, (_, k): SaveRecord => {
       const large = entry(k + 1, 1, command(k + 1, new Uint8Array(k % 10 === 0 ? LIMITS.entryBytes : 10)))
       return { ...save(1, k + 1), votedFor: 'b', commitIndex: k, entries: [large] }
@@ -217,7 +217,7 @@ describe('a start', () => {
   })
 })
 
-/** One thing that a node or a page does to its journal. */
+/** One operation on a journal. */
 type Act =
   | { readonly do: 'save'; readonly up: number; readonly vote: boolean; readonly back: number; readonly add: number }
   | { readonly do: 'hint' }
@@ -238,7 +238,7 @@ const anyAct: fc.Arbitrary<Act> = fc.oneof(
   { weight: 1, arbitrary: fc.constant({ do: 'start' } as const) },
 )
 
-test('whatever a node saved, truncated and restarted, replay gives its last state', () => {
+test('replay returns the last state after any sequence of saves, truncations, hints and restarts', () => {
   fc.assert(
     fc.property(fc.array(anyAct, { maxLength: 40 }), (acts) => {
       let node = { term: 1, votedFor: null as string | null, commitIndex: 0, entries: [] as Entry[], incarnation: 1, nonce: 'n1' }

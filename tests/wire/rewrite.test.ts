@@ -4,7 +4,7 @@ import { encodeRecord } from '../../shared/wire/journal-record.ts'
 import type { RecordContent } from '../../shared/wire/journal-record.ts'
 import { beginStart, replay } from '../../shared/wire/journal-replay.ts'
 
-test('J5: a rewrite that fits one record keeps all that a node promised, its vote too', () => {
+test('J5: a rewrite that fits in one record preserves the term, the vote and the log', () => {
   const identity = { node: 'a', machine: 'm', cluster: '0'.repeat(32), nonce: 'n', createdAt: 0 }
   const birth: RecordContent = { kind: 'birth', incarnation: 1, ...identity, term: 0, votedFor: null, commitIndex: 0, entries: [] }
   const entry = { index: 1, term: 7, time: 0, body: { type: 'noop' } } as const

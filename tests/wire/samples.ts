@@ -98,7 +98,7 @@ export const MESSAGES: Readonly<Record<string, Message>> = {
     result: { success: true, matchIndex: 5 },
     pace: 150,
   },
-  'AppendEntriesReply, look there': {
+  'AppendEntriesReply, rejected with a hint': {
     type: 'AppendEntriesReply',
     ...address,
     sentAt: 1,
@@ -118,10 +118,10 @@ export const MESSAGES: Readonly<Record<string, Message>> = {
   Propose: { type: 'Propose', ...address, commands: [command(1).command, command(2).command] },
   ProposeRefused: { type: 'ProposeRefused', ...address, session: 'sess', seq: 4, reason: 'gap', expected: 2 },
   ReadIndex: { type: 'ReadIndex', ...address, id: 300 },
-  'ReadIndexReply, as of there': { type: 'ReadIndexReply', ...address, id: 300, index: 4 },
-  'ReadIndexReply, not here': { type: 'ReadIndexReply', ...address, id: 300, index: null },
+  'ReadIndexReply with an index': { type: 'ReadIndexReply', ...address, id: 300, index: 4 },
+  'ReadIndexReply without an index': { type: 'ReadIndexReply', ...address, id: 300, index: null },
   'InstallSnapshot, a chunk': { ...INSTALL, offset: 2, bytes: Uint8Array.of(0xca, 0xfe) },
-  'InstallSnapshot, how much is there': INSTALL,
+  'InstallSnapshot, a progress probe': INSTALL,
   InstallSnapshotReply: { type: 'InstallSnapshotReply', ...address, sentAt: 1234.5, index: 5, offset: 2 },
   'Farewell of a follower': { type: 'Farewell', ...address, nodes: [{ node: 'a', incarnation: 2 }], successors: [], append: null },
   'Farewell of a leader': {
@@ -213,7 +213,7 @@ export const LEND: Lend = {
 
 export const WATCH: WatchRequest = { cluster: CLUSTER, looking: 300 }
 
-/** One event of each kind, with every part of a portrait. */
+/** One event of each kind, with every field of a node view. */
 export const SEEN: SeenEvents = {
   cluster: CLUSTER,
   of: 'past',

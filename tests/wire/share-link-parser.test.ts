@@ -12,7 +12,7 @@ const read = (text: string) => {
   return 'link' in result ? cleanFragment(result.link) : result.problem
 }
 
-describe('a link opens however it was wrapped', () => {
+describe('finding a share link in text', () => {
   test.each([
     LINK,
     `${LINK}.`,
@@ -55,15 +55,15 @@ describe('a link opens however it was wrapped', () => {
     `_${SECRET}_`,
     `The secret is ${SECRET}, keep it`,
     `${SECRET.slice(0, 9)}\n${SECRET.slice(9)}`,
-  ])('%j', (text) => {
+  ])('finds the share link in %j', (text) => {
     expect(read(text)).toBe(`#${SECRET}`)
   })
 
-  test('a secret of dashes and lines stays whole', () => {
+  test('a secret of dashes and underscores is read whole', () => {
     for (const text of [DASHES, `${DASHES}-`, `#${DASHES}-`, `(${LINK.replace(SECRET, DASHES)}_)`]) expect(read(text)).toBe(`#${DASHES}`)
   })
 
-  test('whatever its secret is', () => {
+  test('finds a share link with any secret and any trailing text', () => {
     const anyWrap = fc.constantFrom('.', ')', '>', '-', '_', ' and', '?a=b', '。', '”', '%22', '/', '\nsee you')
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 16, maxLength: 16 }), anyWrap, (bytes, wrap) => {
@@ -74,7 +74,7 @@ describe('a link opens however it was wrapped', () => {
     )
   })
 
-  test('with the panel that it opens on', () => {
+  test('recognises a panel suffix after the secret, but not a longer word', () => {
     expect(read(`${LINK}/cluster.`)).toBe(`#${SECRET}/cluster`)
     expect(read(`${LINK}/clusters`)).toBe(`#${SECRET}`)
   })
@@ -90,7 +90,7 @@ test.each([
   `(https://${HOST}/#AAECAwQ).`,
   `https://${HOST}/%23AAECAwQ`,
   '#AAECAwQ',
-])('%j has lost a part', (text) => {
+])('reports %j as a truncated link', (text) => {
   expect(read(text)).toBe('half-a-link')
 })
 
@@ -108,17 +108,17 @@ test.each([
   '100 % sure',
   'We are #1 in selling long words',
   '#5 camping-in-the-morning',
-])('%j is not a link', (text) => {
+])('reports %j as not a link', (text) => {
   expect(read(text)).toBe('not-a-link')
 })
 
-test('of an address it counts what stands after its #', () => {
+test('readAddress considers only the URL fragment', () => {
   const at = (tail: string) => readAddress({ href: `https://${HOST}/${tail}`, host: HOST })
   expect([at(''), at('#'), at(SECRET)]).toEqual([null, { problem: 'half-a-link' }, null])
   expect(at(`#${SECRET})%20see`)).toEqual({ link: { secret: SECRET, page: 'list' } })
 })
 
-test('a link is recognised where the name of a new list belongs, and a name stays a name', () => {
+test('recognises a share link pasted as a list name, but not an ordinary name', () => {
   const isLink = (name: string) => isLinkAsName(name, { host: HOST })
   expect([LINK, `Our list: ${LINK}`, `https://${HOST}/#${SECRET.slice(0, 9)}`, `https://${HOST}/`].map(isLink)).toEqual(Array(4).fill(true))
   const names = ['Groceries', 'Team #1', '#party', SECRET, `${HOST} ideas`, 'https://example.org/recipes', 'https://example.org/#recipes']
