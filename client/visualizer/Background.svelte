@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The water below the boats. */
+  /** Decorative depth contours behind the cluster diagram. */
 </script>
 
 <svg viewBox="0 0 400 100" preserveAspectRatio="none" aria-hidden="true">

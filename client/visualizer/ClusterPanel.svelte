@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The panel of the cluster in which the list is now. */
+  /** The visualizer panel for the list's current cluster. Remounts when the cluster changes. */
   import { getContext } from 'svelte'
   import type { OpenList } from '../tab/open-list.ts'
   import { OPEN_LIST } from '../tab/context-key.ts'
@@ -9,7 +9,7 @@
 
   const props: ClusterProps = $props()
   const { client } = getContext<() => OpenList | null>(OPEN_LIST)()!
-  /** Evaluated with every new view of the fleet, because the list may have gone on in another cluster. */
+  /** Re-evaluated on every `ClusterView` update, because the list may have switched to another cluster. */
   let cluster = $derived(props.fleet && client.host)
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The current text of the scenario, the button that it offers, and the other scenarios. */
+  /** The scenario's current text and action buttons, with links to the other scenarios. */
   import type { UserAction } from '../../shared/trace/types.ts'
   import { SCENARIOS } from './practice/scenarios.ts'
   import type { LessonButton, Scenario } from './practice/scenario-steps.ts'
@@ -10,11 +10,11 @@
 
   interface Props {
     scenario: Scenario
-    /** Counted from 0. */
+    /** Zero-based index of the current step. */
     nth: number
     text: string
     offers: readonly (LessonButton & { readonly done: boolean })[]
-    /** Nothing new will follow. */
+    /** The scenario has ended: no more narration will follow. */
     over: boolean
     time: string
     isMoving: boolean
@@ -28,7 +28,7 @@
     onagain: () => void
     onsave: () => void
     onopen: () => void
-    /** Begins a list whose tabs one may treat like those of a scenario. */
+    /** Creates a practice list, whose real tabs accept the same faults as a scenario's nodes. */
     onowntabs: () => void
   }
   let {
@@ -71,7 +71,7 @@
     { is: 'act', label: FILES.open, act: onopen },
   ])
   let isLast = $derived(nth === scenario.steps.length - 1)
-  /** After the last scenario, one goes on with tabs of one's own. */
+  /** After the last scenario, the guide invites the user to try real tabs. */
   let isOwnTurn = $derived(over && next === undefined)
   let told = $derived(isOwnTurn ? GUIDE.ownTabs : text)
 
@@ -97,7 +97,7 @@
     <span class="time" role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{time}</span>
   </h1>
   <p class="told">
-    <!-- Of an element that gets the focus, screen readers read its own text, and of a status not even that. -->
+    <!-- Screen readers read a focused element's own text, but not that of a status, so the inner span takes the focus. -->
     <span role="status"><span tabindex="-1" bind:this={words}>{told}</span></span>
     {#each offers as { label, deeds, done } (label)}
       <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || onactions(deeds)}
@@ -171,7 +171,7 @@
     color: var(--ink-3);
     font-weight: 400;
   }
-  /* The other scenarios are below, and the clock is in the picture, if there is room. */
+  /* With enough space, the other scenarios are listed below and the clock is in the diagram. */
   .others,
   .time {
     display: none;
@@ -296,13 +296,13 @@
       font: 500 var(--text-s) / 1.5 var(--mono);
     }
   }
-  /* Four lines, so that the picture stays where it is whatever they say. */
+  /* Reserve four lines, so that the diagram does not move when the text changes. */
   @media (max-width: 40rem) {
     .told {
       min-height: 6.75rem;
     }
   }
-  /* With large letters, the text needs the room. */
+  /* At large font sizes, the text needs the clock's space. */
   @container guide (max-width: 15rem) {
     .time {
       display: none;

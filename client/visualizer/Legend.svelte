@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Explains how the messages in this picture are drawn. */
+  /** Legend for the message symbols in the current frame. */
   import type { ClusterFrame } from '../../shared/trace/types.ts'
   import { explained } from './messages.ts'
   import { messageWords, votesLegend } from './messages-text.ts'

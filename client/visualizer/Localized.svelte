@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** Draws the viewer once its texts are there in the page's language, and anew when that changes: sentences that were told stay as they are. */
+  /**
+   * Renders the visualizer once its dictionary has loaded. Remounts on a language change, because narrated sentences are not retranslated.
+   */
   import type { Snippet } from 'svelte'
   import { language } from '../i18n/language.svelte.ts'
   import { speak } from './i18n/speak.svelte.ts'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Explains the cells of the logs. */
+  /** Legend for the log cells. */
   import { TABLE } from './messages-text.ts'
 </script>
 
@@ -41,7 +41,7 @@
     height: 2px;
     background: var(--accent);
   }
-  /* A scenario fits one screen. */
+  /* Saves height, so that a scenario fits on one screen. */
   @media (max-width: 63.99rem) and (max-height: 50rem) {
     :global(.lab.window) p {
       display: none;

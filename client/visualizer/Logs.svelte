@@ -20,7 +20,7 @@
   let flagOf = $derived(new Map(crew.map(({ node, person }) => [node, flags.get(person)!])))
   let parts = $derived(partsOf(picture).map((part) => part.map((id) => picture.nodes.find((node) => node.id === id)!)))
 
-  /** The number of a person's tab stays visible, however long the name is. */
+  /** Splits the tab number off a name, so that the number stays visible when the name is truncated. */
   const parted = (name: string): readonly string[] => name.split(/(?= \d+$)/)
 </script>
 

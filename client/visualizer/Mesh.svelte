@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** The nodes as boats, their connections, and all messages under way. Boats are buttons, so that tools can act on the chosen ones. */
+  /**
+   * The cluster diagram: nodes drawn as boats, their links, and the messages in flight. Nodes are buttons that select a target for the
+   * tools.
+   */
   import { cubicOut } from 'svelte/easing'
   import { prefersReducedMotion, Tween } from 'svelte/motion'
   import type { NodeId } from '../../shared/raft/types.ts'
@@ -20,16 +23,16 @@
     crew: readonly Participant[]
     picture: ClusterFrame
     moving: boolean
-    /** Null if nothing can be done to them. */
+    /** The selected nodes. Null disables selection. */
     chosen: ReadonlySet<NodeId> | null
-    /** In which tab this is; null where it is in none of them. */
+    /** This tab's node, or null if it is not in the diagram. */
     own: NodeId | null
     onchoose: (node: NodeId) => void
   }
   let { crew, picture, moving, chosen, own, onchoose }: Props = $props()
 
   const id = $props.id()
-  const MOVE_MS = 400
+  const ANIMATION_MS = 400
 
   let width = $state(0)
   let height = $state(0)
@@ -38,7 +41,7 @@
   const huesOf = huesHere()
   const isKeeper = keepersHere()
   let hues = $derived(huesOf(crew))
-  // The picture changes with every frame, but the layout only with a partition. As text, it stays the same value.
+  // The frame changes on every animation tick, but the layout rarely does. A JSON string compares by value, which avoids recomputing it.
   let layout = $derived(JSON.stringify([picture.nodes.map(({ id }) => id), partsOf(picture)]))
   let parts = $derived<readonly (readonly NodeId[])[]>(JSON.parse(layout)[1])
   let crowded = $derived(isCrowd(picture.nodes.length))
@@ -63,7 +66,7 @@
       ? sidesInCrowd({ places, radius, sizes, notable: JSON.parse(notable), isParted }, room)
       : sidesOf(places, isParted, room, sizes),
   )
-  /** The lines between all boats of a crowd would hide those that say something. */
+  /** In a large cluster, draws only the informative edges: the full mesh would hide them. */
   let ways = $derived(waysOf(picture).filter(({ is }) => !crowded || is === 'live' || is === 'asks' || (is === 'cut' && !isParted)))
 
   const sailing = new Tween<Readonly<Record<NodeId, Place>>>({}, { easing: cubicOut, interpolate: sail })
@@ -71,7 +74,7 @@
   $effect(() => {
     const moves = seen.layout !== '' && seen.layout !== layout && seen.width === width && !prefersReducedMotion.current
     seen = { layout, width }
-    void sailing.set(goal, { duration: moves ? MOVE_MS : 0 })
+    void sailing.set(goal, { duration: moves ? ANIMATION_MS : 0 })
   })
   let placeOf = $derived((id: NodeId): Place => sailing.current[id] ?? goal[id] ?? { x: 0, y: 0 })
 

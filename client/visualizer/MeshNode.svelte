@@ -15,25 +15,25 @@
     node: DrawnNode
     picture: ClusterFrame
     nameOf: (id: NodeId) => string
-    /** Its name, and what else tells it from others. */
+    /** Accessible name: the node's name plus any qualifier, such as "this tab". */
     called: string
-    /** The same for little room. */
+    /** Short form of `called`, for the visible label. */
     shown: string
     hue: Hue
-    /** It runs on a server. */
+    /** The node runs on a server. */
     isKeeper: boolean
     place: Place
     radius: number
     room: Space
-    /** Where its text is. Null if there is no room: it then shows under the pointer or with the focus. */
+    /** Label position. Null if the label does not fit: it then appears only on hover or focus. */
     side: Side | null
-    /** It is one of many, so its text is only its name. */
+    /** The cluster is large, so the label shows only the name. */
     crowded: boolean
-    /** Called with the width of its name and the height of its text. Neither changes with its role. */
+    /** Called with the name's width and the label's height. Neither depends on the node's role. */
     onsize: (size: Space) => void
-    /** The picture changes with every frame. */
+    /** Playback is animating. */
     moving: boolean
-    /** Null if it cannot be chosen. */
+    /** Whether the node is selected. Null if selection is disabled. */
     chosen: boolean | null
     onchoose: () => void
   }
@@ -73,7 +73,7 @@
   )
   let box = $derived(radius + 14)
   let words = $derived(standing(node, picture, nameOf))
-  /** Towards the boat. */
+  /** Aligns the label's text towards the node. */
   let align = $derived(
     side.at === 'right' || (side.at !== 'left' && side.lean > 0) ? 'left' : side.at === 'left' || side.lean < 0 ? 'right' : null,
   )
@@ -83,7 +83,7 @@
   $effect(() => {
     if (high > 0) onsize({ width: nameWide - 2 * HALO_PX, height: high })
   })
-  /** How far the label must move to be completely visible. */
+  /** Horizontal shift, in px, that keeps the label inside the diagram. */
   let aside = $derived.by(() => {
     if (wide === 0 || (crowded && given !== null) || side.at === 'right' || side.at === 'left') return 0
     const left = place.x + ((side.lean - 1) * wide) / 2
@@ -225,16 +225,16 @@
   }
   .label {
     position: absolute;
-    /* Above the messages. */
+    /* Stack the label above the messages. */
     z-index: 1;
     display: grid;
     width: max-content;
-    /* Beside the next tab there is little room on a phone, however large the letters are. */
+    /* On a phone there is little space between nodes, whatever the font size. */
     font-size: min(0.75rem, 3.9vw);
     line-height: min(1rem, 4.6vw);
     justify-items: center;
     white-space: nowrap;
-    /* An outline in the colour of the water. */
+    /* A text outline in the background colour. */
     text-shadow:
       0 0 3px var(--water),
       0 0 3px var(--water),
@@ -269,11 +269,11 @@
   .left {
     right: calc(100% + var(--gap));
   }
-  /* Clear of the ring around a chosen boat. */
+  /* Keeps the label clear of the selection ring. */
   .chosen:not(.crowded) .label {
     margin-block: 0.375rem;
   }
-  /* Long names end in dots. The padding is room for the halo. */
+  /* Long names get an ellipsis. The padding leaves space for the text outline. */
   b {
     max-width: min(10.25rem, 42vw);
     margin: -3px;

@@ -1,8 +1,7 @@
 <script lang="ts">
   /**
-   * All messages under way, at their current positions. Requests are filled, answers hollow, and messages about votes are triangles. An
-   * edit on its way to the leader is a square. With
-   * reduced motion, a message stands still at the end of a line from its sender.
+   * Draws the messages in flight. Requests are filled, responses hollow, vote messages triangles, and edits forwarded to the leader
+   * squares. With reduced motion, a message stands still at the end of a line from its sender.
    */
   import { prefersReducedMotion } from 'svelte/motion'
   import type { NodeId } from '../../shared/raft/types.ts'
@@ -18,10 +17,10 @@
   }
   let { picture, placeOf, room, radius }: Props = $props()
 
-  /** How far a lost message travels before it disappears, and in what time. */
+  /** The fraction of its path that a lost message travels before it disappears, and the time that takes. */
   const LOST = { share: 0.45, ms: 20 }
 
-  /** Nearer to the receiver, so that a request and its answer do not overlap. */
+  /** A message's fixed position under reduced motion. Past the midpoint, so that a request and its response do not overlap. */
   const STILL = 0.72
 
   interface Drawn {
@@ -39,21 +38,21 @@
   function draw(flight: Flight, at: number): Drawn {
     const [from, to] = [placeOf(flight.from), placeOf(flight.to)]
     const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
-    // From edge to edge of the boats, so that a message is always visible.
+    // Messages travel between the nodes' rims, not their centres, so that a node never hides one.
     const rim = Math.min(0.45, (radius + 14) / length)
-    const way = (share: number): Place => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share })
-    const passed = prefersReducedMotion.current ? (flight.arrives === null ? LOST.share : STILL) : shareOf(flight, at)
+    const pointAt = (share: number): Place => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share })
+    const passed = prefersReducedMotion.current ? (flight.arrives === null ? LOST.share : STILL) : progressOf(flight, at)
     return {
       key: `${flight.type} ${flight.from} ${flight.to} ${flight.term} ${flight.key} ${flight.left}`,
       is: kindOf(flight),
-      from: way(rim),
-      ...way(rim + (1 - 2 * rim) * passed),
+      from: pointAt(rim),
+      ...pointAt(rim + (1 - 2 * rim) * passed),
       turn: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI,
       lost: flight.arrives === null && at - flight.left >= LOST.ms * LOST.share,
     }
   }
 
-  function shareOf({ left, arrives }: Flight, at: number): number {
+  function progressOf({ left, arrives }: Flight, at: number): number {
     if (arrives === null) return Math.min(LOST.share, (at - left) / LOST.ms)
     return arrives <= left ? 1 : Math.min(1, Math.max(0, (at - left) / (arrives - left)))
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Practice, in the language of the page. */
+  /** The practice tutorial, localized. */
   import type { PracticeProps } from '../ui/components/lazy-parts.ts'
   import Scenarios from './Scenarios.svelte'
   import Spoken from './Localized.svelte'

@@ -82,7 +82,7 @@
 {/if}
 
 <style>
-  /* Usually it is loaded before anybody can read this. */
+  /* Fades in late, because the run usually loads before the message could be read. */
   p {
     padding: var(--s5);
     color: var(--ink-2);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The text beside the picture of real tabs, if the panel fills the window. */
+  /** The sidebar of the full-window live cluster view. */
   import Icon from '../ui/components/Icon.svelte'
   import Said from '../ui/components/UserText.svelte'
   import type { ClusterView, Action } from '../view.ts'
@@ -11,9 +11,9 @@
     fleet: ClusterView
     shown: 'picture' | 'words'
     isLive: boolean
-    /** The tools work on these tabs. */
+    /** This is a practice list, so the fault tools work on its tabs. */
     isPractice: boolean
-    /** An election is known. */
+    /** The recording contains an election. */
     isElected: boolean
     onelection: () => void
     onlive: () => void

@@ -1,8 +1,5 @@
 <script lang="ts">
-  /**
-   * The real tabs of a list: what is happening now, and sentence by sentence what happened before. Includes the table of the cluster
-   * panel.
-   */
+  /** Live view of a list's real tabs, with a narrated history to step through. Includes the cluster panel's table. */
   import { getContext, onDestroy } from 'svelte'
   import type { NodeId } from '../../shared/raft/types.ts'
   import { withoutWords, writeRecording } from './playback/recording-file.ts'
@@ -36,31 +33,31 @@
   const open = getContext<() => OpenList | null>(OPEN_LIST)()!
   const { clock } = open
   const { host } = open.client
-  /** Tabs that are gone keep the name and the flag that they had here. */
-  const met = new SvelteMap<string, Person>()
+  /** Every person seen so far, so that closed tabs keep their name and flag. */
+  const knownPeople = new SvelteMap<string, Person>()
   const personOf = new Map<NodeId, string>()
   flyFlags(
-    (people) => new Map(people.map((id) => [id, met.get(id)?.flag ?? flagOf(id)])),
-    (crew) => new Map(crew.map(({ node, person }) => [node, boatOf(node, met.get(person))?.hue ?? flagOf(person).hue])),
+    (people) => new Map(people.map((id) => [id, knownPeople.get(id)?.flag ?? flagOf(id)])),
+    (crew) => new Map(crew.map(({ node, person }) => [node, boatOf(node, knownPeople.get(person))?.hue ?? flagOf(person).hue])),
     (node) => fleet.tabs.some((tab) => tab.device === 'server' && nodeOf(tab) === node),
   )
-  const source = new RealSource(host, clock, sailor, follow)
+  const source = new RealSource(host, clock, participantOf, follow)
   const playhead = new Playhead(source)
-  /** Other lists do not allow faults. */
-  const faults = open.faults === null ? null : new RealFaults(open, () => fleet.tabs.find(({ me }) => me)?.person.name ?? '', free)
+  /** Null unless this is a practice list: other lists do not allow fault injection. */
+  const faults = open.faults === null ? null : new RealFaults(open, () => fleet.tabs.find(({ me }) => me)?.person.name ?? '', clearFaults)
   onDestroy(() => {
     playhead.pause()
     faults?.end()
     source.close()
   })
 
-  /** As in the table of the tabs that are here. */
+  /** Length of a tab's short code, as in the table of connected tabs. */
   const CODE_LENGTH = 4
-  /** Only a page itself can do these. */
-  const UNABLE = ['crash', 'open', 'leave', 'plus'] as const
+  /** Tools that are hidden here, because they cannot be applied to a real tab remotely. */
+  const UNSUPPORTED_TOOLS = ['crash', 'open', 'leave', 'plus'] as const
 
   let shown = $state<'picture' | 'words'>('picture')
-  /** The position when the user last went to the end. If it is still there, it follows new events. */
+  /** The playhead's position when the user last jumped to the end. While it stays there, playback follows new events. */
   let end = $state(0)
   let isLive = $derived(playhead.at === end && !playhead.isPlaying)
   let picture = $derived(playhead.picture)
@@ -70,10 +67,10 @@
 
   goLive()
 
-  function follow(isAnew: boolean): void {
+  function follow(isRebuilt: boolean): void {
     if (isLive) return goLive()
     playhead.reveal(false)
-    if (isAnew) playhead.stay()
+    if (isRebuilt) playhead.stay()
   }
 
   function goLive(): void {
@@ -81,15 +78,15 @@
     end = playhead.at
   }
 
-  /** Real time cannot be changed afterwards, so the deeds happen now. */
+  /** A live run cannot be rewound, so actions apply now, not at the playhead. */
   function onactions(deeds: readonly UserAction[]): void {
     source.do(deeds)
     goLive()
     faults?.set(source.film.pictureAt(source.film.ends))
   }
 
-  /** The person at that tab has ended its faults. */
-  function free(nodes: readonly NodeId[]): void {
+  /** Called when the users of these nodes have cleared the faults injected into their tabs. */
+  function clearFaults(nodes: readonly NodeId[]): void {
     const deeds = deedsToFree(nodes, source.film.pictureAt(source.film.ends))
     if (deeds.length > 0) onactions(deeds)
   }
@@ -107,18 +104,18 @@
   }
 
   function nodeOf({ id, me }: Tab): NodeId | null {
-    // A tab that is not connected is known by its node.
+    // A disconnected tab's id is its node id.
     return me ? (host.main?.id ?? null) : (host.routes.peer(id)?.hello.hosted[0]?.node ?? id)
   }
 
-  function sailor(node: NodeId): Participant {
+  function participantOf(node: NodeId): Participant {
     const known = host.routes.personOf(node)
-    // The list may know the person of a closed tab from another tab.
+    // The person behind a closed tab may still be known from another of their tabs.
     const tab = fleet.tabs.find((one) => nodeOf(one) === node) ?? fleet.tabs.find(({ person }) => person.id === known?.id)
     const id = tab?.person.id ?? known?.id ?? personOf.get(node) ?? node
     personOf.set(node, id)
-    if (tab !== undefined && met.get(id) !== tab.person) met.set(id, tab.person)
-    const person = met.get(id)
+    if (tab !== undefined && knownPeople.get(id) !== tab.person) knownPeople.set(id, tab.person)
+    const person = knownPeople.get(id)
     const name = person === undefined ? theirs(calledBy(known?.name ?? '', flagOf(id))) : numbered(person, boatOf(node, person))
     return { node, person: id, name }
   }
@@ -128,7 +125,7 @@
     return person && (fleet.tabs.find((tab) => nodeOf(tab) === node)?.boat ?? fleet.boatOf?.(node, person))
   }
 
-  /** Several tabs of one person have the same numbers as in the sentences. */
+  /** Numbers a person's tabs as the narration does. Null if the person has only one. */
   function nameOf(tab: Tab): string | null {
     const node = nodeOf(tab)
     const own = source.film.crew.filter(({ person }) => person === tab.person.id)
@@ -141,10 +138,10 @@
     return picture.nodes.find(({ id }) => id === node)
   }
 
-  /** A tab that has left the list since then is known by its node. */
+  /** The tab of a node. Builds a stand-in for a tab that has left the list since the displayed frame. */
   function tabOf({ id, state }: DrawnNode): Tab | null {
     const tab = fleet.tabs.find((one) => nodeOf(one) === id)
-    const person = met.get(personOf.get(id) ?? '')
+    const person = knownPeople.get(personOf.get(id) ?? '')
     if (tab !== undefined || person === undefined || state === 'gone') return tab ?? null
     const mine = fleet.tabs.some(({ me, person: one }) => me && one.id === person.id)
     const where = { id, code: id.slice(0, CODE_LENGTH), device: null, me: false, mine, lastHere: null, way: 'straight' } as const
@@ -185,7 +182,7 @@
   side={whole ? undefined : side}
   guide={whole ? guide : undefined}
   onactions={whole && faults !== null ? onactions : undefined}
-  without={UNABLE}
+  without={UNSUPPORTED_TOOLS}
 />
 
 {#snippet side()}{@render table({ nameOf, log })}<LogKey />

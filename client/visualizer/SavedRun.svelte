@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A saved recording: of a practice, of a failing simulated run, or of the tabs of a list. */
+  /** Plays a saved recording: a practice run, a failing simulation run, or a list's real tabs. */
   import { onDestroy } from 'svelte'
   import type { Recording } from '../../shared/trace/types.ts'
   import { Playhead } from './playhead.svelte.ts'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Practice: five simulated nodes in this page, and scenarios that explain what they do. */
+  /** The practice page: five simulated nodes, and scenarios that explain their behaviour. */
   import { SvelteSet } from 'svelte/reactivity'
   import { SCENARIOS } from './practice/scenarios.ts'
   import { readRecording } from './playback/recording-file.ts'
@@ -12,14 +12,14 @@
   import SavedRun from './SavedRun.svelte'
   import { GUIDE, REAL, SAYS, waysToShow, WORDS } from './messages-text.ts'
 
-  /** `scenario`: the name in the address. An unknown name starts the first one. */
+  /** `scenario` is the id from the URL. An unknown id starts the first scenario. */
   let { scenario: id, onaction }: PracticeProps = $props()
 
   let scenario = $derived(SCENARIOS.find((one) => one.id === id) ?? SCENARIOS[0]!)
   let shown = $state<'picture' | 'words'>('picture')
   let chosenRules = $state<'paper' | 'ours'>('paper')
   let rules = $derived(scenario.isOnlyOnPaper === true ? 'paper' : chosenRules)
-  /** How often the scenario was started again. */
+  /** Restart counter. Incrementing it remounts the run. */
   let round = $state(0)
   /** Scenarios that the user has finished. */
   const finished = new SvelteSet<string>()
@@ -28,7 +28,7 @@
   let opened = $state.raw<{ readonly name: string; readonly recording: Recording } | null>(null)
   let problem = $state('')
   $effect(() => {
-    // A new address closes the opened recording.
+    // Navigating to another scenario closes the opened recording.
     void scenario
     opened = null
   })
@@ -102,7 +102,7 @@
   .shown {
     flex: none;
   }
-  /* With large letters on a phone, the masthead has no room for more. */
+  /* At large font sizes on a phone, the masthead has no space to spare. */
   .shown > :global(fieldset label) {
     padding: 0 min(var(--s2), 2vw);
     font-size: min(var(--text-s), 4vw);
@@ -112,7 +112,7 @@
       min-height: min(2.25rem, var(--masthead) - 14px);
     }
   }
-  /* Only its first letters would fit. */
+  /* Only the first letters of the title would fit. */
   @media (max-width: 15rem) {
     b {
       display: none;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What has happened so far, in words. Each sentence is a button that leads to its moment. */
+  /** The narration so far, as a list. Each sentence is a button that seeks to its time. */
   import Said from '../ui/components/UserText.svelte'
   import { quoted, seconds } from './messages-text.ts'
   import type { Playhead } from './playhead.svelte.ts'

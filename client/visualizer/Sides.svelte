@@ -93,7 +93,7 @@
       display: none;
     }
   }
-  /* In a narrow picture, the two sides are above and below the reef (layout.ts). */
+  /* In a narrow diagram, the two sides are above and below the partition line (layout.ts). */
   @container (max-width: 519px) {
     .parted {
       inset: 0;
@@ -107,7 +107,7 @@
     .parted > div:nth-child(2) {
       padding-top: var(--s5);
     }
-    /* Two boats of a low picture are beside it. */
+    /* In a short diagram, this caption sits between two nodes. */
     .parted > .between {
       justify-items: center;
     }
@@ -119,7 +119,7 @@
       background: color-mix(in srgb, var(--water) 80%, transparent);
     }
     .sea {
-      /* The picture leaves the same room for it, however large the letters are. */
+      /* The layout reserves a fixed space for this text, whatever the font size. */
       font-size: min(1.0625rem, 5vw);
     }
     .edit {

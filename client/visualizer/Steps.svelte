@@ -1,23 +1,23 @@
 <script lang="ts">
-  /** The buttons to go from sentence to sentence, and to play. */
+  /** Playback buttons: previous sentence, play or stop, and next sentence. */
   import Sign from './ToolIcon.svelte'
   import type { Playhead } from './playhead.svelte.ts'
   import { WORDS } from './messages-text.ts'
 
   interface Props {
     playhead: Playhead
-    /** Another button is the recommended one. */
+    /** De-emphasizes Next, because another button is the primary action. */
     quiet: boolean
-    /** Nothing new will follow. */
+    /** No more sentences will follow, so Next is disabled. */
     over: boolean
     onnext: () => void
-    /** Null if there are none. */
+    /** State of the toolbar toggle. Null if there are no tools. */
     tools: { readonly open: boolean; readonly toggle: () => void } | null
   }
   let { playhead, quiet, over, onnext, tools }: Props = $props()
 </script>
 
-<!-- In the direction of the timeline. -->
+<!-- Always left to right, like the timeline. -->
 <div class="steps" dir="ltr" data-runs={playhead.runs}>
   <!-- `aria-disabled` instead of `disabled`, so that the button keeps the focus at the end. -->
   <button type="button" class="button line brief" aria-disabled={playhead.isFirst} onclick={() => playhead.isFirst || playhead.back()}>
@@ -74,7 +74,7 @@
       display: inline-flex;
     }
   }
-  /* With large letters there is room for two words only. */
+  /* At large font sizes, only two of the labels fit. */
   @container steps (max-width: 15rem) {
     .button {
       flex: 1 0 auto;
@@ -90,7 +90,7 @@
       display: none;
     }
   }
-  /* In a low window nothing is fixed, so that the picture can fill it. */
+  /* In a short window the buttons are not fixed, so that the diagram can fill the screen. */
   @media (max-height: 30rem) {
     .steps {
       position: relative;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One lane for each node: when it led and when it campaigned. Drag to go to any moment that was seen. */
+  /** One lane per node, showing when it was leader or candidate. Dragging seeks within the part that has been played. */
   import type { RecordingTimeline } from './playback/timeline.ts'
   import { namesOf } from './playback/node-names.ts'
   import { editMarks } from './edit-marks.ts'
@@ -10,7 +10,7 @@
 
   interface Props {
     film: RecordingTimeline
-    /** The film is complete up to here. The lanes are updated with it. */
+    /** The time up to which the recording is complete. A change recomputes the lanes. */
     until: number
     playhead: Playhead
   }
@@ -18,14 +18,14 @@
 
   const TOP = 25
   const LANE = 15
-  /** Words that would lie on the next ones are left out. */
-  const LETTER = 8
+  /** Estimated character width in px, used to hide labels that would overlap. */
+  const CHAR_WIDTH_PX = 8
 
   let width = $state(0)
   let nameOf = $derived(namesOf(film.crew, SAYS))
   let lanes = $derived(laneSpans(film, until))
   let marks = $derived(marksOf(film, until).filter(({ at }) => at <= playhead.seen))
-  /** The film grows up to `until` but stays the same object. */
+  /** Reads `until` for reactivity: the timeline grows but stays the same object. */
   let edits = $derived(until >= film.begins ? editMarks(film) : [])
   let laneOf = $derived(new Map(film.crew.map(({ node }, lane) => [node, lane])))
   let ruler = $derived(rulerOf(film.begins, playhead.seen, width))
@@ -49,7 +49,7 @@
     {#each marks as { at, words }, nth (nth)}
       {@const room = x(marks[nth + 1]?.at ?? Infinity) - x(at)}
       <path class="deed" d="M{x(at)} 16V{height}" />
-      {#if nth === marks.length - 1 || room > words.length * LETTER}
+      {#if nth === marks.length - 1 || room > words.length * CHAR_WIDTH_PX}
         <text class="deed-words" x={x(at) + 5} y="21">{words}</text>
       {/if}
     {/each}

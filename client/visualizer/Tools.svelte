@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Buttons for faults and edits. They act on the chosen nodes, at the moment that is shown. */
+  /** Toolbar that injects faults and edits into the selected nodes, at the displayed time. */
   import type { NodeId } from '../../shared/raft/types.ts'
   import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
   import { toolsFor, type Tool } from './tools.ts'
@@ -10,7 +10,7 @@
   interface Props {
     picture: ClusterFrame
     chosen: ReadonlySet<NodeId>
-    /** On a phone they appear at the bottom when they are opened. */
+    /** Whether the toolbar is expanded. On a phone it then appears at the bottom. */
     open: boolean
     without: readonly SignName[]
     onactions: (deeds: readonly UserAction[]) => void
@@ -20,14 +20,14 @@
   let tools = $derived(toolsFor(picture, chosen))
   let ofBoats = $derived(tools.ofBoats.filter(({ sign }) => !without.includes(sign)))
   let bar: HTMLElement
-  /** The button that the Tab key reaches. Arrow keys move to the others. */
+  /** Roving tabindex: the button that Tab reaches. Arrow keys move to the others. */
   let current = $state(0)
 
   function onkeydown(event: KeyboardEvent): void {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return
     const buttons = [...bar.querySelectorAll('button')]
-    const ways: { readonly [key: string]: number } = { ArrowLeft: current - 1, ArrowRight: current + 1, Home: 0, End: buttons.length - 1 }
-    const goal = ways[event.key]
+    const targetByKey: { readonly [key: string]: number } = { ArrowLeft: current - 1, ArrowRight: current + 1, Home: 0, End: buttons.length - 1 }
+    const goal = targetByKey[event.key]
     if (goal === undefined) return
     event.preventDefault()
     current = (goal + buttons.length) % buttons.length
@@ -35,7 +35,7 @@
   }
 </script>
 
-<!-- A button that can no longer be used keeps the focus. -->
+<!-- `aria-disabled` lets a button keep the focus when it becomes unavailable. -->
 {#snippet button({ sign, words, deeds }: Tool, nth: number)}
   <button
     type="button"
@@ -74,7 +74,7 @@
     margin-bottom: 0.25rem;
     padding: 0.125rem 0.25rem 0;
     border-radius: 0.375rem;
-    /* A reef may lie behind it. */
+    /* The partition line may run behind the hint. */
     background: color-mix(in srgb, var(--water) 80%, transparent);
     color: var(--ink-2);
     font-size: var(--text-xs);

@@ -1,10 +1,10 @@
 <script lang="ts">
   /**
-   * Shows a cluster from any `Source`, which may still grow: picture, current sentence, buttons, logs and timeline.
-   * `place`: `window` fills the room below the masthead, with `guide` beside the picture. `panel` is one column beside a list.
-   * `onnext`: replaces going to the next sentence.
-   * `ondeeds`: called when the user does something to the chosen boats, with the moment that is shown. Without it there are no tools.
-   * The arrow keys, Space, Home and End work everywhere in a window, and in a panel while the focus is in it.
+   * Shows a cluster from any `Source`, which may still grow: diagram, current sentence, controls, logs and timeline.
+   * `place`: `window` fills the space below the masthead, with `guide` beside the diagram. `panel` is one column beside a list.
+   * `onnext`: overrides stepping to the next sentence.
+   * `onactions`: called when the user applies a tool to the selected nodes. Without it there is no toolbar.
+   * The arrow keys, Space, Home and End work everywhere in a window, and in a panel while it has the focus.
    */
   import type { Snippet } from 'svelte'
   import { prefersReducedMotion } from 'svelte/motion'
@@ -34,18 +34,18 @@
     shown: 'picture' | 'words'
     onactions?: ((deeds: readonly UserAction[]) => void) | undefined
     onnext?: () => void
-    /** Tools that are left out. */
+    /** Tools to hide. */
     without?: readonly SignName[]
     guide?: Snippet | undefined
-    /** Replaces the logs. */
+    /** Rendered instead of the log table. */
     side?: Snippet | undefined
-    /** Of real tabs, the node of this one. */
+    /** This tab's node, in a live view. */
     own?: NodeId | null
-    /** Something other than Next is recommended. */
+    /** De-emphasizes Next, because another button is the primary action. */
     quiet?: boolean
-    /** Nothing new will follow, so there is no Next. */
+    /** No more sentences will follow, so Next is disabled. */
     over?: boolean
-    /** The format of a moment. */
+    /** Formats a timestamp. */
     clock?: (at: number) => string
   }
   let {
@@ -69,7 +69,7 @@
   let root: HTMLElement
   let picture = $derived(playhead.picture)
   let crew = $derived(source.film.crew)
-  /** Every frame changes the picture. Screen readers are told only of the sentences. */
+  /** While playback animates, screen readers announce only the sentences, not each frame. */
   let isMoving = $derived(playhead.runs !== 'no')
   let isFlying = $derived(playhead.isFast && playhead.isPlaying)
 
@@ -89,10 +89,8 @@
 
 <svelte:window {onkeydown} />
 
-<!--
-  Each sentence is a new element. If only its parts changed, screen readers would read these one by one, and leave some out. The outer
-  element has no name, which they would read before every sentence.
--->
+<!-- Each sentence is a new element: if only its parts changed, screen readers would read them one by one and skip some. The outer
+     element has no accessible name, because that would be read before every sentence. -->
 {#snippet said(words: string)}
   <span class="said"
     >{#key words}<span class="said"><Said {words} /></span>{/key}</span
@@ -187,12 +185,12 @@
     top: var(--s4);
     z-index: 1;
   }
-  /* A reef may lie behind it. */
+  /* The partition line may run behind the legend. */
   .legend > :global(p > span) {
     border-radius: 0.375rem;
     background: color-mix(in srgb, var(--water) 80%, transparent);
   }
-  /* The sentence always has two lines of room. */
+  /* Always reserve two lines for the current sentence. */
   .moment {
     min-height: 2.875rem;
     font-size: var(--text-row);
@@ -208,7 +206,7 @@
     display: grid;
     grid-template: minmax(0, 1fr) auto auto / 19rem minmax(0, 1fr) 22rem;
     height: calc(100dvh - var(--masthead));
-    /* In a lower window the page scrolls and the picture keeps its size. */
+    /* In a shorter window the page scrolls and the diagram keeps its size. */
     min-height: 34rem;
   }
   .window .water {
@@ -260,10 +258,10 @@
     grid-template-columns: 19rem minmax(0, 1fr);
     padding-block-end: var(--s4);
     padding-inline-end: var(--s5);
-    /* The lanes of many tabs must leave room for the picture. */
+    /* The lanes of a large cluster must leave space for the diagram. */
     max-height: max(10rem, 24dvh);
     overflow-y: auto;
-    /* For the outline of the focus. */
+    /* Space for the focus outline. */
     margin-top: -6px;
     padding-top: 6px;
   }
@@ -271,7 +269,7 @@
     padding-inline-start: var(--s5);
   }
 
-  /* The text and Next stay on one screen. */
+  /* Keeps the text and the Next button on one screen. */
   @media (max-height: 40rem) {
     .time {
       display: none;
@@ -287,11 +285,11 @@
     height: 18.5rem;
     background: none;
   }
-  /* Above the waves. */
+  /* Above the background waves. */
   .panel .water > :global(ol) {
     position: relative;
   }
-  /* On the left in every language: the name of the highest boat is on its right. */
+  /* The clock is on the left in every language, because the top node's label is on the right. */
   .panel .clock {
     inset-inline: auto;
     left: 0;
@@ -300,7 +298,7 @@
     display: none;
   }
   .panel .chart {
-    /* With large letters, the clock and the legend need room of their own. */
+    /* At large font sizes, the clock and the legend need their own space. */
     --clock: max(0px, 2.5 * (1rem - 16px));
     position: relative;
     top: var(--clock);
@@ -309,7 +307,7 @@
   .panel .legend {
     inset: auto 0 0;
   }
-  /* Below the buttons, so that these stay in place whatever its length. */
+  /* The sentence goes below the buttons, so that its length does not move them. */
   .panel .run {
     display: grid;
     gap: var(--s3);
@@ -349,7 +347,7 @@
       font-size: var(--text-m);
       line-height: 1.5;
     }
-    /* The list already contains this sentence. */
+    /* The transcript already contains the current sentence. */
     .window.words .moment {
       display: none;
     }
@@ -359,7 +357,7 @@
       overflow: visible;
     }
   }
-  /* A phone in landscape, or with large letters: the buttons follow the text, so that both are on one screen. */
+  /* On a phone in landscape, or at large font sizes, the buttons follow the text, so that both fit on one screen. */
   @media (max-width: 63.99rem) and (max-height: 30rem) {
     .window {
       padding-bottom: 0;

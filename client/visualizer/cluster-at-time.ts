@@ -1,4 +1,4 @@
-/** The fleet at the moment that the picture shows, so that the texts and the table beside the picture always agree with it. */
+/** Derives the `ClusterView` at the displayed frame, so that the texts and the table always match the diagram. */
 import type { NodeId } from '../../shared/raft/types.ts'
 import { leaderIn } from './playback/queries.ts'
 import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
@@ -6,24 +6,24 @@ import type { ClusterView, Tab } from '../view.ts'
 import { partsOf } from './layout.ts'
 import { logOf } from './rows.ts'
 
-/** `tabOf`: whose node it is. Null if that is unknown, or if there is nothing to say about it. */
-export function fleetThen(picture: ClusterFrame, fleet: ClusterView, tabOf: (node: DrawnNode) => Tab | null): ClusterView {
-  const known = picture.nodes.flatMap((node) => {
+/** `tabOf` maps a node to its tab. It returns null for a node that is unknown or should be omitted. */
+export function fleetThen(frame: ClusterFrame, view: ClusterView, tabOf: (node: DrawnNode) => Tab | null): ClusterView {
+  const known = frame.nodes.flatMap((node) => {
     const tab = tabOf(node)
-    return tab === null ? [] : [{ node, tab: tabThen(tab, node) }]
+    return tab === null ? [] : [{ node, tab: tabAt(tab, node) }]
   })
   // No tab has reported yet.
-  if (known.length === 0) return fleet
-  // This tab may not have been there yet.
+  if (known.length === 0) return view
+  // This tab may have joined after the displayed frame.
   const own = known.find(({ tab }) => tab.me)?.node
-  const hasMajority = own === undefined || reachesMajority(picture, own)
-  // The newest, where two lead. Without a majority, an old leader may still believe that it leads.
-  const leader = known.find(({ node }) => node.id === leaderIn(picture)?.id)?.tab.id ?? null
+  const hasMajority = own === undefined || reachesMajority(frame, own)
+  // With two leaders, take the newer one. Without a majority, a stale leader may still consider itself leader.
+  const leader = known.find(({ node }) => node.id === leaderIn(frame)?.id)?.tab.id ?? null
   const mood = hasMajority ? (leader === null ? 'choosing' : 'agree') : 'too-few'
-  return { ...fleet, tabs: known.map(({ tab }) => tab), leader: hasMajority ? leader : null, mood }
+  return { ...view, tabs: known.map(({ tab }) => tab), leader: hasMajority ? leader : null, mood }
 }
 
-function tabThen(tab: Tab, node: DrawnNode): Tab {
+function tabAt(tab: Tab, node: DrawnNode): Tab {
   const { role, state, term, voters, id } = node
   return {
     ...tab,
@@ -35,8 +35,8 @@ function tabThen(tab: Tab, node: DrawnNode): Tab {
   }
 }
 
-function reachesMajority(picture: ClusterFrame, { id, voters }: DrawnNode): boolean {
-  const side: readonly NodeId[] = partsOf(picture).find((part) => part.includes(id)) ?? []
-  const there = picture.nodes.filter((node) => node.state === 'up' && side.includes(node.id) && voters.includes(node.id))
-  return there.length > voters.length / 2
+function reachesMajority(frame: ClusterFrame, { id, voters }: DrawnNode): boolean {
+  const side: readonly NodeId[] = partsOf(frame).find((part) => part.includes(id)) ?? []
+  const reachable = frame.nodes.filter((node) => node.state === 'up' && side.includes(node.id) && voters.includes(node.id))
+  return reachable.length > voters.length / 2
 }

@@ -1,4 +1,4 @@
-/** The lines between the boats: who is connected to whom, who follows whom, and who asks for votes. */
+/** Classifies the diagram's edges: idle link, leader to follower, vote request, cut link, or none. */
 import type { NodeId } from '../../shared/raft/types.ts'
 import { isCut } from './playback/queries.ts'
 import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
@@ -18,13 +18,13 @@ export function waysOf({ nodes, faults }: ClusterFrame): readonly DrawnWay[] {
 function kindOf(a: DrawnNode, b: DrawnNode): DrawnWay['is'] {
   if (a.state === 'gone' || b.state === 'gone') return 'none'
   if (leads(a, b) || leads(b, a)) return 'live'
-  return asks(a, b) || asks(b, a) ? 'asks' : 'calm'
+  return requestsVote(a, b) || requestsVote(b, a) ? 'asks' : 'calm'
 }
 
 function leads(a: DrawnNode, b: DrawnNode): boolean {
   return a.role === 'leader' && b.leader === a.id && b.term === a.term
 }
 
-function asks(a: DrawnNode, b: DrawnNode): boolean {
+function requestsVote(a: DrawnNode, b: DrawnNode): boolean {
   return a.role === 'candidate' && b.role !== 'leader' && b.term <= a.term
 }

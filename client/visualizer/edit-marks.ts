@@ -7,11 +7,11 @@ import type { Cell } from '../../shared/trace/types.ts'
 export interface EditMark {
   readonly node: NodeId
   readonly at: Millis
-  /** Infinity if the node does not know it yet. */
+  /** Infinity until the node learns of the commit. */
   readonly committedAt: Millis
 }
 
-/** Only the newest ones are drawn. */
+/** Only this many of the newest marks are drawn. */
 const MARKS_MAX = 400
 
 interface KnownLog {
@@ -19,16 +19,16 @@ interface KnownLog {
   commitIndex: Index
 }
 
-/** In the order of storing. Entries that a node had from the beginning are left out. */
-export function editMarks(film: RecordingTimeline): readonly EditMark[] {
+/** Marks in the order in which the entries were stored. Omits entries that a node had when the recording began. */
+export function editMarks(timeline: RecordingTimeline): readonly EditMark[] {
   const marks: EditMark[] = []
   const nodes = new Map<NodeId, KnownLog>()
-  for (const { id, log, commitIndex } of film.pictureAt(film.begins).nodes) nodes.set(id, knownFrom(log, commitIndex))
-  for (const event of film.events) {
+  for (const { id, log, commitIndex } of timeline.pictureAt(timeline.begins).nodes) nodes.set(id, knownFrom(log, commitIndex))
+  for (const event of timeline.events) {
     if (event.is !== 'turn') continue
     const { at, node, now } = event
     const known = nodes.get(node)
-    // What it had before somebody watched it was not stored now.
+    // A full node view holds entries from before tracing began, so they get no marks.
     if (known === undefined || isPortrait(event)) {
       nodes.set(node, knownFrom(now.log ?? { first: 1, cells: [] }, now.commitIndex ?? 0))
       continue

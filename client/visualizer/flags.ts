@@ -1,4 +1,4 @@
-/** The flags of the people in a recording and the colours of their tabs: as on the list's page if that is open, otherwise computed. */
+/** Svelte context for participants' flags and tab colours. They match the list's page if that is open, and are computed otherwise. */
 import { getContext, setContext } from 'svelte'
 import type { NodeId } from '../../shared/raft/types.ts'
 import type { Participant } from '../../shared/trace/types.ts'
@@ -7,13 +7,13 @@ import type { Flag, Hue, PersonId } from '../view.ts'
 
 type Flags = (people: readonly PersonId[]) => ReadonlyMap<PersonId, Flag>
 
-type Hues = (crew: readonly Participant[]) => ReadonlyMap<NodeId, Hue>
+type Hues = (participants: readonly Participant[]) => ReadonlyMap<NodeId, Hue>
 
 const FLAGS = Symbol('flags')
 const HUES = Symbol('hues')
 const KEEPERS = Symbol('keepers')
 
-/** Call these while a component is created. `isKeeper`: whether a node runs on a server. */
+/** Sets the context, so it must be called during component initialization. `isKeeper`: whether a node runs on a server. */
 export function flyFlags(flags: Flags, hues: Hues, isKeeper: (node: NodeId) => boolean): void {
   setContext(KEEPERS, isKeeper)
   setContext(FLAGS, flags)
@@ -30,14 +30,14 @@ export function keepersHere(): (node: NodeId) => boolean {
 
 export function huesHere(): Hues {
   const flags = flagsHere()
-  return getContext<Hues | undefined>(HUES) ?? ((crew) => huesOf(crew, flags(crew.map(({ person }) => person))))
+  return getContext<Hues | undefined>(HUES) ?? ((participants) => huesOf(participants, flags(participants.map(({ person }) => person))))
 }
 
-/** In the order of the crew, as the numbers in their names are. */
-function huesOf(crew: readonly Participant[], flags: ReadonlyMap<PersonId, Flag>): ReadonlyMap<NodeId, Hue> {
+/** Assigns hues in participant order, which is also how a person's tabs are numbered. */
+function huesOf(participants: readonly Participant[], flags: ReadonlyMap<PersonId, Flag>): ReadonlyMap<NodeId, Hue> {
   return new Map(
-    crew.map(({ node, person }) => {
-      const number = crew.filter((one) => one.person === person).findIndex((one) => one.node === node) + 1
+    participants.map(({ node, person }) => {
+      const number = participants.filter((one) => one.person === person).findIndex((one) => one.node === node) + 1
       return [node, hueOfTab(flags.get(person)!.hue, number)]
     }),
   )

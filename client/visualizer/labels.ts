@@ -1,23 +1,23 @@
-/** On which side of its boat each name stands, so that no line between boats crosses it. Messages move along these lines. */
+/** Places each node's label so that no edge crosses it, because messages travel along the edges. */
 import type { NodeId } from '../../shared/raft/types.ts'
 import { boatRadius, isNarrow, reefOf, type Place, type Space } from './layout.ts'
 
-/** `lean`: the text is centred at 0. At 1 it would begin at the middle of its boat, at -1 it would end there. */
+/** A label's position. `lean` shifts it along that side: at 0 it is centred, at 1 it starts at the node's centre, at -1 it ends there. */
 export interface Side {
   readonly at: 'below' | 'above' | 'right' | 'left'
   readonly lean: number
-  /** A line lies behind the text, because there was no better place. */
+  /** An edge runs behind the label, because no position was free. */
   readonly isCrossed?: boolean
 }
 
-/** In the order of preference. */
+/** Candidate label positions, in order of preference. */
 const SIDES: readonly Side[] = [0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8, 0.9, -0.9, 1, -1, 1.1, -1.1, 1.2, -1.2].flatMap((lean) =>
   (['below', 'above', 'right', 'left'] as const).map((at) => ({ at, lean })),
 )
 const HEIGHT_PX = 32
-/** Between a text and the next line. */
+/** Minimum distance between a label and an edge. */
 const CLEAR_PX = 3
-/** From the boat to the text. */
+/** Distance between a node and its label. */
 export const GAP_PX = 10
 
 export interface Box {
@@ -27,45 +27,45 @@ export interface Box {
   readonly bottom: number
 }
 
-/** The room for a name and a role of usual length. `measured`: the width of the name, and the height of both. */
-export function boxAt(place: Place, side: Side, room: Space, measured: Space = { width: 0, height: HEIGHT_PX }): Box {
-  const usual = ((isNarrow(room) ? 94 : 112) * measured.height) / HEIGHT_PX
-  return boxOf(place, side, { width: Math.max(usual, measured.width), height: measured.height }, boatRadius(room) + GAP_PX)
+/** Bounding box for a name and a role of typical length. `measured`: the name's width, and the height of both lines. */
+export function boxAt(place: Place, side: Side, space: Space, measured: Space = { width: 0, height: HEIGHT_PX }): Box {
+  const usual = ((isNarrow(space) ? 94 : 112) * measured.height) / HEIGHT_PX
+  return boxOf(place, side, { width: Math.max(usual, measured.width), height: measured.height }, boatRadius(space) + GAP_PX)
 }
 
-/** The room for a text of this size. `away`: from the centre of its boat. */
+/** Bounding box for a label of the given size. `away`: its distance from the node's centre. */
 export function boxOf({ x, y }: Place, { at, lean }: Side, { width, height }: Space, away: number): Box {
-  const isUpright = at === 'below' || at === 'above'
-  const left = isUpright ? x + ((lean - 1) * width) / 2 : at === 'right' ? x + away : x - away - width
-  const top = !isUpright ? y + ((lean - 1) * height) / 2 : at === 'below' ? y + away : y - away - height
+  const isVertical = at === 'below' || at === 'above'
+  const left = isVertical ? x + ((lean - 1) * width) / 2 : at === 'right' ? x + away : x - away - width
+  const top = !isVertical ? y + ((lean - 1) * height) / 2 : at === 'below' ? y + away : y - away - height
   return { left, top, right: left + width, bottom: top + height }
 }
 
-/** The best side for each boat, one after the other. `isParted`: the picture also says what each part of the network can do. */
+/** Greedily picks the best label position for each node. `isParted`: also avoid the captions of a partition. */
 export function sidesOf(
   places: ReadonlyMap<NodeId, Place>,
   isParted: boolean,
-  room: Space,
+  space: Space,
   sizes: Readonly<Record<NodeId, Space>> = {},
 ): ReadonlyMap<NodeId, Side> {
   const all = [...places.values()]
   const lines = all.flatMap((from, nth) => all.slice(nth + 1).map((to) => [from, to] as const))
-  const taken: Box[] = isParted ? [...textsIn(room)] : []
+  const taken: Box[] = isParted ? [...textsIn(space)] : []
   const sides = new Map<NodeId, Side>()
   for (const [id, place] of places) {
     const cost = (side: Side): number => {
-      const box = boxAt(place, side, room, sizes[id])
-      const covers = taken.some((other) => meet(box, other)) || all.some((boat) => meet(box, boxAround(boat, boatRadius(room))))
-      return (isOutside(box, room) || covers ? lines.length + 1 : 0) + lines.filter(([from, to]) => crosses(wider(box), from, to)).length
+      const box = boxAt(place, side, space, sizes[id])
+      const covers = taken.some((other) => meet(box, other)) || all.some((centre) => meet(box, boxAround(centre, boatRadius(space))))
+      return (isOutside(box, space) || covers ? lines.length + 1 : 0) + lines.filter(([from, to]) => crosses(padded(box), from, to)).length
     }
     const best = SIDES.reduce((one, other) => (cost(other) < cost(one) ? other : one))
     sides.set(id, { ...best, isCrossed: cost(best) > 0 })
-    taken.push(boxAt(place, best, room, sizes[id]))
+    taken.push(boxAt(place, best, space, sizes[id]))
   }
   return sides
 }
 
-/** The texts of Sides.svelte. */
+/** The areas occupied by the captions of PartitionStatus.svelte. */
 export function textsIn({ width, height }: Space): readonly Box[] {
   if (reefOf({ width, height }) === 'upright') return [{ left: 0, top: 0, right: width, bottom: 102 }]
   return [
@@ -74,7 +74,7 @@ export function textsIn({ width, height }: Space): readonly Box[] {
   ]
 }
 
-function wider({ left, top, right, bottom }: Box): Box {
+function padded({ left, top, right, bottom }: Box): Box {
   return { left: left - CLEAR_PX, top: top - CLEAR_PX, right: right + CLEAR_PX, bottom: bottom + CLEAR_PX }
 }
 
@@ -93,13 +93,13 @@ export function meet(a: Box, b: Box): boolean {
 /** True if the line passes through the box. */
 export function crosses({ left, top, right, bottom }: Box, from: Place, to: Place): boolean {
   let [begins, ends] = [0, 1]
-  for (const [start, way, least, most] of [
+  for (const [start, delta, min, max] of [
     [from.x, to.x - from.x, left, right],
     [from.y, to.y - from.y, top, bottom],
   ] as const) {
-    if (way === 0 && (start <= least || start >= most)) return false
-    if (way === 0) continue
-    const [one, other] = [(least - start) / way, (most - start) / way]
+    if (delta === 0 && (start <= min || start >= max)) return false
+    if (delta === 0) continue
+    const [one, other] = [(min - start) / delta, (max - start) / delta]
     begins = Math.max(begins, Math.min(one, other))
     ends = Math.min(ends, Math.max(one, other))
   }

@@ -1,4 +1,4 @@
-/** What the timeline draws: the roles of each node over time, and what people did. */
+/** Data for the timeline: each node's roles over time, the user's actions, and the ruler. */
 import type { Millis, NodeId } from '../../shared/raft/types.ts'
 import type { RecordingTimeline } from './playback/timeline.ts'
 import type { UserAction, NodeView } from '../../shared/trace/types.ts'
@@ -17,18 +17,18 @@ const SHOWN_AS: { readonly [role in NodeView['role']]: Span['is'] } = {
   leader: 'leader',
 }
 
-/** One lane for each node, in the order of the crew. */
-export function laneSpans(film: RecordingTimeline, until: Millis): readonly (readonly Span[])[] {
-  const { nodes } = film.pictureAt(film.begins)
+/** One lane per node, in participant order. */
+export function laneSpans(timeline: RecordingTimeline, until: Millis): readonly (readonly Span[])[] {
+  const { nodes } = timeline.pictureAt(timeline.begins)
   const open = new Map<NodeId, { is: Span['is']; from: Millis }>()
-  const lanes = new Map<NodeId, Span[]>(film.crew.map(({ node }) => [node, []]))
-  for (const { id, role, state } of nodes) if (state !== 'gone') open.set(id, { is: SHOWN_AS[role], from: film.begins })
+  const lanes = new Map<NodeId, Span[]>(timeline.crew.map(({ node }) => [node, []]))
+  for (const { id, role, state } of nodes) if (state !== 'gone') open.set(id, { is: SHOWN_AS[role], from: timeline.begins })
   const end = (node: NodeId, at: Millis): void => {
     const span = open.get(node)
     if (span !== undefined && at > span.from) lanes.get(node)?.push({ ...span, to: at })
     open.delete(node)
   }
-  for (const event of film.events) {
+  for (const event of timeline.events) {
     if (event.is === 'gone') end(event.node, event.at)
     if (event.is !== 'turn') continue
     const is = event.now.role === undefined ? (open.get(event.node)?.is ?? 'follower') : SHOWN_AS[event.now.role]
@@ -40,26 +40,26 @@ export function laneSpans(film: RecordingTimeline, until: Millis): readonly (rea
   return [...lanes.values()]
 }
 
-/** An added item has marks of its own. */
+/** The label for a user action, or null if it has none. Added items get edit marks instead. */
 function markOf(what: UserAction['do']): string | null {
   return what === 'resume' || what === 'add' ? null : MARKS[what]
 }
 
-export function marksOf(film: RecordingTimeline, until: Millis): readonly { readonly at: Millis; readonly words: string }[] {
-  return film.events.flatMap((event) => {
+export function marksOf(timeline: RecordingTimeline, until: Millis): readonly { readonly at: Millis; readonly words: string }[] {
+  return timeline.events.flatMap((event) => {
     const words = event.is === 'deed' && event.at <= until ? markOf(event.deed.do) : null
     return words === null ? [] : [{ at: event.at, words }]
   })
 }
 
 const STEPS: readonly Millis[] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 60_000, 300_000]
-const LEAST_MS: Millis = 300
+const MIN_SPAN_MS: Millis = 300
 const TICK_PX = 110
 
 /** A ruler with round numbers and some room for later events. */
 export function rulerOf(from: Millis, seen: Millis, width: number): { readonly to: Millis; readonly ticks: readonly Millis[] } {
   const step =
-    STEPS.find((one) => (Math.max(LEAST_MS, (seen - from) * 1.1) / one) * TICK_PX <= Math.max(width, TICK_PX * 3)) ?? STEPS.at(-1)!
-  const to = from + Math.max(LEAST_MS, Math.ceil(((seen - from) * 1.05) / step) * step)
+    STEPS.find((one) => (Math.max(MIN_SPAN_MS, (seen - from) * 1.1) / one) * TICK_PX <= Math.max(width, TICK_PX * 3)) ?? STEPS.at(-1)!
+  const to = from + Math.max(MIN_SPAN_MS, Math.ceil(((seen - from) * 1.05) / step) * step)
   return { to, ticks: Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, nth) => from + nth * step) }
 }

@@ -1,37 +1,37 @@
-/** The picture of many tabs: the boats are smaller, and names stand only where they cover nothing. The table has all of them. */
+/** Layout for large clusters: smaller nodes, and labels only where they cover nothing. The table lists every name. */
 import type { NodeId } from '../../shared/raft/types.ts'
 import { boxAround, boxOf, isOutside, meet, textsIn, type Box, type Side } from './labels.ts'
 import { boatRadius, reefOf, type Place, type Space } from './layout.ts'
 
-/** So many boats of the usual size fit into the panel with their names and roles. */
-const FEW = 7
-/** Boats that would be closer than this lie on two rings. */
+/** The most nodes that fit in the panel at normal size, with names and roles. */
+const SMALL_CLUSTER_MAX = 7
+/** Nodes that would be closer than this alternate between two rings. */
 const APART_PX = 30
-/** Beside more boats than this, it would not be clear whose name is whose. */
+/** With more nodes than this, labels would be ambiguous, so only notable nodes get one. */
 const NAMED_MAX = 20
-/** Around a ring, for a name. */
+/** Margin around a ring, for labels. */
 const MARGIN_PX = 20
 const RADIUS_MIN = 4
-/** From the boat to its name. */
+/** Distance between a node and its label. */
 export const NEAR_PX = 6
-/** The clock of the panel. */
+/** The area occupied by the panel's clock. */
 const CLOCK: Box = { left: 0, top: 0, right: 104, bottom: 20 }
 const SIDES: readonly Side[] = [0, 0.7, -0.7].flatMap((lean) => (['right', 'left', 'below', 'above'] as const).map((at) => ({ at, lean })))
 
-export function isCrowd(boats: number): boolean {
-  return boats > FEW
+export function isCrowd(nodes: number): boolean {
+  return nodes > SMALL_CLUSTER_MAX
 }
 
-/** The centre of every boat, in px: on a ring, or on one for each side of the reef. */
-export function placesInCrowd(parts: readonly (readonly NodeId[])[], room: Space): ReadonlyMap<NodeId, Place> {
+/** Each node's centre, in px: on one ring, or on one ring per side of a partition. */
+export function placesInCrowd(parts: readonly (readonly NodeId[])[], space: Space): ReadonlyMap<NodeId, Place> {
   const [most = [], ...rest] = parts
-  const { width, height } = room
+  const { width, height } = space
   if (rest.length === 0) {
-    const reach = Math.min(width, height) / 2 - boatRadius(room) - MARGIN_PX
-    return ringOf(most, { x: width / 2, y: height / 2 }, { width: Math.min(reach * 1.3, width / 2 - 2 * boatRadius(room)), height: reach })
+    const reach = Math.min(width, height) / 2 - boatRadius(space) - MARGIN_PX
+    return ringOf(most, { x: width / 2, y: height / 2 }, { width: Math.min(reach * 1.3, width / 2 - 2 * boatRadius(space)), height: reach })
   }
   const [one, other] =
-    reefOf(room) === 'upright'
+    reefOf(space) === 'upright'
       ? [
           ringOf(most, { x: width * 0.31, y: height * 0.6 }, { width: width * 0.2, height: height * 0.3 }),
           ringOf(rest.flat(), { x: width * 0.83, y: height * 0.6 }, { width: width * 0.1, height: height * 0.3 }),
@@ -43,51 +43,51 @@ export function placesInCrowd(parts: readonly (readonly NodeId[])[], room: Space
   return new Map([...one, ...other])
 }
 
-/** At equal distances on an ellipse, beginning at the top. `reach`: its half axes. */
+/** Spaces nodes evenly on an ellipse, starting at the top. `reach`: its semi-axes. */
 function ringOf(ids: readonly NodeId[], centre: Place, reach: Space): ReadonlyMap<NodeId, Place> {
-  const at = (turn: number, inward = 0): Place => ({
-    x: centre.x + (reach.width - inward) * Math.sin(turn),
-    y: centre.y - (reach.height - inward) * Math.cos(turn),
+  const at = (angle: number, inward = 0): Place => ({
+    x: centre.x + (reach.width - inward) * Math.sin(angle),
+    y: centre.y - (reach.height - inward) * Math.cos(angle),
   })
   let around = 0
   const steps = Array.from({ length: 720 }, (_, nth) => {
-    const [turn, next] = [(nth * Math.PI) / 360, ((nth + 1) * Math.PI) / 360]
-    return { turn, until: (around += distance(at(turn), at(next))) }
+    const [angle, next] = [(nth * Math.PI) / 360, ((nth + 1) * Math.PI) / 360]
+    return { turn: angle, until: (around += distance(at(angle), at(next))) }
   })
   const apart = around / ids.length
   const inward = apart < APART_PX ? Math.min(APART_PX * 0.8, reach.width / 2, reach.height / 2) : 0
   return new Map(ids.map((id, nth) => [id, at(steps.find(({ until }) => until > nth * apart)?.turn ?? 0, (nth % 2) * inward)]))
 }
 
-/** The largest radius at which no two boats touch. */
-export function radiusInCrowd(places: ReadonlyMap<NodeId, Place>, room: Space): number {
+/** The largest node radius at which no two nodes touch. */
+export function radiusInCrowd(places: ReadonlyMap<NodeId, Place>, space: Space): number {
   const all = [...places.values()]
   const nearest = all.reduce((least, one, nth) => Math.min(least, ...all.slice(nth + 1).map((other) => distance(one, other))), Infinity)
-  return Math.max(RADIUS_MIN, Math.min(boatRadius(room) * 0.8, nearest * 0.36))
+  return Math.max(RADIUS_MIN, Math.min(boatRadius(space) * 0.8, nearest * 0.36))
 }
 
-interface Crowd {
+interface LabelInput {
   readonly places: ReadonlyMap<NodeId, Place>
   readonly radius: number
-  /** Of the names, as far as they are measured. */
+  /** Sizes of the labels that have been measured so far. */
   readonly sizes: Readonly<Record<NodeId, Space>>
-  /** These are named first, and on top of other boats if there is no other way. */
+  /** Nodes that are labelled first, over other nodes if necessary. */
   readonly notable: readonly NodeId[]
   readonly isParted: boolean
 }
 
-/** The side of each name for which there is room, as far outward as possible. */
-export function sidesInCrowd({ places, radius, sizes, notable, isParted }: Crowd, room: Space): ReadonlyMap<NodeId, Side> {
-  const boats = [...places.values()].map((place) => boxAround(place, radius))
-  const taken = [CLOCK, ...(isParted ? textsIn(room) : [])]
+/** Positions the labels that fit, pointing as far outward as possible. */
+export function sidesInCrowd({ places, radius, sizes, notable, isParted }: LabelInput, space: Space): ReadonlyMap<NodeId, Side> {
+  const nodes = [...places.values()].map((place) => boxAround(place, radius))
+  const taken = [CLOCK, ...(isParted ? textsIn(space) : [])]
   const sides = new Map<NodeId, Side>()
   for (const id of new Set([...notable, ...(places.size > NAMED_MAX ? [] : places.keys())])) {
     const [place, size] = [places.get(id), sizes[id]]
     if (place === undefined || size === undefined) continue
     const free = SIDES.map((side) => ({ side, box: boxOf(place, side, size, radius + NEAR_PX) }))
-      .filter(({ box }) => !isOutside(box, room) && !taken.some((other) => meet(box, other)))
-      .toSorted((a, b) => outward(b.box, place, room) - outward(a.box, place, room))
-    const clear = free.find(({ box }) => !boats.some((boat) => meet(box, boat)))
+      .filter(({ box }) => !isOutside(box, space) && !taken.some((other) => meet(box, other)))
+      .toSorted((a, b) => outward(b.box, place, space) - outward(a.box, place, space))
+    const clear = free.find(({ box }) => !nodes.some((nodeBox) => meet(box, nodeBox)))
     const best = clear ?? (notable.includes(id) ? free[0] : undefined)
     if (best === undefined) continue
     sides.set(id, { ...best.side, isCrossed: true })
@@ -96,7 +96,7 @@ export function sidesInCrowd({ places, radius, sizes, notable, isParted }: Crowd
   return sides
 }
 
-/** The larger, the more exactly the box lies behind its boat as seen from the middle of the picture. */
+/** Scores how directly a label's box points away from the diagram's centre, seen from its node. Higher is better. */
 function outward({ left, top, right, bottom }: Box, { x, y }: Place, { width, height }: Space): number {
   const [across, down] = [(left + right) / 2 - x, (top + bottom) / 2 - y]
   return (across * (x - width / 2) + down * (y - height / 2)) / Math.hypot(across, down)

@@ -1,22 +1,22 @@
-/** Finds the beginning of the newest election in a recording, so that people who missed it can start there. */
+/** Finds the start of the latest election in a recording, so that the user can replay it. */
 import type { Millis } from '../../shared/raft/types.ts'
 import type { Sentence } from './playback/narrator.ts'
 
 /** Events this long before the new leader belong to its election: a closed tab, expired timers, split votes. */
-const BEFORE: Millis = 2_000
+const LEAD_IN_MS: Millis = 2_000
 
 /**
- * The moment of its first sentence. Null if there was no election. If nobody led for longer than `BEFORE`, it begins when the last leader
- * was lost.
+ * The time of the latest election's first sentence, or null if there was none. If the cluster was leaderless for longer than `LEAD_IN_MS`,
+ * the election starts when the previous leader was lost.
  */
-export function lastElection(told: readonly Sentence[]): Millis | null {
-  const end = told.findLastIndex(({ kind }) => kind === 'elected')
+export function lastElection(sentences: readonly Sentence[]): Millis | null {
+  const end = sentences.findLastIndex(({ kind }) => kind === 'elected')
   if (end < 0) return null
-  const calm = told.findLastIndex((sentence, nth) => nth < end && isCalm(sentence))
-  const first = told.find((sentence, nth) => !isCalm(sentence) && (nth > calm || sentence.at >= told[end]!.at - BEFORE))
+  const lastSteady = sentences.findLastIndex((sentence, nth) => nth < end && isSteadyState(sentence))
+  const first = sentences.find((sentence, nth) => !isSteadyState(sentence) && (nth > lastSteady || sentence.at >= sentences[end]!.at - LEAD_IN_MS))
   return first!.at
 }
 
-function isCalm({ kind }: Sentence): boolean {
+function isSteadyState({ kind }: Sentence): boolean {
   return kind === 'heartbeat' || kind === 'log'
 }

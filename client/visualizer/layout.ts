@@ -1,4 +1,6 @@
-/** The positions of the boats. Each keeps its place whoever leads. A partitioned network is drawn on two sides of a reef. */
+/**
+ * Node positions in the diagram. A node keeps its position when leadership changes. A partition is drawn on two sides of a dividing line.
+ */
 import { isCut } from './playback/queries.ts'
 import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
@@ -13,33 +15,33 @@ export interface Space {
   readonly height: number
 }
 
-/** The direction of the reef: `upright` between left and right, `level` between above and below. */
+/** Orientation of the partition line: `upright` is vertical, `level` is horizontal. */
 export type Reef = 'upright' | 'level'
 
-const LEVEL_BELOW_PX = 520
-/** Below this height, three boats do not fit one below the other. */
+const NARROW_BELOW_PX = 520
+/** Below this height, three nodes do not fit in a column. */
 const LOW_PX = 380
-/** The room above a boat's centre, and below it for two lines of text. */
+/** Space above a node's centre (in radii), and below the node for two lines of text. */
 const ABOVE = 1.3
 const BELOW_PX = 48
-/** The room beside the outer boats, for their names. */
+/** Space beside the outermost nodes, for their labels. */
 const ASIDE_PX = 88
 
-/** The distance from the centre of a boat to its buoy, in px. */
-export function boatRadius(room: Space): number {
-  return isNarrow(room) ? (room.height < 300 ? 19 : 22) : 28
+/** Radius of a node's circle, in px. */
+export function boatRadius(space: Space): number {
+  return isNarrow(space) ? (space.height < 300 ? 19 : 22) : 28
 }
 
-/** True for the panel of a list, and for phones. */
+/** True in a list's side panel and on phones. */
 export function isNarrow({ width }: Space): boolean {
-  return width < LEVEL_BELOW_PX
+  return width < NARROW_BELOW_PX
 }
 
-export function reefOf(room: Space): Reef {
-  return isNarrow(room) ? 'level' : 'upright'
+export function reefOf(space: Space): Reef {
+  return isNarrow(space) ? 'level' : 'upright'
 }
 
-/** Groups of nodes that reach each other, directly or over others, the largest first. More than one means a partition. */
+/** The network's connected components, largest first. More than one means a partition. */
 export function partsOf({ nodes, faults }: ClusterFrame): readonly (readonly NodeId[])[] {
   const left = new Set(nodes.map(({ id }) => id))
   const parts: NodeId[][] = []
@@ -58,69 +60,69 @@ export function partsOf({ nodes, faults }: ClusterFrame): readonly (readonly Nod
   return parts.toSorted((a, b) => b.length - a.length)
 }
 
-/** The centre of every boat, in px. */
+/** Each node's centre, in px. */
 export function placesOf(
   nodes: readonly Pick<DrawnNode, 'id'>[],
   parts: readonly (readonly NodeId[])[],
-  room: Space,
+  space: Space,
 ): ReadonlyMap<NodeId, Place> {
   if (parts.length < 2)
     return ringOf(
       nodes.map(({ id }) => id),
-      room,
+      space,
     )
-  const [most = [], ...rest] = parts
+  const [largest = [], ...rest] = parts
   const others = rest.flat()
   const sides =
-    reefOf(room) === 'upright'
-      ? [column(most, room, 0.06, 0.58), column(others, room, 0.68, 0.96)]
-      : [row(most, room, 0), row(others, room, 1)]
+    reefOf(space) === 'upright'
+      ? [column(largest, space, 0.06, 0.58), column(others, space, 0.68, 0.96)]
+      : [row(largest, space, 0), row(others, space, 1)]
   return new Map(sides.flatMap((side) => [...side]))
 }
 
-/** On a ring, beginning at the top. */
-function ringOf(ids: readonly NodeId[], room: Space): ReadonlyMap<NodeId, Place> {
-  const radius = boatRadius(room)
+/** Places nodes on a ring, starting at the top. */
+function ringOf(ids: readonly NodeId[], space: Space): ReadonlyMap<NodeId, Place> {
+  const radius = boatRadius(space)
   const top = radius * ABOVE + 6
-  const bottom = room.height - radius - BELOW_PX
-  const across = Math.min(room.width * 0.336, room.height * 0.8, room.width / 2 - ASIDE_PX)
+  const bottom = space.height - radius - BELOW_PX
+  const across = Math.min(space.width * 0.336, space.height * 0.8, space.width / 2 - ASIDE_PX)
   return new Map(
     ids.map((id, nth) => {
-      const turn = (nth / ids.length) * 2 * Math.PI - Math.PI / 2
-      // With an odd number of boats, the lowest ones are above the lowest point of the circle.
+      const angle = (nth / ids.length) * 2 * Math.PI - Math.PI / 2
+      // With an odd number of nodes, none sits at the circle's lowest point, so stretch the ring.
       const lowest = ids.length % 2 === 1 && ids.length > 1 ? Math.cos(Math.PI / ids.length) : 1
-      const down = (Math.sin(turn) + 1) / (1 + lowest)
-      return [id, { x: room.width / 2 + across * Math.cos(turn), y: ids.length === 1 ? room.height / 2 : top + (bottom - top) * down }]
+      const down = (Math.sin(angle) + 1) / (1 + lowest)
+      return [id, { x: space.width / 2 + across * Math.cos(angle), y: ids.length === 1 ? space.height / 2 : top + (bottom - top) * down }]
     }),
   )
 }
 
-/** Beside an upright reef, between two shares of the width: in a zigzag from the top. */
-function column(ids: readonly NodeId[], room: Space, from: number, to: number): ReadonlyMap<NodeId, Place> {
-  const bottom = room.height - boatRadius(room) - BELOW_PX
-  const isLow = room.height < LOW_PX
-  const top = room.height * (isLow ? 0.28 : 0.36)
+/** Places one side of a vertical partition line in a zigzag from the top. `from` and `to` are fractions of the width. */
+function column(ids: readonly NodeId[], space: Space, from: number, to: number): ReadonlyMap<NodeId, Place> {
+  const bottom = space.height - boatRadius(space) - BELOW_PX
+  const isLow = space.height < LOW_PX
+  const top = space.height * (isLow ? 0.28 : 0.36)
   return new Map(
     ids.map((id, nth) => {
-      // Too low for boats one below the other.
-      if (isLow) return [id, { x: room.width * (from + ((to - from) * (nth + 0.5)) / ids.length), y: nth % 2 === 0 ? top : bottom }]
+      // The diagram is too short to stack the nodes.
+      if (isLow) return [id, { x: space.width * (from + ((to - from) * (nth + 0.5)) / ids.length), y: nth % 2 === 0 ? top : bottom }]
       const down = ids.length === 1 ? 0.4 : nth / (ids.length - 1)
       const across = ids.length === 1 ? 0.5 : nth % 2 === 0 ? 0.28 : 0.78
-      return [id, { x: room.width * (from + (to - from) * across), y: top + (bottom - top) * down }]
+      return [id, { x: space.width * (from + (to - from) * across), y: top + (bottom - top) * down }]
     }),
   )
 }
 
-/** Above or below a level reef: side by side in a slight zigzag, so that all connections are visible. */
-function row(ids: readonly NodeId[], room: Space, side: 0 | 1): ReadonlyMap<NodeId, Place> {
-  const lowest = room.height - boatRadius(room) - BELOW_PX
-  // With room for a name above.
-  const highest = boatRadius(room) + BELOW_PX - 4
-  const middle = side === 0 ? Math.max(highest, room.height * 0.27) : Math.min(lowest, room.height * 0.8)
+/** Places one side of a horizontal partition line in a row, with a slight zigzag that keeps all edges visible. */
+function row(ids: readonly NodeId[], space: Space, side: 0 | 1): ReadonlyMap<NodeId, Place> {
+  const lowest = space.height - boatRadius(space) - BELOW_PX
+  // Leaves space for a label above the node.
+  const highest = boatRadius(space) + BELOW_PX - 4
+  const middle = side === 0 ? Math.max(highest, space.height * 0.27) : Math.min(lowest, space.height * 0.8)
   return new Map(
     ids.map((id, nth) => {
-      const y = middle + (nth % 2) * room.height * (side === 0 ? 0.04 : -0.04)
-      return [id, { x: (room.width * (nth + 0.5)) / ids.length, y }]
+      const y = middle + (nth % 2) * space.height * (side === 0 ? 0.04 : -0.04)
+      return [id, { x: (space.width * (nth + 0.5)) / ids.length, y }]
     }),
   )
 }

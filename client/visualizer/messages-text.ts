@@ -1,4 +1,4 @@
-/** The texts of the viewer: which of them fits a picture. */
+/** The visualizer's dictionary sections, and functions that describe a frame in text. */
 import type { NodeId } from '../../shared/raft/types.ts'
 import { isCut, leaderIn } from './playback/queries.ts'
 import type { Cell, DrawnNode, Edit, ClusterFrame } from '../../shared/trace/types.ts'
@@ -8,7 +8,7 @@ import type { MessageKind } from './messages.ts'
 import { labTexts } from './i18n/speak.svelte.ts'
 
 export const WORDS = labTexts('viewer')
-/** For the real tabs of a list. */
+/** Texts for the live view of a list's real tabs. */
 export const REAL = labTexts('real')
 export const TABLE = labTexts('table')
 export const TOOLS = labTexts('tools')
@@ -16,10 +16,10 @@ const LEGEND = labTexts('legend')
 export const MARKS = labTexts('marks')
 export const GUIDE = labTexts('guide')
 export const FILES = labTexts('files')
-/** What recordings and scenarios say. */
+/** Narration of recordings and scenarios. */
 export const SAYS = labTexts('says')
 const ROLES = labTexts('roles')
-const STANDING = labTexts('standing')
+const STATUS = labTexts('standing')
 const OUTLINE = labTexts('outline')
 const EDITS = labTexts('edits')
 
@@ -30,7 +30,7 @@ export function waysToShow(): readonly { readonly value: 'picture' | 'words'; re
   ]
 }
 
-/** `0.181 s`, counted from the beginning. */
+/** Formats elapsed time, for example `0.181 s`. */
 export function seconds(at: number): string {
   return `${(at / 1_000).toFixed(3)} s`
 }
@@ -38,7 +38,7 @@ export function seconds(at: number): string {
 function roleOf(node: DrawnNode): keyof typeof ROLES {
   if (node.state !== 'up') return node.state
   if (node.voters.length > 0 && !node.voters.includes(node.id)) return 'learner'
-  // It has not begun a new term, and may never do so.
+  // A pre-candidate is shown as a follower: it has not started a new term, and may never do so.
   return node.role === 'pre-candidate' ? 'follower' : node.role
 }
 
@@ -46,7 +46,7 @@ export function roleName(node: DrawnNode): string {
   return ROLES[roleOf(node)]
 }
 
-/** Marks texts typed by people, which sentences have in quotation marks. */
+/** Marks the quoted parts of a sentence as user-written text. */
 export function quoted(sentence: string): string {
   return sentence.replaceAll(
     /([“„«「])([^”“»」]+)([”“»」])/g,
@@ -54,48 +54,48 @@ export function quoted(sentence: string): string {
   )
 }
 
-/** The text below a boat: its role, and what is important about it now. */
-export function standing(node: DrawnNode, picture: ClusterFrame, nameOf: (id: NodeId) => string): string {
-  return withNews(node, newsOf(node, picture, nameOf) ?? timeLeft(node, picture))
+/** The status line below a node: its role and its most relevant detail. */
+export function standing(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
+  return withDetail(node, detailOf(node, frame, nameOf) ?? timeLeft(node, frame))
 }
 
-/** The same without the time that is left, which changes in every frame. */
-export function standingInMotion(node: DrawnNode, picture: ClusterFrame, nameOf: (id: NodeId) => string): string {
-  return withNews(node, newsOf(node, picture, nameOf))
+/** Like `nodeStatus`, without the remaining timeout, which changes in every frame. */
+export function standingInMotion(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
+  return withDetail(node, detailOf(node, frame, nameOf))
 }
 
-/** The same for little room. The picture shows who votes or waits. */
-export function briefStanding(node: DrawnNode, picture: ClusterFrame, nameOf: (id: NodeId) => string): string {
-  const all = standing(node, picture, nameOf)
-  return all.length > BRIEF_MAX && roleOf(node) === 'follower' ? (newsOf(node, picture, nameOf) ?? timeLeft(node, picture)!) : all
+/** Like `nodeStatus`, shortened for narrow layouts by omitting "Follower", which the diagram already shows. */
+export function briefStanding(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
+  const all = standing(node, frame, nameOf)
+  return all.length > BRIEF_MAX && roleOf(node) === 'follower' ? (detailOf(node, frame, nameOf) ?? timeLeft(node, frame)!) : all
 }
 
-/** "Follower, term 10" */
+/** The length of "Follower, term 10". */
 const BRIEF_MAX = 18
 
-function withNews(node: DrawnNode, news: string | null): string {
-  return news === null ? roleName(node) : STANDING.after(roleName(node), news)
+function withDetail(node: DrawnNode, detail: string | null): string {
+  return detail === null ? roleName(node) : STATUS.after(roleName(node), detail)
 }
 
-/** Null if there is none, or if the node only waits for its timer. */
-function newsOf(node: DrawnNode, { nodes, faults }: ClusterFrame, nameOf: (id: NodeId) => string): string | null {
+/** The detail after a node's role. Null if the node is down or paused, or only waiting for its election timer. */
+function detailOf(node: DrawnNode, { nodes, faults }: ClusterFrame, nameOf: (id: NodeId) => string): string | null {
   if (node.state !== 'up') return null
-  if (node.role === 'pre-candidate') return STANDING.asks(node.term + 1)
-  if (node.role !== 'follower') return STANDING.term(node.term)
-  if (roleOf(node) === 'learner') return STANDING.noVote
+  if (node.role === 'pre-candidate') return STATUS.asks(node.term + 1)
+  if (node.role !== 'follower') return STATUS.term(node.term)
+  if (roleOf(node) === 'learner') return STATUS.noVote
   const asked = nodes.find(({ id }) => id === node.votedFor)
-  if (asked?.role === 'candidate' && asked.term === node.term) return STANDING.votedFor(nameOf(asked.id))
+  if (asked?.role === 'candidate' && asked.term === node.term) return STATUS.votedFor(nameOf(asked.id))
   const hasLeader = nodes.some(
     ({ id, role, state }) => id === node.leader && role === 'leader' && state === 'up' && !isCut(faults, id, node.id),
   )
-  return hasLeader || node.deadline === null ? STANDING.term(node.term) : null
+  return hasLeader || node.deadline === null ? STATUS.term(node.term) : null
 }
 
 function timeLeft({ state, deadline }: DrawnNode, { at }: ClusterFrame): string | null {
-  return state !== 'up' || deadline === null ? null : STANDING.left(Math.max(0, Math.ceil(deadline - at)))
+  return state !== 'up' || deadline === null ? null : STATUS.left(Math.max(0, Math.ceil(deadline - at)))
 }
 
-/** The picture in one sentence, for screen readers. */
+/** Summarizes a frame for screen readers. */
 export function outline({ nodes }: ClusterFrame, nameOf: (id: NodeId) => string): string {
   const leaders = nodes.filter(({ role, state }) => role === 'leader' && state === 'up')
   const candidates = nodes.filter(({ role, state }) => role === 'candidate' && state === 'up')
@@ -115,14 +115,14 @@ export function entryWords(index: number, { term, kind, text }: Cell, committed:
   return EDITS.entry(index, term, kind, text, stored, of, committed)
 }
 
-/** What these, who reach each other, can do without the rest. */
-export function sideWords(picture: ClusterFrame, side: readonly NodeId[]): string {
-  const voters = (leaderIn(picture) ?? picture.nodes[0])?.voters ?? []
-  const there = picture.nodes.filter(({ id, state }) => state === 'up' && side.includes(id) && voters.includes(id)).length
-  return EDITS.side(there, voters.length, there > voters.length / 2)
+/** Says whether the nodes on one side of a partition can commit on their own. */
+export function sideWords(frame: ClusterFrame, side: readonly NodeId[]): string {
+  const voters = (leaderIn(frame) ?? frame.nodes[0])?.voters ?? []
+  const reachable = frame.nodes.filter(({ id, state }) => state === 'up' && side.includes(id) && voters.includes(id)).length
+  return EDITS.side(reachable, voters.length, reachable > voters.length / 2)
 }
 
-/** The state at the beginning of a recording. */
+/** Describes the cluster at the start of a recording. */
 export function openingWords({ nodes }: ClusterFrame, name: (id: NodeId) => string): string {
   if (nodes.length === 0) return OUTLINE.nobody
   const leader = nodes.find(({ role, state }) => role === 'leader' && state === 'up')
@@ -132,13 +132,13 @@ export function openingWords({ nodes }: ClusterFrame, name: (id: NodeId) => stri
   return sentences(count, OUTLINE.noLeader)
 }
 
-/** What any other message means. */
+/** The legend label for a message kind. Empty for vote messages, which `votesLegend` covers. */
 export function messageWords(is: MessageKind): string {
   const words = { beat: LEGEND.beat, entries: LEGEND.entries, stored: LEGEND.answer, edit: LEGEND.edit, other: LEGEND.other }
   return is === 'ballot' || is === 'granted' || is === 'refused' ? '' : words[is]
 }
 
-/** What the triangles mean. A pre-vote is no vote, and promises nothing. Null if nobody asks for either. */
+/** Legend labels for vote messages. A pre-vote gets different labels, because it promises nothing. Null if no node is campaigning. */
 export function votesLegend({ nodes }: ClusterFrame): { readonly asks: string; readonly yes: string; readonly no: string } | null {
   const roles = nodes.filter(({ state }) => state === 'up').map(({ role }) => role)
   if (roles.includes('candidate')) return { asks: LEGEND.asks, yes: LEGEND.gives, no: LEGEND.refuses }

@@ -1,7 +1,7 @@
-/** The kinds of messages that are drawn differently. */
+/** Classifies messages into the kinds that the diagram draws differently. */
 import type { Flight, ClusterFrame } from '../../shared/trace/types.ts'
 
-/** `edit`: one that a tab sends to the leader. */
+/** `edit` is a proposal that a tab forwards to the leader. */
 export type MessageKind = 'entries' | 'beat' | 'stored' | 'ballot' | 'granted' | 'refused' | 'edit' | 'other'
 
 export function kindOf({ type, yes, entries }: Pick<Flight, 'type' | 'yes' | 'entries'>): MessageKind {
@@ -12,13 +12,13 @@ export function kindOf({ type, yes, entries }: Pick<Flight, 'type' | 'yes' | 'en
   return type === 'Propose' ? 'edit' : 'other'
 }
 
-const OF_LEADERS: readonly MessageKind[] = ['beat', 'entries', 'stored']
+const REPLICATION_KINDS: readonly MessageKind[] = ['beat', 'entries', 'stored']
 
-/** What the legend explains besides votes. It stays the same while messages come and go, except for rare ones. */
+/** The message kinds in the legend, apart from votes. Common kinds stay listed, so that the legend does not flicker. */
 export function explained({ nodes, flights }: ClusterFrame): readonly MessageKind[] {
-  const under = new Set(flights.map(kindOf))
-  const isLed = nodes.some(({ state, role }) => state === 'up' && role === 'leader')
-  const ofLeaders = isLed || OF_LEADERS.some((kind) => under.has(kind)) ? OF_LEADERS : []
-  const last = (['other', 'edit'] as const).filter((kind) => under.has(kind))
-  return [...ofLeaders, ...(last.length === 0 && isLed ? (['edit'] as const) : last)]
+  const inFlight = new Set(flights.map(kindOf))
+  const hasLeader = nodes.some(({ state, role }) => state === 'up' && role === 'leader')
+  const replication = hasLeader || REPLICATION_KINDS.some((kind) => inFlight.has(kind)) ? REPLICATION_KINDS : []
+  const last = (['other', 'edit'] as const).filter((kind) => inFlight.has(kind))
+  return [...replication, ...(last.length === 0 && hasLeader ? (['edit'] as const) : last)]
 }

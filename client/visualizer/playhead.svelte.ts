@@ -1,22 +1,22 @@
 /**
- * The moment that is shown, and how it moves: from sentence to sentence, or continuously. Playback is slowed down. The fastest message
- * under way takes 0.6 s. A time without messages takes 0.6 s, or 2 s without a leader, because the timers are then worth watching. The
- * displayed time is always the true one.
+ * The playback position and its movement, either sentence by sentence or continuously. Playback is slowed down: the fastest message in
+ * flight takes 0.6 s. A gap without messages takes 0.6 s, or 2 s without a leader, because the election timers are then worth watching. The
+ * displayed time is always the recording's own.
  */
 import type { Millis } from '../../shared/raft/types.ts'
 import type { Sentence } from './playback/narrator.ts'
 import type { ClusterFrame } from '../../shared/trace/types.ts'
 import type { Source, FilmStop } from './source.ts'
 
-const SEEN_MS = 600
-const WAITED_MS = 2_000
-/** How long a lost message is under way. */
+const SHOWN_MS = 600
+const LEADERLESS_GAP_MS = 2_000
+/** How long a lost message counts as in flight. */
 const LOST_MS: Millis = 20
-/** The least latency that is assumed. Within one machine it is too short to be measured. */
+/** Minimum assumed latency. Between tabs of one machine it is too short to measure. */
 const SHORTEST_MS: Millis = 0.2
-/** When more becomes known of real tabs, their sentences move by less than this. */
+/** Upper bound on how far a sentence shifts in time when a live timeline is rebuilt. */
 const MOVED_MS: Millis = 1_000
-/** If a frame comes later than this, playback does not jump ahead. */
+/** Cap on the time between animation frames, so that playback does not jump after a stall. */
 const FRAME_MAX_MS = 100
 
 interface Span {
@@ -27,7 +27,7 @@ interface Span {
 export class Playhead {
   readonly #source: Source
   #at = $state<Millis>(0)
-  /** The index of the last stop that was reached. Several may have the same moment. */
+  /** The index of the last stop reached. Several stops may have the same time. */
   #stop = $state(0)
   /** The furthest stop that was reached. Later ones have not been shown yet. */
   #furthest = $state(0)
@@ -37,9 +37,9 @@ export class Playhead {
   isFast = $state(false)
   /** The stop at which playback ends. */
   #goal = 0
-  /** The sentence of the stop that was reached last. */
-  #here: Pick<Sentence, 'at' | 'text'> | null = null
-  #calm: Span | null = null
+  /** The sentence of the last stop reached. */
+  #currentSentence: Pick<Sentence, 'at' | 'text'> | null = null
+  #gap: Span | null = null
   #frame = 0
   #drawnAt = 0
 
@@ -58,7 +58,7 @@ export class Playhead {
     return this.#at
   }
 
-  /** The latest moment that was shown. */
+  /** The latest time that has been shown. */
   get seen(): Millis {
     return this.#seen
   }
@@ -68,8 +68,8 @@ export class Playhead {
   }
 
   /**
-   * The moment that screen readers are told. While it moves, that is the one of the last sentence: if every frame were a change, they
-   * would drop the sentences.
+   * The time to announce to screen readers. During playback it is that of the last sentence: a change on every frame would make them drop
+   * the sentences.
    */
   get toldAt(): Millis {
     return this.#runs === 'no' ? this.#at : (this.#source.stops[this.#stop]?.at ?? this.#at)
@@ -83,7 +83,7 @@ export class Playhead {
     return this.#stop === 0 && this.#at <= (this.#source.stops[0]?.at ?? this.#at)
   }
 
-  /** True if there is something that has not been shown yet. */
+  /** True if a later stop has something new to read. */
   get hasNews(): boolean {
     return this.#source.stops.some((_, nth) => nth > this.#stop && !this.#isRepeated(nth))
   }
@@ -115,11 +115,11 @@ export class Playhead {
     this.#runs = 'no'
   }
 
-  /** Plays to the next new sentence. Jumps there if it is already playing, or with `leaps`. */
-  next(leaps = false): void {
-    const goal = this.#runs === 'to-next' ? this.#goal : this.#newsAfter(this.#stop)
+  /** Plays to the next new sentence. Jumps there instead if already on the way, or if `jumps` is set. */
+  next(jumps = false): void {
+    const goal = this.#runs === 'to-next' ? this.#goal : this.#nextNewStop(this.#stop)
     const next = this.#source.stops[goal]
-    if (next !== undefined && (leaps || this.#runs === 'to-next' || next.at <= this.#at)) return this.#settle(goal)
+    if (next !== undefined && (jumps || this.#runs === 'to-next' || next.at <= this.#at)) return this.#stopAt(goal)
     this.#goal = goal
     this.#run('to-next')
   }
@@ -127,40 +127,40 @@ export class Playhead {
   /** Goes to the previous sentence, or to the beginning. */
   back(): void {
     const here = this.#source.stops[this.#stop]
-    if (here !== undefined && this.#at > here.at) return this.#settle(this.#stop)
+    if (here !== undefined && this.#at > here.at) return this.#stopAt(this.#stop)
     let stop = Math.max(0, this.#stop - 1)
     while (stop > 0 && this.#isRepeated(stop)) stop--
-    this.#settle(stop)
+    this.#stopAt(stop)
   }
 
   goToSentence(sentence: number): void {
     const stop = this.#source.stops.findIndex((one) => one.sentence === sentence)
-    if (stop >= 0) this.#settle(stop)
+    if (stop >= 0) this.#stopAt(stop)
   }
 
   first(): void {
-    this.#settle(0)
+    this.#stopAt(0)
   }
 
-  /** Goes to the latest moment that was shown. */
+  /** Seeks to the latest time that has been shown. */
   last(): void {
     this.go(this.#seen)
   }
 
   go(at: Millis): void {
     this.pause()
-    this.#calm = null
+    this.#gap = null
     this.#at = Math.min(this.#seen, Math.max(this.#source.film.begins, at))
     this.#stop = Math.max(
       0,
       this.#source.stops.findLastIndex((stop) => stop.at <= this.#at),
     )
-    this.#note()
+    this.#rememberSentence()
   }
 
-  /** The film was replaced by one that knows more. Stays at the same sentence, or goes on as before. */
+  /** Call after the timeline was rebuilt: restores the position at the same sentence, and resumes playback if it was running. */
   stay(): void {
-    const [runs, here] = [this.#runs, this.#here]
+    const [runs, here] = [this.#runs, this.#currentSentence]
     const isNear = (at: Millis): boolean => here !== null && Math.abs(at - here.at) < MOVED_MS
     const same = this.#source.told.filter(({ at, text }) => text === here?.text && isNear(at))
     const [again] = same.toSorted((a, b) => Math.abs(a.at - here!.at) - Math.abs(b.at - here!.at))
@@ -169,19 +169,19 @@ export class Playhead {
     if (runs === 'to-next') this.next()
   }
 
-  #note(): void {
-    this.#here = this.#source.told[this.#source.stops[this.#stop]?.sentence ?? -1] ?? null
+  #rememberSentence(): void {
+    this.#currentSentence = this.#source.told[this.#source.stops[this.#stop]?.sentence ?? -1] ?? null
   }
 
-  /** Allows going to any moment. With `isLive` it goes to the end and follows new events. */
+  /** Allows seeking anywhere in the recording. With `isLive`, also seeks to the end. */
   reveal(isLive: boolean): void {
     this.#furthest = Math.max(0, this.#source.stops.length - 1)
     this.#seen = this.#source.until
     if (isLive) this.go(this.#seen)
   }
 
-  /** The next stop with news. A repeated round of heartbeats counts only if nothing else follows. */
-  #newsAfter(stop: number): number {
+  /** The next stop with something new. A repeated round of heartbeats counts only if nothing else follows. */
+  #nextNewStop(stop: number): number {
     const news = this.#source.stops.findIndex((_, nth) => nth > stop && !this.#isRepeated(nth))
     return news < 0 ? stop + 1 : news
   }
@@ -191,23 +191,23 @@ export class Playhead {
     return before !== undefined && before.sentence === here?.sentence && before.chapter === here.chapter
   }
 
-  /** The film has changed from here on. */
+  /** Marks everything after the playhead as not yet shown, because the recording changes from here on. */
   forget(): void {
     this.#seen = this.#at
     this.#furthest = this.#stop
-    this.#calm = null
+    this.#gap = null
   }
 
-  #settle(stop: number): void {
+  #stopAt(stop: number): void {
     this.pause()
-    this.#calm = null
+    this.#gap = null
     this.#reach(stop, this.#source.stops[stop]!.at)
   }
 
   #reach(stop: number, at: Millis): void {
     const isNew = stop !== this.#stop
     this.#stop = stop
-    if (isNew) this.#note()
+    if (isNew) this.#rememberSentence()
     this.#at = at
     this.#furthest = Math.max(this.#furthest, stop)
     this.#seen = Math.max(this.#seen, at)
@@ -225,12 +225,12 @@ export class Playhead {
   #draw(now: number): void {
     const passed = Math.min(FRAME_MAX_MS, Math.max(0, now - this.#drawnAt))
     this.#drawnAt = now
-    const to = Math.min(this.#at + passed * this.#pace(), this.#source.until)
+    const to = Math.min(this.#at + passed * this.#speed(), this.#source.until)
     if (this.#advance(to) || (this.#source.isWhole === true && to >= this.#source.until)) return this.pause()
     this.#frame = requestAnimationFrame((next) => this.#draw(next))
   }
 
-  /** Moves to a time, past all stops on the way. Returns true if playback ends at one of them. */
+  /** Advances to a time through all stops before it. Returns true if playback ends at one of them. */
   #advance(to: Millis): boolean {
     let next: FilmStop | undefined
     while ((next = this.#source.stops[this.#stop + 1]) !== undefined && next.at <= to) {
@@ -241,20 +241,20 @@ export class Playhead {
     return false
   }
 
-  /** How many milliseconds of the recording pass in a millisecond of playback. */
-  #pace(): number {
+  /** Playback speed, in milliseconds of recording per real millisecond. */
+  #speed(): number {
     if (this.isFast) return 1
-    const under = this.picture.flights.map(({ left, arrives }) => (arrives === null ? LOST_MS : arrives - left))
-    if (under.length > 0) {
-      this.#calm = null
-      return Math.max(SHORTEST_MS, Math.min(...under)) / SEEN_MS
+    const latencies = this.picture.flights.map(({ left, arrives }) => (arrives === null ? LOST_MS : arrives - left))
+    if (latencies.length > 0) {
+      this.#gap = null
+      return Math.max(SHORTEST_MS, Math.min(...latencies)) / SHOWN_MS
     }
-    if (this.#calm === null || this.#calm.to <= this.#at) this.#calm = { from: this.#at, to: this.#endOfCalm() }
-    const isLed = this.picture.nodes.some(({ role, state }) => role === 'leader' && state === 'up')
-    return Math.max(SHORTEST_MS, this.#calm.to - this.#calm.from) / (isLed ? SEEN_MS : WAITED_MS)
+    if (this.#gap === null || this.#gap.to <= this.#at) this.#gap = { from: this.#at, to: this.#endOfGap() }
+    const hasLeader = this.picture.nodes.some(({ role, state }) => role === 'leader' && state === 'up')
+    return Math.max(SHORTEST_MS, this.#gap.to - this.#gap.from) / (hasLeader ? SHOWN_MS : LEADERLESS_GAP_MS)
   }
 
-  #endOfCalm(): Millis {
+  #endOfGap(): Millis {
     const next = this.#source.film.events.find((event) => event.at > this.#at && event.is === 'turn' && event.said.length > 0)
     return next?.at ?? this.#source.until
   }

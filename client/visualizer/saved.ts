@@ -1,4 +1,4 @@
-/** A saved recording as a source. It does not grow. */
+/** A visualizer `Source` for a saved recording, which does not grow. */
 import type { Millis } from '../../shared/raft/types.ts'
 import { RecordingTimeline } from './playback/timeline.ts'
 import type { Sentence } from './playback/narrator.ts'

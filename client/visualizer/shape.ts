@@ -1,9 +1,9 @@
-/** As which boat a node is drawn. */
+/** Chooses the boat shape for a node. */
 import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
 
 export type Shape = 'follower' | 'candidate' | 'leader' | 'old' | 'learner' | 'paused' | 'lost'
 
-/** `old`: it still leads, and somebody is in a later term. */
+/** `old` is a stale leader: another running node has a later term. */
 export function shapeOf(node: DrawnNode, { nodes }: ClusterFrame): Shape {
   if (node.state === 'gone') return 'lost'
   if (node.state === 'paused') return 'paused'

@@ -1,28 +1,28 @@
-/** Where a recording comes from: practice, the tabs of a list, or a file. Its fields are runes or do not change. */
+/** The origin of a recording: practice, a list's real tabs, or a file. Its fields are runes or constant. */
 import type { Millis } from '../../shared/raft/types.ts'
 import type { RecordingTimeline } from './playback/timeline.ts'
 import type { Sentence } from './playback/narrator.ts'
 
 export interface Source {
-  /** Grows in place. Replaced by another one if the past changes. */
+  /** Grows in place, and is replaced by a new object if the past changes. */
   readonly film: RecordingTimeline
-  /** The film is complete up to here. A rune, so that drawings follow it. */
+  /** The time up to which the timeline is complete. A rune, so that views update with it. */
   readonly until: Millis
-  /** All moments with something new to read, in order. The first is the beginning of the film. */
+  /** All times with something new to read, in order. The first is the start of the timeline. */
   readonly stops: readonly FilmStop[]
   readonly told: readonly Sentence[]
-  /** Nothing will be added. */
+  /** The recording is complete and will not grow. */
   readonly isWhole?: true
-  /** The user is at `at` and will go on, so the film should be somewhat longer. */
+  /** Hints that playback is at `at` and will continue, so the source should extend the timeline. */
   want(at: Millis): void
 }
 
 export interface FilmStop {
   readonly at: Millis
-  /** The index in `told` of the sentence at this moment. */
+  /** The index in `told` of the current sentence. */
   readonly sentence: number
-  /** The index of the scenario's text at this moment. 0 without a scenario. */
+  /** The index of the current scenario step. 0 without a scenario. */
   readonly chapter: number
-  /** Playback stops here too, because there is more to read. */
+  /** Continuous playback pauses here, because a new scenario step begins. */
   readonly halts: boolean
 }

@@ -1,4 +1,4 @@
-/** A recording as text: a sentence for each important event, and the texts of a scenario when their conditions hold. */
+/** Turns a recording into a transcript: a sentence per notable event, merged with the steps of a scenario. */
 import type { Millis } from '../../shared/raft/types.ts'
 import type { RecordingTimeline } from './playback/timeline.ts'
 import { namesOf, type NodeNames } from './playback/node-names.ts'
@@ -9,76 +9,76 @@ import type { ClusterFrame } from '../../shared/trace/types.ts'
 import type { FilmStop } from './source.ts'
 import { openingWords, SAYS } from './messages-text.ts'
 
-/** A text of the scenario that would appear this shortly before a sentence appears together with it. */
+/** A scenario step that begins at most this long before a sentence is shown together with it. */
 const TOGETHER_MS: Millis = 40
 
-/** Continues as the film grows. If the past changes, a new film needs a new story. */
+/** Follows a growing timeline. A replaced timeline needs a new instance. */
 export class Story {
-  readonly #film: RecordingTimeline
+  readonly #timeline: RecordingTimeline
   readonly #began: ClusterFrame
   readonly #name: NodeNames
-  readonly #teller: Narrator
-  readonly #lesson: Lesson
-  /** How many of the film's events were read. */
+  readonly #narrator: Narrator
+  readonly #progress: Lesson
+  /** How many of the timeline's events have been processed. */
   #read: number
 
-  /** Without a scenario, there are only sentences. */
-  constructor(film: RecordingTimeline, scenario: Scenario | null) {
-    this.#film = film
-    this.#began = film.pictureAt(film.begins)
-    this.#read = film.count - film.events.length
-    this.#name = namesOf(film.crew, SAYS)
-    this.#teller = new Narrator(film.crew, this.#began, SAYS)
-    this.#lesson = new Lesson(scenario?.steps ?? [], this.#name, this.#began, SAYS)
+  /** With a null `scenario`, there are sentences but no steps. */
+  constructor(timeline: RecordingTimeline, scenario: Scenario | null) {
+    this.#timeline = timeline
+    this.#began = timeline.pictureAt(timeline.begins)
+    this.#read = timeline.count - timeline.events.length
+    this.#name = namesOf(timeline.crew, SAYS)
+    this.#narrator = new Narrator(timeline.crew, this.#began, SAYS)
+    this.#progress = new Lesson(scenario?.steps ?? [], this.#name, this.#began, SAYS)
   }
 
   get chapters(): readonly Stage[] {
-    return this.#lesson.stages
+    return this.#progress.stages
   }
 
-  /** Reads all new events of the film. The last sentence may still change. */
+  /** Processes the timeline's new events. The last sentence may still change. */
   read(): void {
-    for (const event of this.#film.since(this.#read)) {
-      this.#teller.hear(event)
-      this.#lesson.hear(event)
+    for (const event of this.#timeline.since(this.#read)) {
+      this.#narrator.hear(event)
+      this.#progress.hear(event)
     }
-    this.#read = this.#film.count
+    this.#read = this.#timeline.count
   }
 
-  /** The sentences up to that time, and all moments with something new to read. */
+  /** The sentences and playback stops up to that time. */
   until(until: Millis): { readonly told: readonly Sentence[]; readonly stops: readonly FilmStop[] } {
     const told: Sentence[] = []
     const stops: FilmStop[] = []
-    const sentences = [openingOf(this.#began, this.#name), ...this.#teller.sentences]
-    const chapters = this.chapters.slice(1).map(({ since }, nth) => ({ at: meeting(since, sentences), chapter: nth + 1 }))
+    const sentences = [openingOf(this.#began, this.#name), ...this.#narrator.sentences]
+    const chapters = this.chapters.slice(1).map(({ since }, nth) => ({ at: snapToSentence(since, sentences), chapter: nth + 1 }))
     let chapter = 0
-    const turnPagesBefore = (end: Millis): void => {
+    const addStepsBefore = (end: Millis): void => {
       for (let next = chapters[0]; next !== undefined && next.at < end; next = chapters[0]) {
         chapters.shift()
         chapter = next.chapter
-        stops.push({ at: next.at, sentence: told.length - 1, chapter, halts: next.at > this.#film.begins })
+        stops.push({ at: next.at, sentence: told.length - 1, chapter, halts: next.at > this.#timeline.begins })
       }
     }
     for (const sentence of sentences) {
-      turnPagesBefore(sentence.at)
+      addStepsBefore(sentence.at)
       // Repeated rounds of heartbeats are mentioned once.
       if (sentence.kind !== 'heartbeat' || told.at(-1)?.text !== sentence.text) told.push(sentence)
       const isNew = stops.length > 0 && chapters[0]?.at === sentence.at
       if (isNew) chapter = chapters.shift()!.chapter
       stops.push({ at: sentence.at, sentence: told.length - 1, chapter, halts: isNew })
     }
-    turnPagesBefore(Infinity)
-    // Later events decide which sentences are merged, so they are read first and removed here.
+    addStepsBefore(Infinity)
+    // Later events affect which sentences are merged, so they are processed first and filtered out here.
     return { told: told.filter(({ at }) => at <= until), stops: stops.filter(({ at }) => at <= until) }
   }
 }
 
-/** The moment at which a text appears that is due at `at`. */
-function meeting(at: Millis, told: readonly Sentence[]): Millis {
+/** When to show a step that begins at `at`: together with a sentence that closely follows, if there is one. */
+function snapToSentence(at: Millis, told: readonly Sentence[]): Millis {
   return told.find((sentence) => sentence.at >= at && sentence.at <= at + TOGETHER_MS)?.at ?? at
 }
 
-/** The state at the beginning of the film. */
-function openingOf(picture: ClusterFrame, name: NodeNames): Sentence {
-  return { at: picture.at, text: openingWords(picture, name), nodes: [], kind: 'leader' }
+/** The sentence that describes the first frame. */
+function openingOf(frame: ClusterFrame, name: NodeNames): Sentence {
+  return { at: frame.at, text: openingWords(frame, name), nodes: [], kind: 'leader' }
 }

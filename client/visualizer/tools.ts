@@ -1,4 +1,4 @@
-/** What the tools do to the chosen nodes. */
+/** Maps each toolbar tool to the user actions that it applies to the selected nodes. */
 import type { NodeId } from '../../shared/raft/types.ts'
 import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
 import { TOOLS } from './messages-text.ts'
@@ -16,18 +16,18 @@ const LOSS = 1 / 3
 /** Items that are added if no text was typed. */
 const ITEMS = ['Rope', 'Kite', 'Tent', 'Oats', 'Torch', 'Lamp', 'Soap', 'Salt', 'Tea', 'Map']
 
-/** In the order of drawing. Tools that need no boats come last. */
+/** The tools in display order. `ofBoats` act on the selected nodes, and `ofAll` on the whole network. */
 export function toolsFor(
-  picture: ClusterFrame,
+  frame: ClusterFrame,
   chosen: ReadonlySet<NodeId>,
 ): { readonly ofBoats: readonly Tool[]; readonly ofAll: readonly Tool[] } {
-  const { nodes, faults } = picture
-  const some = nodes.filter(({ id }) => chosen.has(id))
+  const { nodes, faults } = frame
+  const selected = nodes.filter(({ id }) => chosen.has(id))
   const others = nodes.filter(({ id }) => !chosen.has(id)).map(({ id }) => id)
-  const ids = some.map(({ id }) => id)
-  const up = some.filter(({ state }) => state === 'up').map(({ id }) => id)
-  const away = some.filter(({ state }) => state === 'gone').map(({ id }) => id)
-  const paused = some.filter(({ state }) => state === 'paused').map(({ id }) => id)
+  const ids = selected.map(({ id }) => id)
+  const up = selected.filter(({ state }) => state === 'up').map(({ id }) => id)
+  const away = selected.filter(({ state }) => state === 'gone').map(({ id }) => id)
+  const paused = selected.filter(({ state }) => state === 'paused').map(({ id }) => id)
   const slow = ids.filter((id) => faults.some((fault) => fault.do === 'slow' && fault.node === id))
   const areSlow = ids.length > 0 && slow.length === ids.length
   const losing = faults.some((fault) => fault.do === 'lose')
@@ -50,7 +50,7 @@ export function toolsFor(
         ? { sign: 'open', words: TOOLS.open, deeds: each(away, 'open') }
         : { sign: 'crash', words: TOOLS.crash, deeds: each(running, 'crash') },
       { sign: 'leave', words: TOOLS.leave, deeds: each(running, 'leave') },
-      { sign: 'plus', words: TOOLS.add, deeds: up.map((node, nth) => ({ do: 'add', node, text: freshItem(picture, nth) })) },
+      { sign: 'plus', words: TOOLS.add, deeds: up.map((node, nth) => ({ do: 'add', node, text: freshItem(frame, nth) })) },
     ],
     ofAll: [
       { sign: 'lose', words: losing ? TOOLS.loseNone : TOOLS.lose, deeds: [{ do: 'lose', share: losing ? 0 : LOSS }] },

@@ -1,23 +1,23 @@
-/** What clients asked and were told, for each item. It must look as if one machine had kept the list. */
+/** Records clients' calls and results, and checks the history of each item for linearizability. */
 import type { Command, CommandResult, ItemId } from '../list/commands.ts'
 import { edited } from '../list/text-merge.ts'
 import type { Index } from '../raft/types.ts'
 import { linearize } from './linearizable.ts'
 import type { Linearization, Model, Operation } from './linearizable.ts'
 
-/** A read of one item or of the name, in a list that was applied up to `at`. */
-interface Look {
+/** A read of one item or of the list's name, from a state applied up to index `at`. */
+interface ReadCall {
   readonly type: 'look'
   readonly at: Index
 }
 
 export interface Asked {
-  /** The id of the item that an add creates. For a read, what is looked at. */
+  /** For an add, the id of the new item. For a read, the item that is read. */
   readonly id: string
-  readonly command: Command | Look
+  readonly command: Command | ReadCall
 }
 
-/** An item as it is shown. Null if there is none. */
+/** The result of a read: the item's visible fields, or null if it does not exist. */
 export interface SeenValue {
   readonly seen: unknown
 }
@@ -25,38 +25,38 @@ export interface SeenValue {
 export type ListOperation = Operation<Asked, CommandResult | SeenValue>
 
 export class History {
-  /** Counts events, so that no two calls or returns have the same moment. */
-  #moment = 0
+  /** Logical clock, so that no two calls or returns have the same time. */
+  #clock = 0
   readonly #open = new Map<string, { readonly asked: Asked; readonly called: number }>()
-  readonly #told: (ListOperation & { readonly id: string })[] = []
+  readonly #completed: (ListOperation & { readonly id: string })[] = []
 
   asked(id: string, command: Command): void {
-    this.#open.set(id, { asked: { id, command }, called: ++this.#moment })
+    this.#open.set(id, { asked: { id, command }, called: ++this.#clock })
   }
 
   told(id: string, result: CommandResult): void {
     const open = this.#open.get(id)
     if (open === undefined) return
     this.#open.delete(id)
-    // The number of this command was given up, so it never takes effect and is no part of the history.
+    // This command's sequence number was skipped, so it never takes effect and is not part of the history.
     if (!result.ok && result.reason === 'skipped') return
-    this.#told.push({ id, input: open.asked, output: result, called: open.called, returned: ++this.#moment })
+    this.#completed.push({ id, input: open.asked, output: result, called: open.called, returned: ++this.#clock })
   }
 
-  /** The current moment, to be passed to `saw`. */
+  /** The current logical time, to pass to `recordRead`. */
   now(): number {
-    return ++this.#moment
+    return ++this.#clock
   }
 
-  /** A read was answered. Unanswered reads have no effect. */
+  /** Records a completed read. Unanswered reads have no effect. */
   saw(subject: string, seen: unknown, { called, at }: { readonly called: number; readonly at: Index }): void {
     const input = { id: subject, command: { type: 'look', at } } as const
-    this.#told.push({ id: subject, input, output: { seen }, called, returned: ++this.#moment })
+    this.#completed.push({ id: subject, input, output: { seen }, called, returned: ++this.#clock })
   }
 
   /**
-   * Describes the first item whose history is not linearizable. Null if there is none. `indexOf` is the place of a command in the log, or
-   * Infinity; it only decides what to try first.
+   * Describes the first item whose history is not linearizable, or returns null. `indexOf` gives a command's log index, or Infinity. It
+   * only guides the search order.
    */
   check(indexOf: (id: string) => number = () => 0): string | null {
     const unknown = [...this.#open.values()].map(({ asked, called }): ListOperation => ({
@@ -65,7 +65,7 @@ export class History {
       called,
       returned: Infinity,
     }))
-    for (const [subject, history] of bySubject([...this.#told, ...unknown])) {
+    for (const [subject, history] of bySubject([...this.#completed, ...unknown])) {
       const rankOf = (i: number): number => {
         const { id, command } = history[i]!.input
         return command.type === 'look' ? command.at + 0.5 : indexOf(id)
@@ -104,12 +104,12 @@ interface KnownItem {
   readonly text: string
   readonly revision: number
   readonly done: boolean
-  /** The take by which somebody has the item. */
+  /** The id of the take command that holds the item. */
   readonly holder: string | null
   readonly deleted: boolean
 }
 
-/** A simple model of one item. The order of items is not part of it. */
+/** A sequential model of one item. It does not cover the order of items. */
 export const ITEM_MODEL: Model<KnownItem | null, Asked, CommandResult | SeenValue> = {
   initial: null,
   keyOf: (item) => (item === null ? '' : `${item.revision} ${item.done} ${item.holder} ${item.deleted} ${item.text}`),
@@ -140,7 +140,7 @@ export const ITEM_MODEL: Model<KnownItem | null, Asked, CommandResult | SeenValu
   },
 }
 
-/** Every name is accepted. Only reads show it. */
+/** A sequential model of the list's name: every rename succeeds, and only reads observe it. */
 const NAME_MODEL: Model<string, Asked, CommandResult | SeenValue> = {
   initial: FIRST_NAME,
   keyOf: (name) => name,
@@ -151,7 +151,7 @@ const NAME_MODEL: Model<string, Asked, CommandResult | SeenValue> = {
       : { state: name, output: { seen: name } },
 }
 
-/** What a read shows of an item. */
+/** The fields of an item that a read observes. */
 export function seenOf(
   item: (Pick<KnownItem, 'text' | 'revision' | 'done'> & { readonly holder?: string | null }) | null,
 ): SeenValue['seen'] {

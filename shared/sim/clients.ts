@@ -1,4 +1,4 @@
-/** Simulated people who edit the list from random tabs. */
+/** Simulated users who submit random edits from random tabs. */
 import type { ListReplica } from '../list-client/list-replica.ts'
 import type { Millis } from '../host/ports.ts'
 import { PAST_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../limits.ts'
@@ -15,7 +15,7 @@ export class Clients {
   readonly #simulation: Simulation
   readonly #oracle: Oracle
   readonly #prng: Prng
-  /** Items that a client was told about. They may have been deleted since, and a page may not show them yet. */
+  /** Items whose add was acknowledged. They may have been deleted since, and a page may not show them yet. */
   readonly #items: string[] = []
   #count = 0
   readonly history = new History()
@@ -26,12 +26,12 @@ export class Clients {
     this.#prng = simulation.prng('clients')
   }
 
-  /** Those that somebody was told of. */
+  /** The ids of all items whose add was acknowledged. */
   get items(): readonly string[] {
     return this.#items
   }
 
-  /** Until `until`, submits a random command now and then from one of these pages. */
+  /** Submits random commands from random pages, on average every `every` ms, until `until`. */
   type(pages: () => readonly SimPage[], every: Millis, until: Millis): void {
     this.#simulation.after(this.#prng.between(0, 2 * every), () => {
       if (this.#simulation.now > until) return
@@ -55,12 +55,12 @@ export class Clients {
       const bytes = packCommand(command)
       this.history.asked(commandId(session, seq), command)
       this.#oracle.asked(session, seq, bytes)
-      // A person's keys come first, a script's edit comes alone.
+      // Half of the edits follow user activity, which wakes an idle cluster. The rest arrive unannounced, like a script's.
       if (seq % 2 === 0) client.host.resting.use()
       if (this.#simulation.isTracing) this.#simulation.trace(page.name, `asks for ${session}.${seq}`)
       void client.submit(bytes).then((result) => {
         if (!page.isAlive) return
-        // The session expired, so the result only says what can still be seen in the list. The operation stays open in the history.
+        // If the session expired, the result reflects only what the list still shows, so the operation stays open in the history.
         if (!this.#oracle.isExpired(session)) this.history.told(commandId(session, seq), result)
         this.#oracle.told({ name: page.name, session, lastApplied: replica.lastApplied }, seq, result)
         if (result.ok && result.id === commandId(session, seq)) this.#items.push(result.id)
@@ -76,7 +76,7 @@ export class Clients {
     const after: Anchor = this.#prng.pick([END, null, id === '' ? null : id])
     switch (kind) {
       case 1:
-        return { type: 'edit', id, revision: 1, ...this.#saw(replica, id), text }
+        return { type: 'edit', id, revision: 1, ...this.#baseText(replica, id), text }
       case 2: {
         const yes = this.#prng.chance(0.5)
         return this.#take(replica, id, yes) ?? { type: 'check', id, done: yes }
@@ -94,25 +94,25 @@ export class Clients {
     }
   }
 
-  /** The clocks of devices differ by minutes. */
+  /** Adds a timestamp, skewed by up to three minutes as on real devices. */
   #timed({ level }: ListReplica, command: Command): Command {
     return level < PAST_LEVEL ? command : { ...command, at: Math.floor(this.#simulation.now / 60_000) + (this.#count % 4) }
   }
 
-  /** Half of them see who has the item, and take it over. The others press as if nobody had it. */
+  /** A take command, or null. Half of them name the current holder and take over. The rest assume that the item is free. */
   #take({ level, agreed }: ListReplica, id: string, taken: boolean): Command | null {
     if (level < TAKE_LEVEL || this.#count % 2 === 0) return null
     return { type: 'take', id, taken, from: this.#count % 4 === 1 ? (agreed.order.find(id)?.item.holder ?? null) : null }
   }
 
-  /** Every other edit is merged with those of others, where the list can do so. */
-  #saw({ level, agreed }: ListReplica, id: string): { readonly was?: string } {
+  /** Gives every second edit its base text, which enables merging with concurrent edits if the level supports it. */
+  #baseText({ level, agreed }: ListReplica, id: string): { readonly was?: string } {
     const item = agreed.order.find(id)?.item
     return level < UNION_LEVEL || item === undefined || this.#count % 2 === 0 ? {} : { was: item.text }
   }
 }
 
-/** A person waits when this many edits are pending. Otherwise a minority with changing leaders would only resend. */
+/** A user stops editing at this many pending edits. Otherwise a minority with changing leaders would do nothing but resend. */
 const PENDING_MAX = 40
 
 /** True if the page shows the list and accepts input. */

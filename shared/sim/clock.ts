@@ -1,4 +1,4 @@
-/** The Clock of one page, with its own start, rate and rounding. Its timers are late while the page is throttled. */
+/** The simulated `Clock` of one page, with its own origin, rate and rounding. Timers fire late while the page is throttled. */
 import type { Clock, Millis } from '../host/ports.ts'
 import type { Prng } from './prng.ts'
 import type { Station } from './transport.ts'
@@ -10,61 +10,61 @@ const WALL_ORIGIN: Millis = 1_700_000_000_000
 export interface ClockWish {
   readonly rate: number
   readonly rounding: Millis
-  /** How far the wall clock is off. */
+  /** The wall clock's error. */
   readonly wallOffset: Millis
 }
 
 export class SimClock implements Clock {
   readonly #simulation: Simulation
   readonly #page: Station
-  readonly #wish: ClockWish
+  readonly #options: ClockWish
   readonly #prng: Prng
-  readonly #bornAt: Millis
-  /** The sum of all jumps. */
+  readonly #createdAt: Millis
+  /** The sum of all clock jumps. */
   #jumped: Millis = 0
-  /** Timers fire only at multiples of this. */
+  /** Timers fire only at multiples of this. 0 disables throttling. */
   #throttle: Millis = 0
 
-  constructor(simulation: Simulation, page: Station, wish: ClockWish, prng: Prng) {
+  constructor(simulation: Simulation, page: Station, options: ClockWish, prng: Prng) {
     this.#simulation = simulation
     this.#page = page
-    this.#wish = wish
+    this.#options = options
     this.#prng = prng
-    this.#bornAt = simulation.now
+    this.#createdAt = simulation.now
   }
 
   now(): Millis {
     this.#simulation.activity++
-    const { rounding } = this.#wish
+    const { rounding } = this.#options
     const exact = this.#exact(this.#simulation.now)
     return rounding === 0 ? exact : Math.floor(exact / rounding) * rounding
   }
 
   wall(): Millis {
-    return Math.floor(WALL_ORIGIN + this.#wish.wallOffset + this.#simulation.now + this.#jumped)
+    return Math.floor(WALL_ORIGIN + this.#options.wallOffset + this.#simulation.now + this.#jumped)
   }
 
   wake(at: Millis, callback: () => void): () => void {
-    const { rate, rounding } = this.#wish
+    const { rate, rounding } = this.#options
     const from = rounding === 0 ? at : Math.ceil(at / rounding) * rounding
-    let due = Math.max(this.#bornAt + (from - this.#jumped) / rate, this.#simulation.now)
+    let due = Math.max(this.#createdAt + (from - this.#jumped) / rate, this.#simulation.now)
     if (this.#throttle > 0) due = Math.ceil(due / this.#throttle) * this.#throttle
-    let isOn = true
-    const ring = (): void => {
-      if (!isOn) return
-      // Corrects for rounding errors of the division.
-      if (this.now() < at) return void this.#simulation.after(Math.max(rounding, 0.001), () => this.#page.deliver(ring))
-      isOn = false
+    let isActive = true
+    const fire = (): void => {
+      if (!isActive) return
+      // Floating-point error in the division can fire the timer slightly early, so retry.
+      if (this.now() < at) return void this.#simulation.after(Math.max(rounding, 0.001), () => this.#page.deliver(fire))
+      isActive = false
       callback()
     }
-    const planned = this.#simulation.at(due, () => this.#page.deliver(ring))
+    const planned = this.#simulation.at(due, () => this.#page.deliver(fire))
     return () => {
-      isOn = false
+      isActive = false
       planned.run = null
     }
   }
 
-  /** A node asks for one random number in each turn, so this counts the steps. */
+  /** A node draws one random number per step, so this also counts the simulation's steps. */
   random(): number {
     this.#simulation.steps++
     return this.#prng.next()
@@ -79,6 +79,6 @@ export class SimClock implements Clock {
   }
 
   #exact(time: Millis): Millis {
-    return (time - this.#bornAt) * this.#wish.rate + this.#jumped
+    return (time - this.#createdAt) * this.#options.rate + this.#jumped
   }
 }

@@ -1,8 +1,8 @@
 /**
- * Copied profiles. A profile that goes on in another place only is still one browser. One that goes on in both places is like a node that
- * lies: it can vote twice, count itself on two disks and give one number to two edits, and nobody notices before somebody is connected to
- * both (K3). From then on the laws about the whole cluster are suspended. The laws for each disk, browser and page still hold, and a copy
- * must be told when it meets the original.
+ * Simulates moved and cloned browser profiles. A moved profile is still one browser. A clone that runs beside its original is a Byzantine
+ * node: it can vote twice, count itself on two disks and give two edits one sequence number, unnoticed until a peer is connected to both
+ * (K3). From then on the cluster-wide invariants are suspended. Those for each disk, browser and page still hold, and a clone must be
+ * notified when it meets the original.
  */
 import type { NodeId } from '../host/ports.ts'
 import { configurationOf } from '../raft/node.ts'
@@ -15,8 +15,8 @@ import type { SimMachine } from './machine.ts'
 import type { SimPage } from './page.ts'
 import type { Simulation } from './simulation.ts'
 
-/** Laws about several nodes together, or about several tabs with one session. The others stay in force. */
-const OF_THE_WHOLE: readonly string[] = [
+/** Invariants that span several nodes, or several tabs with one session. Only these are suspended by cloning. */
+const CLUSTER_INVARIANTS: readonly string[] = [
   'Election Safety',
   'Log Matching',
   'Leader Completeness',
@@ -39,7 +39,7 @@ const OF_THE_WHOLE: readonly string[] = [
   'a read shows what is committed',
 ]
 
-interface Watched {
+interface ObservedCluster {
   readonly simulation: Simulation
   readonly invariants: SafetyChecker
   readonly losses: Losses
@@ -50,12 +50,12 @@ interface Watched {
 }
 
 export class Copies {
-  readonly #cluster: Watched
+  readonly #cluster: ObservedCluster
   /** Nodes whose journals are in use on two disks. */
   readonly #nodes = new Set<NodeId>()
   readonly #machines = new Set<SimMachine>()
 
-  constructor(cluster: Watched) {
+  constructor(cluster: ObservedCluster) {
     this.#cluster = cluster
   }
 
@@ -63,19 +63,22 @@ export class Copies {
     return this.#nodes.size > 0
   }
 
-  /** A page that is told that it is a copy must stop all nodes of its tab, and none of them may run again. */
+  /** True if this browser is a clone or was cloned. Its pages may then stop and retire their nodes. */
   concern(machine: number): boolean {
     return this.#machines.has(this.#cluster.machines[machine]!)
   }
 
-  /** Moves the stored data of a browser that is not running to another one, with other locks and another clock. */
+  /** Moves a stopped browser's stored data to a device with new locks and another clock. Returns false if nothing is stored. */
   move(machine: SimMachine): boolean {
     if (machine.storage.journals.size === 0) return false
     machine.moveTo(this.#cluster.drawClock(), machine.storage.copy(machine.storage.mark))
     return true
   }
 
-  /** Copies the stored data to a new browser, which opens a tab while the original goes on. Null if nothing is stored. */
+  /**
+   * Clones a browser's stored data into a new browser, while the original keeps running. Null if nothing is stored, or if the browser is
+   * itself a clone.
+   */
   copy(machine: SimMachine): SimMachine | null {
     const { invariants, simulation } = this.#cluster
     const nodes = [...machine.storage.journals.keys()]
@@ -84,7 +87,7 @@ export class Copies {
     copy.id = machine.id
     copy.storage = machine.storage.copy(`-copy-${copy.index + 1}`)
     this.#machines.add(machine).add(copy)
-    simulation.suspend(OF_THE_WHOLE)
+    simulation.suspend(CLUSTER_INVARIANTS)
     for (const node of nodes) {
       this.#nodes.add(node)
       invariants.journals.copied(node, copy.storage.placeOf(node))
@@ -92,22 +95,25 @@ export class Copies {
     return copy
   }
 
-  /** Nodes that run in two browsers. */
+  /** Nodes that are running in two browsers. */
   get twice(): readonly NodeId[] {
     const running = this.#cluster.pages.flatMap(({ nodes }) => nodes.map(({ id }) => id))
     return running.filter((id, at) => running.indexOf(id) !== at)
   }
 
-  /** True if the voters that were neither copied nor lost are a majority, whatever change is under way, and no law was broken yet. */
+  /**
+   * True if no suspended invariant was violated, and the voters that were neither cloned nor lost form a majority in every configuration in
+   * use.
+   */
   get leaveAMajority(): boolean {
     const { invariants, losses, machines, pages, simulation } = this.#cluster
     const stored = new Set(machines.flatMap(({ storage }) => [...storage.journals.keys()]))
-    const goesOn = (voter: NodeId): boolean => stored.has(voter) && !this.#nodes.has(voter) && !losses.has(voter)
+    const isIntact = (voter: NodeId): boolean => stored.has(voter) && !this.#nodes.has(voter) && !losses.has(voter)
     const inForce = pages.flatMap(({ nodes }) => nodes.map(configurationOf)).filter(({ voters }) => voters.length > 0)
-    return simulation.tolerated === null && [invariants.configuration, ...inForce].every((configuration) => isQuorum(configuration, goesOn))
+    return simulation.tolerated === null && [invariants.configuration, ...inForce].every((configuration) => isQuorum(configuration, isIntact))
   }
 
-  /** Damage must be detected: each journal is consistent or is recognised as damaged, and pages that were told to stop did so. */
+  /** Checks that cloning damaged no journal, and that no retired node is running. */
   check(): void {
     const { machines, losses, simulation } = this.#cluster
     for (const { index, storage, pages } of machines) {

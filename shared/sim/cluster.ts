@@ -1,4 +1,4 @@
-/** Browsers, their tabs and the network between them, checked by the laws. */
+/** A simulated cluster: browsers, their tabs and the network, with the checkers that observe them. */
 import type { NodeId } from '../host/ports.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import { found } from '../list-client/create-list.ts'
@@ -21,15 +21,15 @@ import type { NetworkProfile, Profile } from './parameters.ts'
 import { Readers } from './readers.ts'
 import type { Simulation } from './simulation.ts'
 
-/** Makes the network of a world. */
+/** Creates the network of a simulation. */
 export type Surround = (simulation: Simulation, profile: () => NetworkProfile, sent: OnSent) => SimulationNetwork
 
-const simplified: Surround = (simulation, profile, sent) => new Network(simulation, profile, sent)
+const createSimpleNetwork: Surround = (simulation, profile, sent) => new Network(simulation, profile, sent)
 
 export class Cluster implements PageOwner {
   readonly simulation: Simulation
   profile: Profile
-  /** The settings of every node. In the calm phase, timeouts are not shortened. */
+  /** The Raft settings of every node. Mutable, so that `calm` can restore normal timeouts. */
   readonly settings: { -readonly [K in keyof Settings]: Settings[K] }
   readonly network: SimulationNetwork
   readonly invariants: SafetyChecker
@@ -43,7 +43,7 @@ export class Cluster implements PageOwner {
 
   readonly transition: PageOwner['transition']
 
-  constructor(simulation: Simulation, profile: Profile, transition?: PageOwner['transition'], surround = simplified) {
+  constructor(simulation: Simulation, profile: Profile, transition?: PageOwner['transition'], createNetwork = createSimpleNetwork) {
     this.simulation = simulation
     this.transition = transition
     this.profile = profile
@@ -56,7 +56,7 @@ export class Cluster implements PageOwner {
     }
     this.oracle = new Oracle(simulation, profile.sessions)
     this.invariants = new SafetyChecker(simulation, (entry) => this.oracle.committed(entry))
-    this.network = surround(
+    this.network = createNetwork(
       simulation,
       () => this.profile.network,
       (from, to, message) => this.#sent(from, to, message),
@@ -83,42 +83,42 @@ export class Cluster implements PageOwner {
     return { rate: 1 + prng.between(-drift, drift), rounding, wallOffset: prng.between(-100_000, 100_000) }
   }
 
-  /** "New list" on this machine, as the client does it. Then its page opens. */
+  /** Creates the list on this machine as the client's "New list" does, then opens its page. */
   async createList(machine: SimMachine): Promise<void> {
     const { simulation } = this
-    const seat = machine.newTab(null)
-    const page = new SimPage(this, machine, seat)
+    const tab = machine.newTab(null)
+    const page = new SimPage(this, machine, tab)
     const { disk, registry, clock, randomId } = page.options
     const node = randomId()
-    const minting = { node, machine: machine.id, cluster: CLUSTER, nonce: randomId(), at: clock.wall() }
+    const identity = { node, machine: machine.id, cluster: CLUSTER, nonce: randomId(), at: clock.wall() }
     simulation.answered()
-    const founded = await found(disk, minting, FIRST_NAME, randomId())
-    // The disk failed, so the person tries again.
-    if (!founded.ok) return this.createList(machine)
-    await registry.putNode({ node, room: ROOM, lastTerm: 1, lastIndex: founded.value.saved.entries.length, incarnation: 1, retired: false })
-    seat.remembered = node
+    const created = await found(disk, identity, FIRST_NAME, randomId())
+    // The disk write failed, so retry as a user would.
+    if (!created.ok) return this.createList(machine)
+    await registry.putNode({ node, room: ROOM, lastTerm: 1, lastIndex: created.value.saved.entries.length, incarnation: 1, retired: false })
+    tab.remembered = node
     page.crash()
-    founded.value.journal.close()
-    this.open(machine, seat)
+    created.value.journal.close()
+    this.open(machine, tab)
   }
 
-  open(machine: SimMachine, seat: BrowserTab): SimPage {
-    const page = new SimPage(this, machine, seat)
-    machine.keep(seat)
-    seat.page = page
+  open(machine: SimMachine, tab: BrowserTab): SimPage {
+    const page = new SimPage(this, machine, tab)
+    machine.keep(tab)
+    tab.page = page
     const { lag } = this.profile
-    if (lag > 0 && this.simulation.prng(`lag ${page.name} ${seat.loads}`).chance(0.5)) page.clock.throttle(lag)
+    if (lag > 0 && this.simulation.prng(`lag ${page.name} ${tab.loads}`).chance(0.5)) page.clock.throttle(lag)
     this.simulation.trace(page.name, 'opens')
     page.open()
     return page
   }
 
-  /** Opens a new tab. A duplicate starts with what the original tab remembers. */
+  /** Opens a new tab. A duplicated tab starts with the node that the original remembers. */
   openTab(machine: SimMachine, remembered: NodeId | null): SimPage {
     return this.open(machine, machine.newTab(remembered))
   }
 
-  /** Ends faults of network and disks, and timeouts so short that every vote is split. */
+  /** Ends network and disk faults, and restores the election timeout range so that votes stop splitting. */
   calm(): void {
     const { network, disk } = this.profile
     this.settings.electionMax = TIMES.electionMax
@@ -140,7 +140,7 @@ export class Cluster implements PageOwner {
     this.simulation.fail('no node is retired', `${page.name} gave up ${node}: ${JSON.stringify(page.client?.phase)}`)
   }
 
-  /** Only a node that is no longer a voter may stop. For a broken invariant the page knows the reason. */
+  /** Fails the run if a voter stopped without a known cause. Checked 1 ms later, when the page's phase has the reason. */
   stopped(page: SimPage, node: NodeId): void {
     this.simulation.after(1, () => {
       const phase = page.client?.phase
@@ -172,7 +172,7 @@ export class Cluster implements PageOwner {
     this.invariants.forget(page)
   }
 
-  /** Crashes and is back within 30 ms, so that missing durability would show. */
+  /** Crashes the page and reopens it within 30 ms, to expose missing durability. */
   crashAtSave(page: SimPage): void {
     if (!page.isAlive) return
     const machine = this.machines[page.machine]!
@@ -191,7 +191,7 @@ export class Cluster implements PageOwner {
   }
 }
 
-/** The only cluster in this world. */
+/** The id of the simulation's only cluster. */
 const CLUSTER = '0'.repeat(32)
 
 function withoutBytes(_key: string, value: unknown): unknown {

@@ -1,4 +1,7 @@
-/** What is on the disks, read record by record as it lands. The laws use this to judge durability; the code under test does not see it. */
+/**
+ * Tracks what is on each simulated disk, record by record as writes land. The safety checker uses it to judge durability; the code under
+ * test cannot see it.
+ */
 import type { NodeId } from '../host/ports.ts'
 import { configurationsIn } from '../raft/node.ts'
 import type { Save } from '../raft/persistence.ts'
@@ -11,7 +14,7 @@ import type { Simulation } from './simulation.ts'
 export interface OnDisk {
   term: Term
   votedFor: NodeId | null
-  /** The terms of the entries, from index 1. Those before the base of a snapshot are meaningless. */
+  /** The term of each entry, from index 1. Values before a snapshot's base are meaningless. */
   readonly terms: Term[]
   /** The configurations in those entries, oldest first. */
   configurations: readonly PlacedConfiguration[]
@@ -19,39 +22,39 @@ export interface OnDisk {
   covered: Index
 }
 
-/** What is stored after a record. */
+/** The fields of a saved record that determine the state on disk. */
 type StoredSave = Pick<Save, 'term' | 'votedFor' | 'from' | 'entries'>
 
-/** `place` names a node and, if its profile was copied, one of its disks. */
+/** `place` identifies a node and, if its profile was cloned, one of its disks. */
 type Landed = (place: string, disk: OnDisk) => void
 
 export class Journals {
   readonly #simulation: Simulation
   readonly #landed: Landed
-  readonly #born: (entries: readonly Entry[]) => void
-  /** The additional disks of nodes whose profile was copied. */
+  readonly #created: (entries: readonly Entry[]) => void
+  /** The additional disks of nodes whose profile was cloned. */
   readonly #copies = new Map<NodeId, readonly string[]>()
   readonly #disks = new Map<string, OnDisk>()
 
-  /** `born` is called with the entries of a new list. They are committed as soon as they are durable. */
-  constructor(simulation: Simulation, landed: Landed, born: (entries: readonly Entry[]) => void) {
+  /** `created` is called with the initial entries of a new cluster, which are committed as soon as they are durable. */
+  constructor(simulation: Simulation, landed: Landed, created: (entries: readonly Entry[]) => void) {
     this.#simulation = simulation
     this.#landed = landed
-    this.#born = born
+    this.#created = created
   }
 
   of(place: string): OnDisk | null {
     return this.#disks.get(place) ?? null
   }
 
-  /** A second disk begins with the contents of this one. */
+  /** Registers a cloned disk `to`, which starts with the contents of `from`. */
   copied(from: string, to: string): void {
     const disk = this.of(from)
     if (disk !== null) this.#disks.set(to, { ...disk, terms: [...disk.terms] })
     this.#copies.set(from, [...(this.#copies.get(from) ?? []), to])
   }
 
-  /** `replaces`: all earlier records are deleted. */
+  /** Applies a record that has become durable. `replaces`: all earlier records are deleted. */
   landed(place: string, number: number, record: Uint8Array, replaces: boolean): void {
     const read = decodeRecord(number, record)
     if (!read.ok) return this.#simulation.fail('records can be read', JSON.stringify(read.error))
@@ -60,7 +63,7 @@ export class Journals {
     if (content.kind === 'save') return this.saved(place, content, replaces)
     if (content.kind === 'compacted') return this.compacted(place, content)
     if (content.kind !== 'birth' && content.kind !== 'base') return
-    if (content.kind === 'birth') this.#born(content.entries)
+    if (content.kind === 'birth') this.#created(content.entries)
     this.saved(place, { ...content, from: 1 }, replaces)
   }
 
@@ -79,11 +82,11 @@ export class Journals {
     this.#landed(place, disk)
   }
 
-  /** Everything before is deleted. The remaining entries follow in the same transaction. */
+  /** Applies a compaction, which deletes all earlier records. The remaining entries follow in the same transaction. */
   compacted(place: string, { term, votedFor, base, covered }: Pick<Compacted, 'term' | 'votedFor' | 'base' | 'covered'>): void {
     const before = this.#disks.get(place)
     if (before !== undefined && term < before.term) this.#simulation.fail('terms on disk never fall', place)
-    // The terms before the base are not used any more.
+    // Terms before the base are never read again, so any filler will do.
     const terms = before?.terms ?? []
     terms.length = Math.min(terms.length, base.index)
     while (terms.length < base.index) terms.push(base.term)

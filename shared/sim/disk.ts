@@ -1,4 +1,4 @@
-/** The Disk, Registry and Outbox of one page, over the storage of its machine. */
+/** Simulated `Disk`, `Registry` and `Outbox` of one page, backed by its machine's storage. */
 import type { Disk, Journal, JournalRecord, JournalStart, MachineId, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
 import { nodesThatAre } from '../supervisor/node-state.ts'
 import type { ListRecord, NodeRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
@@ -6,11 +6,11 @@ import type { Prng } from './prng.ts'
 import type { DiskProfile } from './parameters.ts'
 import type { Records, Storage } from './storage.ts'
 
-/** How a page's writes reach the disk: later, in order for each journal, and perhaps not at all if the page dies first. */
+/** How a page's writes reach the disk: delayed, in order per journal, and possibly not at all if the page dies first. */
 export interface Writing {
   /**
-   * `what` happens on the disk after a delay. The result reaches the page if it is still running. With `isAdd`, the write does not need
-   * the page any more and may land after its death.
+   * Runs `what` on the disk after a delay, and returns the result to the page if that is still running. `isAdd` marks a blind write, which
+   * may land after the page has died.
    */
   write<T>(place: string, what: () => T, isAdd: boolean): Promise<T>
   readonly prng: Prng
@@ -18,7 +18,7 @@ export interface Writing {
   /** A record has become durable under `number`, after all earlier ones. */
   landed(node: NodeId, number: number, record: Uint8Array, replaces: boolean): void
   retired(node: NodeId): void
-  /** The page closes a journal. `hasFailed`: after a failed write. */
+  /** Called when the page closes a journal. `hasFailed`: its last write failed. */
   closed(node: NodeId, hasFailed: boolean): void
 }
 
@@ -26,26 +26,26 @@ type Failure = { readonly ok: false; readonly error: SaveError } | null
 
 export class SimDisk implements Disk {
   readonly #storage: Storage
-  readonly #writing: Writing
+  readonly #writer: Writing
 
-  constructor(storage: Storage, writing: Writing) {
+  constructor(storage: Storage, writer: Writing) {
     this.#storage = storage
-    this.#writing = writing
+    this.#writer = writer
   }
 
   create(node: NodeId, ...given: readonly Uint8Array[]): Promise<Result<Journal, SaveError>> {
     const { journals } = this.#storage
     const added = given.map((record) => record.slice())
-    return this.#writing.write(
+    return this.#writer.write(
       node,
       () => {
         if (journals.has(node)) return { ok: false, error: { type: 'collision' } }
-        const failure = failureOf(this.#writing)
+        const failure = failureOf(this.#writer)
         if (failure !== null) return failure
         const records: Records = new Map(added.map((bytes, k) => [1 + k, bytes]))
         journals.set(node, records)
-        for (const [k, bytes] of added.entries()) this.#writing.landed(node, 1 + k, bytes, k === 0)
-        return { ok: true, value: new SimJournal(node, records, this.#writing, 1) }
+        for (const [k, bytes] of added.entries()) this.#writer.landed(node, 1 + k, bytes, k === 0)
+        return { ok: true, value: new SimJournal(node, records, this.#writer, 1) }
       },
       true,
     )
@@ -55,12 +55,12 @@ export class SimDisk implements Disk {
     node: NodeId,
     begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>,
   ): Promise<Result<{ readonly journal: Journal; readonly last: number }, OpenError<E>>> {
-    return this.#writing.write(
+    return this.#writer.write(
       node,
       () => {
         const records = this.#storage.journals.get(node)
         if (records === undefined) return { ok: false, error: { type: 'missing' } }
-        const failure = failureOf(this.#writing)
+        const failure = failureOf(this.#writer)
         if (failure !== null) return failure
         const read = [...records].map(([number, bytes]) => ({ number, bytes: bytes.slice() })).sort((a, b) => a.number - b.number)
         const began = begin(read)
@@ -69,9 +69,9 @@ export class SimDisk implements Disk {
         const begun = (read.at(-1)?.number ?? 0) + 1
         for (const [k, record] of began.value.records.entries()) {
           records.set(begun + k, record.slice())
-          this.#writing.landed(node, begun + k, record, began.value.replace && k === 0)
+          this.#writer.landed(node, begun + k, record, began.value.replace && k === 0)
         }
-        const journal = new SimJournal(node, records, this.#writing, begun)
+        const journal = new SimJournal(node, records, this.#writer, begun)
         return { ok: true, value: { journal, last: begun + began.value.records.length - 1 } }
       },
       false,
@@ -79,23 +79,23 @@ export class SimDisk implements Disk {
   }
 
   remove(node: NodeId): Promise<void> {
-    return this.#writing.write(node, () => void this.#storage.journals.delete(node), true)
+    return this.#writer.write(node, () => void this.#storage.journals.delete(node), true)
   }
 }
 
 class SimJournal implements Journal {
   readonly #node: NodeId
   readonly #records: Records
-  readonly #writing: Writing
-  /** The number of the first record that this opening added. */
+  readonly #writer: Writing
+  /** The number of the first record that was added when the journal was opened. */
   readonly #begun: number
   #isOpen = true
   #hasFailed = false
 
-  constructor(node: NodeId, records: Records, writing: Writing, begun: number) {
+  constructor(node: NodeId, records: Records, writer: Writing, begun: number) {
     this.#node = node
     this.#records = records
-    this.#writing = writing
+    this.#writer = writer
     this.#begun = begun
   }
 
@@ -110,17 +110,17 @@ class SimJournal implements Journal {
   #write(first: number, given: readonly Uint8Array[], replaces: boolean): Promise<Result<null, SaveError>> {
     if (!this.#isOpen) return Promise.resolve({ ok: false, error: { type: 'aborted', why: 'the journal is closed' } })
     const added = given.map((record) => record.slice())
-    return this.#writing.write(
+    return this.#writer.write(
       this.#node,
       () => {
         if (added.some((_, k) => this.#records.has(first + k))) return { ok: false, error: { type: 'collision' } }
-        const failure = failureOf(this.#writing)
+        const failure = failureOf(this.#writer)
         this.#hasFailed = failure !== null
         if (failure !== null) return failure
         if (replaces) for (const number of this.#records.keys()) if (number < first && number !== this.#begun) this.#records.delete(number)
         for (const [k, bytes] of added.entries()) {
           this.#records.set(first + k, bytes)
-          this.#writing.landed(this.#node, first + k, bytes, replaces && k === 0)
+          this.#writer.landed(this.#node, first + k, bytes, replaces && k === 0)
         }
         return { ok: true, value: null }
       },
@@ -129,7 +129,7 @@ class SimJournal implements Journal {
   }
 
   close(): void {
-    if (this.#isOpen) this.#writing.closed(this.#node, this.#hasFailed)
+    if (this.#isOpen) this.#writer.closed(this.#node, this.#hasFailed)
     this.#isOpen = false
   }
 }
@@ -141,12 +141,12 @@ function failureOf({ prng, profile }: Writing): Failure {
 
 export class SimRegistry implements Registry {
   readonly #storage: Storage
-  readonly #writing: Writing
+  readonly #writer: Writing
   readonly #machine: MachineId
 
-  constructor(storage: Storage, writing: Writing, machine: MachineId) {
+  constructor(storage: Storage, writer: Writing, machine: MachineId) {
     this.#storage = storage
-    this.#writing = writing
+    this.#writer = writer
     this.#machine = machine
   }
 
@@ -179,7 +179,7 @@ export class SimRegistry implements Registry {
   }
 
   putNode(record: NodeRecord): Promise<void> {
-    if (nodesThatAre(['retired', 'copied'], [record]).length > 0) this.#writing.retired(record.node)
+    if (nodesThatAre(['retired', 'copied'], [record]).length > 0) this.#writer.retired(record.node)
     return this.#do(() => void this.#storage.nodes.set(record.node, record), true)
   }
 
@@ -188,20 +188,20 @@ export class SimRegistry implements Registry {
   }
 
   #do<T>(what: () => T, isAdd = false): Promise<T> {
-    return this.#writing.write('origin', what, isAdd)
+    return this.#writer.write('origin', what, isAdd)
   }
 }
 
 export class SimOutbox implements Outbox {
   readonly #storage: Storage
-  readonly #writing: Writing
-  readonly #kept: (session: string, seq: number, bytes: Uint8Array) => void
+  readonly #writer: Writing
+  readonly #stored: (session: string, seq: number, bytes: Uint8Array) => void
 
-  /** `kept` is called when a command is on disk and must not be lost any more. */
-  constructor(storage: Storage, writing: Writing, kept: (session: string, seq: number, bytes: Uint8Array) => void) {
+  /** `stored` is called once a command is durable and must no longer be lost. */
+  constructor(storage: Storage, writer: Writing, stored: (session: string, seq: number, bytes: Uint8Array) => void) {
     this.#storage = storage
-    this.#writing = writing
-    this.#kept = kept
+    this.#writer = writer
+    this.#stored = stored
   }
 
   sessions(_room: string): Promise<readonly OutboxSession[]> {
@@ -217,7 +217,7 @@ export class SimOutbox implements Outbox {
     const bytes = command.slice()
     return this.#do(() => {
       this.#storage.session(session).commands.set(seq, bytes)
-      this.#kept(session, seq, bytes)
+      this.#stored(session, seq, bytes)
     }, true)
   }
 
@@ -234,6 +234,6 @@ export class SimOutbox implements Outbox {
   }
 
   #do<T>(what: () => T, isAdd = false): Promise<T> {
-    return this.#writing.write('origin', what, isAdd)
+    return this.#writer.write('origin', what, isAdd)
   }
 }

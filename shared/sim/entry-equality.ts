@@ -1,4 +1,4 @@
-/** Compares and prints entries by their contents, because nodes hold different copies of them. */
+/** Compares and formats log entries by value, because each node holds its own copies. */
 import type { Body, Configuration, Entry } from '../raft/types.ts'
 import { hashOfBytes } from './prng.ts'
 
@@ -22,11 +22,11 @@ function isSameBody(one: Body, other: Body): boolean {
   }
   if (one.type === 'configuration' && other.type === 'configuration') return isSameConfiguration(one.configuration, other.configuration)
   if (one.type === 'noop') return other.type === 'noop'
-  return printOfBody(one) === printOfBody(other)
+  return formatBody(one) === formatBody(other)
 }
 
 function isSameConfiguration(one: Configuration, other: Configuration): boolean {
-  return one === other || printOfMembers(one) === printOfMembers(other)
+  return one === other || formatMembers(one) === formatMembers(other)
 }
 
 export function isSameBytes(one: Uint8Array, other: Uint8Array): boolean {
@@ -35,17 +35,17 @@ export function isSameBytes(one: Uint8Array, other: Uint8Array): boolean {
   return true
 }
 
-/** One line of text for people. */
+/** Formats an entry as one readable line. */
 export function printOf({ term, time, body }: Entry): string {
-  return `${term} ${time} ${printOfBody(body)}`
+  return `${term} ${time} ${formatBody(body)}`
 }
 
-function printOfBody(body: Body): string {
+function formatBody(body: Body): string {
   switch (body.type) {
     case 'noop':
       return 'noop'
     case 'configuration':
-      return `configuration ${printOfMembers(body.configuration)}`
+      return `configuration ${formatMembers(body.configuration)}`
     case 'command': {
       const { header, bytes } = body.command
       return `command ${header.session}.${header.seq} settled ${header.settled} ${hashOfBytes(bytes)}`
@@ -57,6 +57,6 @@ function printOfBody(body: Body): string {
   }
 }
 
-function printOfMembers({ voters, learners }: Configuration): string {
+function formatMembers({ voters, learners }: Configuration): string {
   return `${voters.map(({ node }) => node).join()} / ${learners.map(({ node }) => node).join()}`
 }

@@ -1,10 +1,10 @@
-/** Planned events in the order of virtual time. Events of the same time run in the order of planning. */
+/** A priority queue of scheduled events in virtual time. Events with the same time run in the order of scheduling. */
 import type { Millis } from '../host/ports.ts'
 
 export interface Planned {
   readonly at: Millis
   readonly order: number
-  /** Null once it is cancelled. */
+  /** Set to null to cancel the event. */
   run: (() => void) | null
 }
 
@@ -13,13 +13,13 @@ export class EventQueue {
   #order = 0
 
   add(at: Millis, run: () => void): Planned {
-    const planned = { at, order: this.#order++, run }
-    this.#heap.push(planned)
-    this.#rise(this.#heap.length - 1)
-    return planned
+    const event = { at, order: this.#order++, run }
+    this.#heap.push(event)
+    this.#siftUp(this.#heap.length - 1)
+    return event
   }
 
-  /** The next event that is not cancelled. It stays in the agenda. */
+  /** The next event that is not cancelled, without removing it. */
   peek(): Planned | null {
     while (this.#heap[0]?.run === null) this.#pop()
     return this.#heap[0] ?? null
@@ -34,35 +34,35 @@ export class EventQueue {
     const last = this.#heap.pop()
     if (last === undefined || this.#heap.length === 0) return
     this.#heap[0] = last
-    this.#sink()
+    this.#siftDown()
   }
 
-  #rise(start: number): void {
+  #siftUp(start: number): void {
     const heap = this.#heap
-    const planned = heap[start]!
+    const event = heap[start]!
     let at = start
     while (at > 0) {
-      const above = (at - 1) >> 1
-      if (isBefore(heap[above]!, planned)) break
-      heap[at] = heap[above]!
-      at = above
+      const parent = (at - 1) >> 1
+      if (isBefore(heap[parent]!, event)) break
+      heap[at] = heap[parent]!
+      at = parent
     }
-    heap[at] = planned
+    heap[at] = event
   }
 
-  #sink(): void {
+  #siftDown(): void {
     const heap = this.#heap
-    const planned = heap[0]!
+    const event = heap[0]!
     let at = 0
     for (;;) {
-      let below = 2 * at + 1
-      if (below >= heap.length) break
-      if (below + 1 < heap.length && isBefore(heap[below + 1]!, heap[below]!)) below++
-      if (isBefore(planned, heap[below]!)) break
-      heap[at] = heap[below]!
-      at = below
+      let child = 2 * at + 1
+      if (child >= heap.length) break
+      if (child + 1 < heap.length && isBefore(heap[child + 1]!, heap[child]!)) child++
+      if (isBefore(event, heap[child]!)) break
+      heap[at] = heap[child]!
+      at = child
     }
-    heap[at] = planned
+    heap[at] = event
   }
 }
 

@@ -1,4 +1,4 @@
-/** The Web Locks of one machine, and which page answers for which node. The locks of a dead page are released with a short delay. */
+/** Simulated Web Locks of one machine, and which page hosts which node. A dead page's locks are released after a short delay. */
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { HeldLock, Locks } from '../supervisor/ports.ts'
 import type { Station } from './transport.ts'
@@ -16,7 +16,7 @@ interface LockRequest {
   isOff: boolean
 }
 
-/** The browser's part of it. */
+/** The browser-wide lock state that all pages of a machine share. */
 export class LockTable {
   readonly #simulation: Simulation
   readonly #held = new Map<string, Holding>()
@@ -47,8 +47,8 @@ export class LockTable {
   }
 
   /** Calls back once, when the lock is released. Does not take it. */
-  watch(name: string, look: () => void): void {
-    this.#watching.set(name, [...(this.#watching.get(name) ?? []), look])
+  watch(name: string, check: () => void): void {
+    this.#watching.set(name, [...(this.#watching.get(name) ?? []), check])
   }
 
   free(name: string, holding: Holding): void {
@@ -56,7 +56,7 @@ export class LockTable {
     this.#held.delete(name)
     const watching = this.#watching.get(name) ?? []
     this.#watching.delete(name)
-    for (const look of watching) look()
+    for (const check of watching) check()
     const queue = (this.#waiting.get(name) ?? []).filter(({ isOff, page }) => !isOff && page.isAlive)
     const next = queue.shift()
     if (queue.length === 0) this.#waiting.delete(name)
@@ -64,7 +64,7 @@ export class LockTable {
     next?.grant()
   }
 
-  /** The browser notices that a page has died. */
+  /** Releases a dead page's locks after `delay`, the time that the browser takes to notice. */
   freeAll(page: Station, delay: Millis): void {
     this.#hosts.delete(page)
     this.#simulation.after(delay, () => {
@@ -93,7 +93,7 @@ export class SimLocks implements Locks {
     this.#simulation = simulation
   }
 
-  take(name: string, patience: Millis): Promise<HeldLock | null> {
+  take(name: string, timeout: Millis): Promise<HeldLock | null> {
     this.#simulation.activity++
     return new Promise((resolve) => {
       const grant = (): void => {
@@ -103,10 +103,10 @@ export class SimLocks implements Locks {
       this.#simulation.after(0.2, () => {
         if (!this.#page.isAlive) return
         if (this.#table.isFree(name)) return grant()
-        if (patience <= 0) return this.#page.answer(() => resolve(null))
+        if (timeout <= 0) return this.#page.answer(() => resolve(null))
         const waiting = { page: this.#page, grant, isOff: false }
         this.#table.wait(name, waiting)
-        this.#simulation.after(patience, () => {
+        this.#simulation.after(timeout, () => {
           waiting.isOff = true
           this.#page.answer(() => resolve(null))
         })
@@ -120,12 +120,12 @@ export class SimLocks implements Locks {
 
   whenFree(name: string, callback: () => void): () => void {
     let isStopped = false
-    const look = (): void => {
+    const check = (): void => {
       if (isStopped || !this.#page.isAlive) return
       if (this.#table.isFree(name)) return this.#page.deliver(() => (isStopped ? undefined : callback()))
-      this.#table.watch(name, look)
+      this.#table.watch(name, check)
     }
-    this.#simulation.after(0.2, look)
+    this.#simulation.after(0.2, check)
     return () => {
       isStopped = true
     }
@@ -145,11 +145,11 @@ export class SimLocks implements Locks {
     this.#table.answerFor(this.#page, nodes)
   }
 
-  #later<T>(delay: Millis, look: () => T): Promise<T> {
+  #later<T>(delay: Millis, check: () => T): Promise<T> {
     this.#simulation.activity++
     return new Promise((resolve) => {
       this.#simulation.after(delay, () => {
-        const seen = look()
+        const seen = check()
         this.#page.answer(() => resolve(seen))
       })
     })

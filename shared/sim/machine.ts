@@ -1,4 +1,4 @@
-/** A browser on one device: its profile, its locks, and its open tabs. */
+/** A simulated browser on one device: its profile, locks and open tabs. */
 import type { MachineId, NodeId } from '../host/ports.ts'
 import type { ClockWish } from './clock.ts'
 import { LockTable } from './locks.ts'
@@ -27,19 +27,19 @@ export class SimMachine implements Home {
     this.locks = new LockTable(simulation)
   }
 
-  /** Deletes everything that it stored, including its identity. Writes under way are lost. */
+  /** Deletes all stored data, including the machine id. Writes in flight are lost. */
   wipe(): void {
     this.id = this.#simulation.randomId()
     this.storage = new Storage()
     for (const tab of this.tabs) tab.remembered = null
   }
 
-  /** Puts back a copy of its storage that was made earlier. Writes under way are lost. */
+  /** Restores an earlier copy of the storage. Writes in flight are lost. */
   restore(storage: Storage): void {
     this.storage = storage
   }
 
-  /** Replaces this device by another one with a copy of its profile. The old one is not used again. */
+  /** Moves the profile to another device, with a new clock and new locks. The old device is not used again. */
   moveTo(clock: ClockWish, storage: Storage): void {
     this.clock = clock
     this.storage = storage
@@ -56,7 +56,7 @@ export class SimMachine implements Home {
     return tab
   }
 
-  /** Keeps the tab open and loads a page in it. */
+  /** Adds the tab to the open tabs, unless it is already there. */
   keep(tab: BrowserTab): void {
     if (!this.tabs.includes(tab)) this.tabs.push(tab)
   }

@@ -1,6 +1,7 @@
 /**
- * The links between tabs. A lane is up once HELLOs can pass in both directions. It goes down after a second of silence and comes up again
- * when the silence ends, as in the real mesh. Pings are not simulated one by one; whether they would have been heard is computed.
+ * A simplified network between tabs. A lane (one direction of a link) is up once HELLOs can pass both ways. As in the real mesh, it goes
+ * down after a second of silence and comes back when the silence ends. Pings are not simulated individually: the network computes whether
+ * they would have arrived.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import type { Prng } from './prng.ts'
@@ -31,10 +32,10 @@ export class Network implements Medium, SimulationNetwork {
   readonly #profile: () => NetworkProfile
   readonly #sent: OnSent
   readonly #prng: Prng
-  readonly #lastWords: Prng
+  readonly #farewellPrng: Prng
   readonly #transports = new Set<SimTransport>()
   readonly #barriers = new Barriers()
-  /** While signaling is down, no two pages are introduced to each other. */
+  /** While signaling is down, pages that have never been connected cannot connect. */
   readonly #signaling: Signaling
 
   readonly transport = (station: Station): SimTransport => new SimTransport(station, this)
@@ -44,7 +45,7 @@ export class Network implements Medium, SimulationNetwork {
     this.#profile = profile
     this.#sent = sent
     this.#prng = simulation.prng('network')
-    this.#lastWords = simulation.prng('farewells')
+    this.#farewellPrng = simulation.prng('farewells')
     this.#signaling = new Signaling(simulation, this.#transports, () => this.#profile().tellsWhoLeft ?? true)
   }
 
@@ -52,11 +53,11 @@ export class Network implements Medium, SimulationNetwork {
     const { station } = transport
     for (const other of this.#transports) {
       if (other.isGone) continue
-      const isNear = other.station.machine === station.machine
+      const isLocal = other.station.machine === station.machine
       const { delayMin = 0.5, delayMax } = this.#profile()
-      const delay = isNear ? this.#prng.between(0.1, 1) : this.#prng.between(delayMin, delayMax)
-      this.#lay(laneBetween(other, transport, delay))
-      this.#lay(laneBetween(transport, other, delay * this.#prng.between(0.8, 1.2)))
+      const delay = isLocal ? this.#prng.between(0.1, 1) : this.#prng.between(delayMin, delayMax)
+      this.#addLane(laneBetween(other, transport, delay))
+      this.#addLane(laneBetween(transport, other, delay * this.#prng.between(0.8, 1.2)))
     }
     this.#transports.add(transport)
     this.#signaling.joined(transport)
@@ -88,11 +89,11 @@ export class Network implements Medium, SimulationNetwork {
     this.look()
   }
 
-  /** Checks all lanes, because it has changed who can reach whom. */
+  /** Re-evaluates all lanes. Call it whenever reachability has changed. */
   look(): void {
     for (const transport of this.#transports) {
       if (transport.isGone) this.#gone(transport)
-      else for (const lane of transport.incoming.values()) this.#lookAt(lane)
+      else for (const lane of transport.incoming.values()) this.#updateLane(lane)
     }
   }
 
@@ -104,26 +105,23 @@ export class Network implements Medium, SimulationNetwork {
     const { loss, reorder, duplicate } = this.#profile()
     if (this.#prng.chance(loss)) return
     const arrive = (): void => this.#arrive(lane, message)
-    this.#put(lane, arrive, undefined, this.#prng.chance(reorder))
-    if (this.#prng.chance(duplicate)) this.#put(lane, arrive, undefined, true)
+    this.#transmit(lane, arrive, undefined, this.#prng.chance(reorder))
+    if (this.#prng.chance(duplicate)) this.#transmit(lane, arrive, undefined, true)
   }
 
-  /** The page has changed its HELLO. */
+  /** Sends a page's changed HELLO to its connected peers. */
   tell(from: SimTransport): void {
-    for (const lane of from.outgoing.values()) if (lane.isGreeted) this.#tell(lane)
+    for (const lane of from.outgoing.values()) if (lane.isGreeted) this.#sendHello(lane)
   }
 
-  /**
-   * The last frames of a page. Each one either arrives completely, and then the link goes down, or is lost, and then the link falls
-   * silent.
-   */
+  /** Sends a page's last frames. Each either arrives, after which the link goes down, or is lost, after which the link falls silent. */
   farewell(from: SimTransport, frames: ReadonlyMap<TabId, Uint8Array>): void {
-    const leaving = this.#firstOf(from, frames)
+    const leaving = this.#deliveredFarewells(from, frames)
     for (const [tab, lane] of from.outgoing) {
       if (this.#prng.chance(this.#profile().farewellLoss) || !leaving.has(tab)) continue
       const message = frames.get(tab)
       if (message !== undefined) this.#sent(from.station, lane.to.station, message)
-      this.#put(lane, () => {
+      this.#transmit(lane, () => {
         if (message !== undefined) this.#arrive(lane, message)
         this.#down(lane)
       })
@@ -131,23 +129,24 @@ export class Network implements Medium, SimulationNetwork {
   }
 
   /**
-   * Frames leave in the page's order, followed by the closing of its other links. The page may die before the last one (seen in Firefox).
+   * The peers whose farewell leaves the page. Frames leave in order, followed by the closing of the other links, and the page may die
+   * partway (seen in Firefox).
    */
-  #firstOf(from: SimTransport, frames: ReadonlyMap<TabId, Uint8Array>): ReadonlySet<TabId> {
+  #deliveredFarewells(from: SimTransport, frames: ReadonlyMap<TabId, Uint8Array>): ReadonlySet<TabId> {
     const order = new Set([...frames.keys(), ...from.outgoing.keys()])
-    if (!this.#lastWords.chance(this.#profile().farewellCut)) return order
-    const count = this.#lastWords.below(order.size)
+    if (!this.#farewellPrng.chance(this.#profile().farewellCut)) return order
+    const count = this.#farewellPrng.below(order.size)
     this.#simulation.trace(from.station.name, `is cut off after ${count} of ${order.size} farewells`)
     return new Set([...order].slice(0, count))
   }
 
-  /** Closes the link for good. The refusing page is told within this call. */
+  /** Closes the link permanently. The refusing page is notified synchronously. */
   refuse(from: SimTransport, tab: TabId, reason: string): void {
     const lane = from.outgoing.get(tab)
     if (lane === undefined) return
     const back = from.incoming.get(tab)!
     if (this.#simulation.isTracing) this.#simulation.trace(from.station.name, `refuses ${lane.to.station.name}: ${reason}`)
-    this.#put(lane, () => {
+    this.#transmit(lane, () => {
       lane.to.closed.add(from.station.tab)
       this.#down(lane)
       lane.to.hear((listener) => listener.refused(from.station.tab, reason))
@@ -158,7 +157,7 @@ export class Network implements Medium, SimulationNetwork {
     if (wasUp) from.hear((listener) => listener.down(tab))
   }
 
-  #lay(lane: Lane): void {
+  #addLane(lane: Lane): void {
     lane.to.incoming.set(lane.from.station.tab, lane)
     lane.from.outgoing.set(lane.to.station.tab, lane)
   }
@@ -168,17 +167,17 @@ export class Network implements Medium, SimulationNetwork {
     this.#signaling.left(transport)
   }
 
-  #lookAt(lane: Lane): void {
+  #updateLane(lane: Lane): void {
     if (lane.to.isGone) return
-    const isHeard = this.#isHeard(lane)
+    const isReachable = this.#isReachable(lane)
     if (lane.isUp) {
-      if (isHeard && lane.told !== lane.from.hello) this.#tell(lane)
-      if (!isHeard) this.#missed(lane)
+      if (isReachable && lane.told !== lane.from.hello) this.#sendHello(lane)
+      if (!isReachable) this.#startSilenceTimer(lane)
       else if (lane.silence !== null) lane.silence = off(lane.silence)
       return
     }
     if (lane.isGreeted) return
-    if (!isHeard || !this.#isHeard(lane.from.incoming.get(lane.to.station.tab)!) || !(lane.hasMet || this.#signaling.isUp)) {
+    if (!isReachable || !this.#isReachable(lane.from.incoming.get(lane.to.station.tab)!) || !(lane.hasMet || this.#signaling.isUp)) {
       if (lane.greeting !== null) lane.greeting = off(lane.greeting)
       return
     }
@@ -186,48 +185,48 @@ export class Network implements Medium, SimulationNetwork {
     lane.greeting ??= this.#simulation.after(delay, () => this.#greet(lane))
   }
 
-  #missed(lane: Lane): void {
-    const patience = lostAfter(lane)
-    if (lane.silence !== null && lane.patience <= patience) return
+  #startSilenceTimer(lane: Lane): void {
+    const timeout = lostAfter(lane)
+    if (lane.silence !== null && lane.patience <= timeout) return
     if (lane.silence !== null) lane.silence.run = null
-    lane.patience = patience
-    lane.silence = this.#simulation.after(patience + this.#prng.between(0, PING), () => this.#silent(lane))
+    lane.patience = timeout
+    lane.silence = this.#simulation.after(timeout + this.#prng.between(0, PING), () => this.#handleSilence(lane))
   }
 
-  /** The other side has heard us, so its HELLO is sent, and later changes of it follow. */
+  /** Completes the handshake in one direction: sends the HELLO, after which changes to it are sent too. */
   #greet(lane: Lane): void {
     const { from, to } = lane
     const { hello } = from
     lane.greeting = null
     lane.isGreeted = true
     lane.told = null
-    this.#put(lane, () => {
+    this.#transmit(lane, () => {
       if (lane.isUp) return
       lane.isUp = lane.hasMet = true
       lane.told ??= hello
       this.#describe(lane, 'meets', hello)
       to.hear((listener) => listener.up(from.station.tab, hello))
-      this.#lookAt(lane)
+      this.#updateLane(lane)
     })
-    this.#askAgain(lane, lane.generation)
+    this.#retryHello(lane, lane.generation)
   }
 
-  /** Asks again for a HELLO that was lost. */
-  #askAgain(lane: Lane, generation: number): void {
+  /** Restarts the handshake if the HELLO was lost. */
+  #retryHello(lane: Lane, generation: number): void {
     this.#simulation.at(Math.max(lane.lastAt, this.#simulation.now) + PING, () => {
       if (lane.isUp || lane.generation !== generation || lane.to.isGone) return
-      if (lane.to.station.isFrozen) return this.#askAgain(lane, generation)
+      if (lane.to.station.isFrozen) return this.#retryHello(lane, generation)
       fallSilent(lane)
-      this.#lookAt(lane)
+      this.#updateLane(lane)
     })
   }
 
-  /** The port promises that a changed HELLO arrives while the link is up. It is late if frames are lost. */
-  #tell(lane: Lane): void {
+  /** Sends a changed HELLO. The transport guarantees its arrival while the link is up, so frame loss only delays it. */
+  #sendHello(lane: Lane): void {
     const { hello, station } = lane.from
     if (!this.#passes(lane)) return
     lane.told = hello
-    this.#put(
+    this.#transmit(
       lane,
       () => {
         if (!lane.isUp) return
@@ -240,13 +239,13 @@ export class Network implements Medium, SimulationNetwork {
     )
   }
 
-  #silent(lane: Lane): void {
+  #handleSilence(lane: Lane): void {
     lane.to.station.deliver(() => {
       if (!lane.isUp) return
       lane.silence = null
-      // A page that was suspended first processes what arrived meanwhile.
-      if (!this.#isHeard(lane)) this.#down(lane)
-      this.#lookAt(lane)
+      // A page that was suspended first processes the frames that arrived meanwhile.
+      if (!this.#isReachable(lane)) this.#down(lane)
+      this.#updateLane(lane)
     })
   }
 
@@ -272,8 +271,8 @@ export class Network implements Medium, SimulationNetwork {
     if (lane.isUp) lane.to.hear((listener) => listener.message(lane.from.station.tab, message))
   }
 
-  /** The frame arrives after all earlier ones, unless it overtakes them. */
-  #put(lane: Lane, arrive: () => void, lost: () => void = () => {}, overtakes = false): void {
+  /** Schedules a frame's arrival, after all earlier frames on the lane unless `overtakes` is set. */
+  #transmit(lane: Lane, arrive: () => void, lost: () => void = () => {}, overtakes = false): void {
     if (!this.#passes(lane)) return lost()
     const { spike, spikeMax, reorderMax } = this.#profile()
     const { generation } = lane
@@ -290,7 +289,7 @@ export class Network implements Medium, SimulationNetwork {
     })
   }
 
-  #isHeard(lane: Lane): boolean {
+  #isReachable(lane: Lane): boolean {
     return (
       lane.from.isSpeaking && this.#passes(lane) && !lane.to.closed.has(lane.from.station.tab) && !lane.from.closed.has(lane.to.station.tab)
     )
@@ -301,7 +300,7 @@ export class Network implements Medium, SimulationNetwork {
   }
 }
 
-// What stands between two pages: barriers that let nothing pass, and clogs that delay every frame.
+// Network faults between pages: barriers drop every frame, and clogs delay every frame.
 
 export class Barriers {
   readonly #all = new Set<Barrier>()
@@ -330,7 +329,7 @@ export class Barriers {
     return true
   }
 
-  /** What all clogs together add. */
+  /** The total delay that all clogs add between two pages. */
   delay(from: Station, to: Station): Millis {
     let sum = 0
     for (const [clog, delay] of this.#clogs) if (clog(from, to)) sum += delay

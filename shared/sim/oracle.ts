@@ -1,6 +1,6 @@
 /**
- * What clients can rely on (8): every result is the one that the committed log gives, each command takes effect once and in the order of
- * its session, and nothing takes effect that nobody submitted.
+ * Checks the guarantees for clients (Raft §8): every result matches the committed log, each command takes effect once and in session order,
+ * and nothing takes effect that was not submitted.
  */
 import type { CommandResult } from '../list/commands.ts'
 import type { ListView } from '../list/list.ts'
@@ -15,13 +15,13 @@ import { isSameBytes } from './entry-equality.ts'
 import { SessionModel } from './session-model.ts'
 import type { Simulation } from './simulation.ts'
 
-interface AskedCommand {
+interface SubmittedCommand {
   readonly bytes: Uint8Array
-  /** The command is on disk and must not be lost any more. */
+  /** The command is in an outbox on disk and must not be lost. */
   isKept: boolean
-  /** A client was told the result. */
+  /** A client received the result. */
   isAnswered: boolean
-  /** A client was told that nobody knows whether it was applied, because its session had expired. */
+  /** A client received the result `unknown`, because the command's session had expired. */
   isGivenBack: boolean
 }
 
@@ -38,9 +38,9 @@ export interface Client {
 
 export class Oracle {
   readonly #simulation: Simulation
-  /** Only the list. Sessions are checked by a separate model. */
+  /** Reference state machine for the list alone. Sessions are checked by a separate model. */
   readonly #reference = new ListMachine(unpackCommand)
-  readonly #asked = new Map<string, AskedCommand>()
+  readonly #submitted = new Map<string, SubmittedCommand>()
   readonly #outcomes = new Map<string, Outcome>()
   readonly #sessions: SessionModel
   readonly #wiped = new Set<string>()
@@ -48,7 +48,7 @@ export class Oracle {
   readonly #answered = new Map<string, number>()
   #lastApplied: Index = 0
   #level: number = LEVELS.min
-  #founding: string | null = null
+  #firstCommand: string | null = null
 
   constructor(simulation: Simulation, limits: SessionLimits) {
     this.#simulation = simulation
@@ -64,28 +64,28 @@ export class Oracle {
   }
 
   get answered(): number {
-    return [...this.#asked.values()].filter(({ isAnswered }) => isAnswered).length
+    return [...this.#submitted.values()].filter(({ isAnswered }) => isAnswered).length
   }
 
-  /** Where the command took effect. Infinity if it did not, for example because its number was given up. */
+  /** The log index at which the command took effect. Infinity if it did not, for example because its sequence number was skipped. */
   indexOf(name: string): Index {
     const outcome = this.#outcomes.get(name)
     return outcome === undefined || outcome.result === SKIPPED ? Infinity : outcome.index
   }
 
   asked(session: string, seq: number, bytes: Uint8Array): void {
-    this.#asked.set(nameOf(session, seq), { bytes: bytes.slice(), isKept: false, isAnswered: false, isGivenBack: false })
+    this.#submitted.set(nameOf(session, seq), { bytes: bytes.slice(), isKept: false, isAnswered: false, isGivenBack: false })
   }
 
-  /** The outbox of these sessions was deleted, so commands without an answer may be lost. */
+  /** Records that these sessions' outbox was deleted, so their unanswered commands may be lost. */
   wiped(sessions: readonly string[]): void {
     for (const session of sessions) this.#wiped.add(session)
-    for (const [name, asked] of this.#asked) if (this.#wiped.has(sessionOf(name))) asked.isKept = false
+    for (const [name, asked] of this.#submitted) if (this.#wiped.has(sessionOf(name))) asked.isKept = false
   }
 
-  /** A command is stored in an outbox. A filler for a lost number stores nothing. */
+  /** Records that a command is durable in an outbox. A filler for a lost sequence number does not count. */
   kept(session: string, seq: number, bytes: Uint8Array): void {
-    const asked = this.#asked.get(nameOf(session, seq))
+    const asked = this.#submitted.get(nameOf(session, seq))
     if (this.#wiped.has(session)) return
     if (asked !== undefined && isSameBytes(asked.bytes, bytes)) asked.isKept = true
   }
@@ -100,23 +100,23 @@ export class Oracle {
     const { header, bytes } = body.command
     const { session, seq } = header
     const name = nameOf(session, seq)
-    this.#founding ??= name
+    this.#firstCommand ??= name
     if (fate === 'gap') return this.#simulation.fail('no gaps in a session', `${name} is committed at ${index}`)
     if (fate !== 'next') return
-    if (this.#asked.get(name)?.isGivenBack) return this.#simulation.fail('what was given back takes no effect', `${name} at ${index}`)
+    if (this.#submitted.get(name)?.isGivenBack) return this.#simulation.fail('what was given back takes no effect', `${name} at ${index}`)
     const applied = this.#reference.apply(this.#level, bytes, header)
     if (!applied.known || 'union' in applied) return this.#simulation.fail('the committed log applies', `${name} at ${index}`)
-    this.#checkAsked(name, bytes)
+    this.#checkSubmitted(name, bytes)
     this.#outcomes.set(name, { index, result: JSON.stringify(applied.result) })
   }
 
-  /** A client was told a result. It must be the one in the log or, if the session had expired, what the list still shows. */
+  /** Checks a result that a client received. It must match the log or, if the session expired, what the list still shows. */
   told(client: Client, seq: number, result: CommandResult): void {
     const name = nameOf(client.session, seq)
     const before = this.#answered.get(client.session) ?? 0
     if (seq !== before + 1) this.#simulation.fail('results come in the order of the session', `${name} after ${before}`)
     this.#answered.set(client.session, seq)
-    if (isGivenBack(result)) return
+    if (isUnknown(result)) return
     const outcome = this.#outcomes.get(name)
     if (outcome === undefined) return this.#simulation.fail('what is agreed is committed', `${client.name} was told of ${name}`)
     const text = JSON.stringify(result)
@@ -124,27 +124,30 @@ export class Oracle {
     if (outcome.result !== text && !isSeen)
       this.#simulation.fail('one outcome', `${client.name} was told ${text} of ${name}; it is ${outcome.result}`)
     if (client.lastApplied < outcome.index) this.#simulation.fail('read your writes', `${client.name} does not show ${name}`)
-    this.#asked.get(name)!.isAnswered = true
+    this.#submitted.get(name)!.isAnswered = true
   }
 
-  /** True if nothing more of this session will take effect. */
+  /** True if no further command of this session will take effect. */
   isExpired(session: string): boolean {
     return this.#sessions.isExpired(session)
   }
 
-  /** The result of a command was reported to the page that had it: its own page, or one that took the session over. */
+  /**
+   * Checks a result reported to the page that held the command, either its own or one that adopted the session. Only expired sessions may
+   * get `unknown`.
+   */
   settled(name: string, { session, seq }: { readonly session: string; readonly seq: number }, result: CommandResult): void {
-    const asked = this.#asked.get(nameOf(session, seq))
-    if (!isGivenBack(result) || asked === undefined) return
+    const asked = this.#submitted.get(nameOf(session, seq))
+    if (!isUnknown(result) || asked === undefined) return
     asked.isGivenBack = true
     if (this.#simulation.isTracing) this.#simulation.trace(name, `is given back ${session}.${seq}`)
-    // The report comes within a turn. Its entries are known only at the end of that turn.
+    // The result is reported during a step, whose entries the oracle sees only when the step ends.
     void Promise.resolve().then(() => {
       if (!this.isExpired(session)) this.#simulation.fail('only what expired is given back', `${name} was given back ${session}.${seq}`)
     })
   }
 
-  /** A read was answered. It must include everything that was agreed anywhere when it was asked. */
+  /** Checks a linearizable read: it must include everything that was agreed anywhere when it began. */
   read(name: string, read: ListRead, agreed: Index): void {
     if (read.index < agreed)
       this.#simulation.fail('reads see what was agreed', `${name} was shown ${read.index}, with ${agreed} agreed before`)
@@ -153,14 +156,14 @@ export class Oracle {
     if (shown !== given) this.#simulation.fail('a read shows what is committed', `${name} was shown ${shown}, the log gives ${given}`)
   }
 
-  /** What a page shows as agreed never goes back (monotonic reads). A reloaded page starts anew. */
+  /** Checks monotonic reads: a page's applied index never decreases. A reloaded page starts afresh. */
   shown(page: object, name: string, lastApplied: Index): void {
     const before = this.#shown.get(page) ?? 0
     if (lastApplied < before) this.#simulation.fail('monotonic reads', `${name} showed ${before} and shows ${lastApplied}`)
     this.#shown.set(page, lastApplied)
   }
 
-  /** What a page shows as agreed must be what the committed log gives. */
+  /** Checks that a page's agreed list equals the result of the committed log. */
   checkView(name: string, replica: ListReplica): void {
     if (replica.stop !== null) return this.#simulation.fail('nobody stops applying', `${name}: ${JSON.stringify(replica.stop)}`)
     if (replica.lastApplied !== this.lastApplied) return
@@ -168,10 +171,10 @@ export class Oracle {
     if (shown !== agreed) this.#simulation.fail('equal lists', `${name} shows ${shown}, the log gives ${agreed}`)
   }
 
-  /** At the end, when all could finish: everything that was on disk or was answered must be in the log. */
+  /** Final check, once every command could finish: all stored or answered commands must be in the log. */
   checkNothingLost(): void {
-    for (const [name, { isKept, isAnswered, isGivenBack, bytes }] of this.#asked) {
-      if (isGivenBack || (!isKept && !isAnswered)) continue
+    for (const [name, { isKept, isAnswered, isGivenBack: isUnknown, bytes }] of this.#submitted) {
+      if (isUnknown || (!isKept && !isAnswered)) continue
       const outcome = this.#outcomes.get(name)
       if (outcome === undefined) return this.#simulation.fail('nothing is lost', `${name} was kept and never came`)
       if (outcome.result === SKIPPED && !isSameBytes(bytes, SKIP))
@@ -179,16 +182,16 @@ export class Oracle {
     }
   }
 
-  #checkAsked(name: string, bytes: Uint8Array): void {
-    if (name === this.#founding || isSameBytes(bytes, SKIP)) return
-    const asked = this.#asked.get(name)
+  #checkSubmitted(name: string, bytes: Uint8Array): void {
+    if (name === this.#firstCommand || isSameBytes(bytes, SKIP)) return
+    const asked = this.#submitted.get(name)
     if (asked === undefined || !isSameBytes(asked.bytes, bytes)) this.#simulation.fail('no phantoms', `${name} is not what was asked for`)
   }
 }
 
 const SKIPPED = JSON.stringify({ ok: false, reason: 'skipped' })
 
-function isGivenBack(result: CommandResult): boolean {
+function isUnknown(result: CommandResult): boolean {
   return !result.ok && result.reason === 'unknown'
 }
 

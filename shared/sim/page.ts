@@ -1,4 +1,4 @@
-/** One page load: the real client code of a list with simulated ports. The tab outlives the page. */
+/** One simulated page load: a list's real client code on simulated ports. The tab outlives the page. */
 import type { Millis, NodeId, TabId, MachineId } from '../host/ports.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { Transition } from '../host/transition.ts'
@@ -21,54 +21,56 @@ import type { Station, SimulationNetwork } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 import { NodeSupervisor } from '../supervisor/supervisor.ts'
 
-/** The stage of a save at which a crash happens. The rules about durability (S3 to S7) differ in these cases. */
+/** The stage of a save at which a crash happens. The durability rules (S3 to S7) differ between them. */
 export type SaveStage = 'asked' | 'half' | 'landed' | 'told'
 
 interface PendingWrite {
   readonly planned: Planned
   readonly what: () => void
-  /** The write does not need the page any more. */
+  /** A blind write, which may land after the page has died. */
   readonly isAdd: boolean
-  /** The write may land after the next start, the worst case for a journal. Transactions of the origin's database keep their order. */
+  /**
+   * The write may land after the next start, which is the worst case for a journal. Transactions on the origin's database stay in order.
+   */
   readonly mayBeLate: boolean
 }
 
-/** The only list of a simulated world. */
+/** The room of the simulation's only list. */
 export const ROOM = 'room'
 
-/** The tab in which a page is loaded. What it remembers survives a reload, and a duplicated tab starts with the same. */
+/** The tab in which a page is loaded. Its remembered node survives a reload, and a duplicated tab inherits it. */
 export interface BrowserTab {
   readonly name: string
   remembered: NodeId | null
   page: SimPage | null
-  /** How many pages it has loaded. */
+  /** How many pages the tab has loaded. */
   loads: number
-  /** Its page is of the build before the current one. */
+  /** The tab loads the previous build. */
   isOlder?: boolean
-  /** Nobody sees it. */
+  /** The tab is not visible. */
   isHidden?: boolean
 }
 
-/** The surroundings of a page, and the observers. */
+/** The environment of a page, and the callbacks that observe it. */
 export interface PageOwner {
   readonly simulation: Simulation
   readonly profile: Profile
   readonly settings: Settings
   readonly network: Pick<SimulationNetwork, 'transport' | 'look'>
   readonly prng: { readonly clock: Prng; readonly disk: Prng }
-  /** `place`: which node's journal, and in which browser. */
+  /** Called when a record is durable. `place` identifies the node's journal and its browser. */
   landed(place: string, number: number, record: Uint8Array, replaces: boolean): void
   retired(page: SimPage, node: NodeId): void
-  /** A node has stopped although its disk has no known fault and its page is still open. */
+  /** Called when a node stops although its disk has no known fault and its page is still open. */
   stopped(page: SimPage, node: NodeId): void
   kept(session: string, seq: number, bytes: Uint8Array): void
-  /** The result of a command was reported to this page. */
+  /** Called when a command's result is reported to this page. */
   settled(page: SimPage, command: PendingCommand, result: CommandResult): void
-  /** Called after every turn of a node of this page, and whenever else the page may look different. */
+  /** Called after every step of this page's nodes, and whenever else the page's state may have changed. */
   changed(page: SimPage, nodes: readonly RaftNode[]): void
   died(page: SimPage): void
   crashAtSave(page: SimPage): void
-  /** For worlds in which lists go on in other clusters. */
+  /** Set in simulations in which a list may move to a new cluster. */
   readonly goesOn?: ListClientEvents
   /** Called with every transition. `now` is the time of the simulation. */
   readonly transition: ((transition: Transition, page: SimPage, now: Millis) => void) | undefined
@@ -88,12 +90,12 @@ export class SimPage implements Station {
   isAlive = true
   isFrozen = false
   client: ListSupervisor | ListClient | null = null
-  #living: RunningMember | null = null
-  /** The next save of this page is the last: crash there. */
+  #member: RunningMember | null = null
+  /** If set, the page crashes at this stage of its next save. */
   trap: SaveStage | null = null
   readonly #owner: PageOwner
   readonly #pending = new Set<PendingWrite>()
-  #missed: (() => void)[] = []
+  #queued: (() => void)[] = []
   #isLeaving = false
 
   constructor(owner: PageOwner, home: Home, seat: BrowserTab) {
@@ -151,7 +153,7 @@ export class SimPage implements Station {
     }
   }
 
-  /** Loads the page. From then on it runs by itself. */
+  /** Loads the page with a list client. */
   open(): void {
     const transition = (one: Transition): void => this.#owner.transition?.(one, this, this.#owner.simulation.now)
     const settled = (command: PendingCommand, result: CommandResult): void => this.#owner.settled(this, command, result)
@@ -163,12 +165,12 @@ export class SimPage implements Station {
     )
   }
 
-  /** The same for a page with something else than a list. */
+  /** Loads the page with any client, such as a room's. */
   load<L extends RunningMember>(open: (changed: () => void) => Promise<L>, opened: (client: L) => void): void {
     this.#owner.simulation.answered()
     open(() => this.#changed()).then(
       (client) => {
-        this.#living = client
+        this.#member = client
         opened(client)
         this.#changed()
       },
@@ -176,7 +178,7 @@ export class SimPage implements Station {
     )
   }
 
-  /** Once a new build is available, most pages load it. Some get an old one from a cache. */
+  /** The levels that this page load supports. Once a new build is out, most pages load it, but some get a cached old one. */
   #build(): Levels {
     const { simulation, profile } = this.#owner
     const { newBuildAt, oldBuilds } = profile
@@ -184,16 +186,16 @@ export class SimPage implements Station {
     return { min: LEVELS.min, max: LEVELS.max + (isNew ? 1 : this.seat.isOlder === true ? -1 : 0) }
   }
 
-  /** The page met a newer level and asks to be reloaded. */
+  /** True if the page met a newer level and needs a reload. */
   get isTooOld(): boolean {
     return this.client?.replica.stop?.type === 'level'
   }
 
   get nodes(): readonly RaftNode[] {
-    return this.isAlive && this.#living !== null ? this.#living.host.hosted : []
+    return this.isAlive && this.#member !== null ? this.#member.host.hosted : []
   }
 
-  /** Resolves a promise that a port returned. */
+  /** Resolves, on this page, a promise that a simulated port returned. */
   answer(resolve: () => void): void {
     this.deliver(() => {
       this.#owner.simulation.answered()
@@ -203,20 +205,20 @@ export class SimPage implements Station {
 
   deliver(run: () => void): void {
     if (!this.isAlive) return
-    if (this.isFrozen) this.#missed.push(run)
+    if (this.isFrozen) this.#queued.push(run)
     else {
       this.#owner.simulation.touch()
       run()
     }
   }
 
-  /** Runs pagehide in order. Afterwards the page is gone. */
+  /** Closes the page gracefully, as on `pagehide`. */
   leave(): void {
     if (!this.isAlive || this.isFrozen) return this.crash()
     const { simulation } = this.#owner
     simulation.touch()
     this.#isLeaving = true
-    this.#living?.leave()
+    this.#member?.leave()
     this.#die(this.fate.between(15, 31))
   }
 
@@ -231,27 +233,27 @@ export class SimPage implements Station {
     this.#owner.network.look()
   }
 
-  /** All waiting events arrive at once, each in a separate turn. */
+  /** Unfreezes the page. All queued events are delivered now, each as a separate event. */
   thaw(): void {
     if (!this.isAlive || !this.isFrozen) return
     this.isFrozen = false
-    const missed = this.#missed
-    this.#missed = []
-    for (const run of missed) this.#owner.simulation.after(0, () => this.deliver(run))
+    const queued = this.#queued
+    this.#queued = []
+    for (const run of queued) this.#owner.simulation.after(0, () => this.deliver(run))
     this.#owner.network.look()
   }
 
   #changed(): void {
     this.#owner.simulation.activity++
-    if (this.isAlive && this.#living !== null) this.#owner.changed(this, this.#living.host.hosted)
+    if (this.isAlive && this.#member !== null) this.#owner.changed(this, this.#member.host.hosted)
   }
 
   #die(locksFreedAfter: Millis): void {
     const { network } = this.#owner
     this.isAlive = false
-    this.#missed = []
+    this.#queued = []
     this.#owner.died(this)
-    for (const write of this.#pending) this.#cutOff(write)
+    for (const write of this.#pending) this.#interruptWrite(write)
     this.#pending.clear()
     this.home.locks.freeAll(this, locksFreedAfter)
     this.seat.page = null
@@ -273,12 +275,12 @@ export class SimPage implements Station {
       })
       const pending: PendingWrite = { planned, what, isAdd, mayBeLate: place !== 'origin' }
       const isTrapped = isAdd && place !== 'origin' ? this.trap : null
-      if (isTrapped !== null) this.#spring(isTrapped, at)
+      if (isTrapped !== null) this.#scheduleCrash(isTrapped, at)
       this.#pending.add(pending)
     })
   }
 
-  #spring(stage: SaveStage, landsAt: Millis): void {
+  #scheduleCrash(stage: SaveStage, landsAt: Millis): void {
     const { simulation } = this.#owner
     this.trap = null
     if (stage === 'landed') return
@@ -286,8 +288,11 @@ export class SimPage implements Station {
     simulation.at(at, () => this.#owner.crashAtSave(this))
   }
 
-  /** The page died during this write. The write is lost, landed in time, or lands late. Writes that must read first are lost. */
-  #cutOff({ planned, what, isAdd, mayBeLate }: PendingWrite): void {
+  /**
+   * Decides the fate of a write that was in flight when the page died: lost, landed in time, or landed late. Writes that must read first
+   * are always lost.
+   */
+  #interruptWrite({ planned, what, isAdd, mayBeLate }: PendingWrite): void {
     const { simulation, prng, profile } = this.#owner
     const { lost, late } = profile.disk
     const fate = prng.disk.next()
@@ -297,7 +302,7 @@ export class SimPage implements Station {
   }
 }
 
-// What a page knows of the device on which it runs.
+// The device as a page sees it.
 
 /** The browser in which a page runs. */
 export interface Home {
@@ -306,13 +311,13 @@ export interface Home {
   readonly clock: ClockWish
   readonly storage: Storage
   readonly locks: LockTable
-  /** Its pages vote nowhere, and what they store is gone when they close. */
+  /** The browser's pages never vote, and their storage is discarded when they close. */
   readonly isGuest?: boolean
-  /** A member on a server. Undefined in worlds without one, whose tabs do not say whether they are visible. */
+  /** Whether this is a keeper. Undefined in simulations without one, whose tabs do not report their visibility. */
   readonly isKeeper?: boolean | undefined
 }
 
-// A list whose tabs stay in one cluster, as in older builds, and in worlds about nothing else.
+// Opens a list that never switches clusters, as in older builds and in simulations without recovery.
 
 export function openLife(options: SupervisorOptions, changed: () => void, watch: ListWatch = {}): Promise<ListSupervisor> {
   const content = listKind(options.replication, watch).content({ isNew: () => true, isBehind: false })

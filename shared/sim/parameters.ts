@@ -1,4 +1,7 @@
-/** The kind of world that a seed produces. It is chosen once for each run, so that runs differ more than the moments within one run. */
+/**
+ * The parameters that a seed selects. They are drawn once per run, so that runs differ from each other more than the moments within one run
+ * do.
+ */
 import type { Millis } from '../host/ports.ts'
 import { SETTINGS } from '../host/settings.ts'
 import { LIMITS, SESSIONS, TIMES } from '../limits.ts'
@@ -7,14 +10,14 @@ import type { SessionLimits } from '../replica/sessions.ts'
 import type { Prng } from './prng.ts'
 
 export interface NetworkProfile {
-  /** The latency between two machines, without jitter. */
+  /** Maximum latency between two machines, before jitter. */
   readonly delayMax: Millis
-  /** Half a millisecond if left out. */
+  /** Minimum latency. Defaults to half a millisecond. */
   readonly delayMin?: Millis
   /** If false, the signaling server does not report closed tabs. */
   readonly tellsWhoLeft?: boolean
   readonly handshake: readonly [Millis, Millis]
-  /** Probabilities for each frame. */
+  /** Per-frame probabilities. */
   readonly loss: number
   readonly duplicate: number
   readonly reorder: number
@@ -33,9 +36,9 @@ export interface DiskProfile {
   /** The probability that a write takes up to `slowMax`. */
   readonly slow: number
   readonly slowMax: Millis
-  /** The probability that a write fails for lack of room, or is aborted. */
+  /** The probability that a write exceeds the quota or is aborted. */
   readonly failure: number
-  /** What happens to writes that a crash interrupts: lost, landed in time, or landed late. */
+  /** The probabilities that a write interrupted by a crash is lost, or lands late. Otherwise it lands in time. */
   readonly lost: number
   readonly late: number
 }
@@ -53,42 +56,42 @@ export interface Profile {
   readonly disk: DiskProfile
   readonly clock: ClockProfile
   readonly machinesMax: number
-  /** Pages of one machine. */
+  /** Maximum number of pages per machine. */
   readonly pagesMax: number
   /** How many tabs open directly after the first. */
   readonly arrivals: number
   /** The time without faults at the beginning. */
   readonly quiet: Millis
-  /** How long the faults last. */
+  /** Duration of the fault phase. */
   readonly chaos: Millis
-  /** Faults happen only to leaders, and batches are small. This produces the cases of Figures 7 and 8. */
+  /** Faults hit only leaders, and batches are small. This produces the cases of Figures 7 and 8 of the Raft paper. */
   readonly isAtLeaders: boolean
   /** The mean time between two faults. */
   readonly faultEvery: Millis
   readonly commandEvery: Millis
-  /** How many entries lie between two checksums. */
+  /** Number of entries between two checksums. */
   readonly checksumEvery: number
-  /** A run takes seconds, so sessions expire in it only if few are remembered, or for a short time. */
+  /** A run lasts seconds, so sessions expire only if these limits are small. */
   readonly sessions: SessionLimits
-  /** See `ReplicaSettings`. Without it, a list rises to the newest level at once. */
+  /** See `ReplicaSettings`. If omitted, a list rises to the newest level immediately. */
   readonly eagerLevel?: number
   /** When pages begin to load a build with a newer level. Infinity: never. */
   readonly newBuildAt: Millis
-  /** The share of pages that still load the old build. */
+  /** The fraction of pages that still load the old build. */
   readonly oldBuilds: number
   /** A snapshot is taken after this many bytes of log. */
   readonly snapshotAfter: number
-  /** The cluster comes to rest after this time without use. */
+  /** The cluster goes idle after this time without use. */
   readonly restAfter: Millis
-  /** How often a profile moves to another browser. */
+  /** How many times a profile moves to another browser. */
   readonly moves: number
-  /** How often a profile goes on in two browsers. After that, no cluster can guarantee safety (see copies.ts). */
+  /** How many times a profile is cloned. After that, no cluster can guarantee safety (see cloned-profiles.ts). */
   readonly copies: number
-  /** Timers of half of the pages fire only at multiples of this. 0: all are on time. */
+  /** In half of the pages, timers fire only at multiples of this. 0: all timers are on time. */
   readonly lag: Millis
 }
 
-/** The limits of the page, one build, and profiles that stay where they are. */
+/** Default parameters: production limits, one build, and no moved or cloned profiles. */
 export const ORDINARY = {
   checksumEvery: LIMITS.checksumEvery,
   sessions: SESSIONS,
@@ -101,13 +104,13 @@ export const ORDINARY = {
   lag: 0,
 } satisfies Partial<Profile>
 
-/** More than a heartbeat late about half of the time, but less than an election timeout. */
+/** Timer lag that exceeds a heartbeat about half of the time, but never an election timeout. */
 const LAG: Millis = 120
 
-/** Gives round trips of half a second and more, longer than any election timeout of the settings. */
+/** A latency that gives round trips of half a second or more, longer than any configured election timeout. */
 export const FAR: Millis = 250
 
-/** The small windows are filled by a few edits, and then grow. */
+/** Minimum flow-control windows to draw from. A few edits fill the small ones, which then grow. */
 export const WINDOWS = [200, 1_000, LIMITS.windowMin] as const
 
 export function drawProfile(prng: Prng): Profile {
@@ -129,7 +132,7 @@ export function drawProfile(prng: Prng): Profile {
     commandEvery: prng.pick([20, 60, 150]),
     ...ORDINARY,
   }
-  // Newer settings are drawn last, so that old seeds still produce the same worlds.
+  // Newer parameters are drawn last, so that old seeds still produce the same runs.
   const farewellCut = prng.pick([0, 0, 0.3, 1])
   const [moves, copies] = [prng.pick([0, 0, 0, 1]), prng.chance(0.03) ? 1 : 0]
   const checksumEvery = prng.pick([10, 60, LIMITS.checksumEvery, LIMITS.checksumEvery])
@@ -148,20 +151,20 @@ export function drawProfile(prng: Prng): Profile {
   const lag = prng.pick([0, 0, 0, LAG])
   const narrow = { ...later, settings: { ...later.settings, windowMin: prng.pick(WINDOWS) } }
   const restAfter = prng.pick([Infinity, 10_000, 300, 50])
-  return { ...(isFar ? asFar(narrow) : narrow), lag, restAfter }
+  return { ...(isFar ? withHighLatency(narrow) : narrow), lag, restAfter }
 }
 
 /**
- * Adjusts settings that cannot work at such latencies. In small chunks a snapshot would be outdated before it arrives. Single entries
- * would never catch up with new ones. Without stickiness, a node that is being removed would depose every leader before its entries are
- * on a majority.
+ * Switches to high latency, and resets the settings that cannot work with it. A snapshot in small chunks would be outdated on arrival.
+ * Single-entry appends would never catch up. Without leader stickiness, a node that is being removed would depose every leader before its
+ * entries reach a majority.
  */
-function asFar({ network, settings, ...rest }: Profile): Profile {
+function withHighLatency({ network, settings, ...rest }: Profile): Profile {
   const { chunkBytes, appendBytes, windowMin } = LIMITS
   return { ...rest, network: { ...network, delayMax: FAR }, settings: { ...settings, chunkBytes, appendBytes, windowMin, preVote: true } }
 }
 
-/** Limits so small that sessions of open tabs are forgotten. */
+/** Draws session limits, some so small that sessions of open tabs expire. */
 function drawSessions(prng: Prng): SessionLimits {
   return {
     ...SESSIONS,
@@ -170,7 +173,7 @@ function drawSessions(prng: Prng): SessionLimits {
   }
 }
 
-/** Most worlds take small snapshots often. A quarter of them take none. */
+/** Draws snapshot settings. Most runs take small snapshots often, and a quarter take none. */
 function drawSnapshots(prng: Prng, settings: Settings): Pick<Profile, 'settings' | 'snapshotAfter'> {
   const snapshotAfter = prng.pick([1, 300, 1_500, LIMITS.logBytesBeforeSnapshot])
   const [chunkBytes, logTail] = [prng.pick([200, 1_000, LIMITS.chunkBytes]), prng.pick([0, 2, 10])]

@@ -1,4 +1,4 @@
-/** Random numbers from one seed. Each part of the world has its own stream, so that one more number here changes nothing there. */
+/** Seeded random numbers. Each part of a simulation has its own stream, so that an extra draw in one does not affect the others. */
 
 /** sfc32 (Chris Doty-Humphrey, PractRand): four 32-bit words. Fast, and passes the usual test batteries. */
 export class Prng {
@@ -15,26 +15,26 @@ export class Prng {
     for (let k = 0; k < 12; k++) this.#word()
   }
 
-  /** In [0, 1). */
+  /** A random number in [0, 1). */
   next(): number {
     return this.#word() / 2 ** 32
   }
 
-  /** A whole number in [0, limit). */
+  /** A random integer in [0, limit). */
   below(limit: number): number {
     return Math.floor(this.next() * limit)
   }
 
-  /** In [least, most). */
-  between(least: number, most: number): number {
-    return least + this.next() * (most - least)
+  /** A random number in [min, max). */
+  between(min: number, max: number): number {
+    return min + this.next() * (max - min)
   }
 
   chance(probability: number): boolean {
     return this.next() < probability
   }
 
-  /** An element of a non-empty list. */
+  /** A random element of a non-empty list. */
   pick<T>(from: readonly T[]): T {
     return from[this.below(from.length)]!
   }

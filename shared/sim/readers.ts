@@ -1,4 +1,4 @@
-/** Simulated people who ask random tabs for a linearizable read. */
+/** Simulated users who request linearizable reads from random tabs. */
 import type { Millis } from '../host/ports.ts'
 import { readList, type ListRead } from '../list-client/list-client.ts'
 import type { Clients } from './clients.ts'
@@ -13,7 +13,7 @@ export class Readers {
   readonly #oracle: Oracle
   readonly #clients: Clients
   readonly #prng: Prng
-  /** How many reads of each living page are not answered yet. */
+  /** The number of unanswered reads per page. */
   readonly #waiting = new Map<SimPage, number>()
 
   constructor(simulation: Simulation, oracle: Oracle, clients: Clients) {
@@ -23,7 +23,7 @@ export class Readers {
     this.#prng = simulation.prng('readers')
   }
 
-  /** A read now and then until `until`. */
+  /** Reads from random pages, on average every `every` ms, until `until`. */
   look(pages: () => readonly SimPage[], every: Millis, until: Millis): void {
     this.#simulation.after(this.#prng.between(0, 2 * every), () => {
       if (this.#simulation.now > until) return
@@ -56,7 +56,7 @@ export class Readers {
     return this.#waiting.get(page) ?? 0
   }
 
-  /** The whole list is read. One item, or the name, is checked for linearizability. */
+  /** Picks the item, or the list's name, to check for linearizability. The read itself returns the whole list. */
   #subject(): string {
     const items = this.#clients.items
     return items.length === 0 || this.#prng.chance(0.2) ? NAME : this.#prng.pick(items)

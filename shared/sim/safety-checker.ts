@@ -1,6 +1,6 @@
 /**
- * Checks the properties of Figure 3 over all nodes and all their lives, after every turn. It relies only on states, on messages that left
- * a page, and on records that reached a disk.
+ * Checks the safety properties of Figure 3 of the Raft paper after every step, across all nodes and restarts. It relies only on node
+ * states, sent messages and durable records.
  */
 import type { NodeId } from '../host/ports.ts'
 import type { Message } from '../raft/messages.ts'
@@ -16,35 +16,35 @@ import type { OnDisk } from './disk-observer.ts'
 import type { Simulation } from './simulation.ts'
 
 /** The page that runs a node. */
-interface Runs {
+interface NodeOwner {
   readonly name: string
 }
 
 interface LiveNode {
-  readonly by: Runs
+  readonly by: NodeOwner
   readonly node: RaftNode
 }
 
 interface Committed {
   readonly entry: Entry
-  /** The term in which a node first knew it to be committed. */
+  /** The term in which a node first knew the entry to be committed. */
   readonly knownIn: Term
 }
 
-interface Noted {
+interface SeenEntry {
   readonly entry: Entry
   readonly previousTerm: Term
 }
 
-interface Reign {
+interface Leadership {
   readonly node: NodeId
-  readonly by: Runs
-  /** The log as it was at the election. */
+  readonly by: NodeOwner
+  /** The leader's log at its election. */
   readonly log: Log
 }
 
-/** True also if a snapshot replaced the entry, because snapshots contain only committed entries. */
-function isIn(log: Log, { index, term }: Entry): boolean {
+/** True if the log has the entry, or a snapshot covers its index: snapshots contain only committed entries. */
+function hasEntry(log: Log, { index, term }: Entry): boolean {
   return index < log.base.index || log.termAt(index) === term
 }
 
@@ -52,19 +52,19 @@ export class SafetyChecker {
   readonly journals: Journals
   readonly #simulation: Simulation
   readonly #onCommit: (entry: Entry) => void
-  /** By the place of the journal, like the votes below. That is one for each node, unless its profile was copied. */
-  readonly #lives = new Map<string, LiveNode>()
-  /** For each term and index, the entry and the term of the one before it. If these agree everywhere, Log Matching follows by induction. */
-  readonly #book = new Map<Term, Map<Index, Noted>>()
+  /** The running nodes by journal place, as are the votes below. A node has one place, unless its profile was cloned. */
+  readonly #running = new Map<string, LiveNode>()
+  /** For each term and index, the entry and its predecessor's term. If these agree on all nodes, Log Matching follows by induction. */
+  readonly #entriesByTerm = new Map<Term, Map<Index, SeenEntry>>()
   readonly #committed: Committed[] = []
   /** Entries up to here were committed in a previous cluster, and `#committed` has placeholders for them. */
   #inheritedUpTo: Index = 0
   #configuration: Configuration = NO_CONFIGURATION
   /** The hash of the snapshot at each index. */
   readonly #snapshots = new Map<Index, number>()
-  readonly #reigns = new Map<Term, Reign>()
+  readonly #leaderships = new Map<Term, Leadership>()
   /** The node that sent AppendEntries in each term. */
-  readonly #speakers = new Map<Term, NodeId>()
+  readonly #appendSenders = new Map<Term, NodeId>()
   readonly #votes = new Map<string, NodeId>()
 
   /** `onCommit` is called with every entry of the committed log, in order. */
@@ -80,7 +80,7 @@ export class SafetyChecker {
     )
   }
 
-  /** The list goes on in this cluster from a snapshot. What it contains counts as committed. */
+  /** Starts from the snapshot of a previous cluster. Everything that the snapshot covers counts as committed. */
   begin({ index, term, time, configuration }: Covered): void {
     for (let at = 1; at <= index; at++) this.#committed.push({ entry: { index: at, term, time, body: { type: 'noop' } }, knownIn: term })
     this.#configuration = configuration.configuration
@@ -97,33 +97,33 @@ export class SafetyChecker {
   }
 
   get reigns(): number {
-    return this.#reigns.size
+    return this.#leaderships.size
   }
 
-  /** Checks the states of all nodes of a page after a turn. `mark` names its disk if that is a copy. */
-  look(by: Runs, nodes: readonly RaftNode[], mark = ''): void {
-    for (const [place, client] of this.#lives)
-      if (client.by === by && !nodes.some(({ id }) => id + mark === place)) this.#lives.delete(place)
+  /** Checks all nodes of a page after a step. `mark` identifies the page's disk if that is a clone. */
+  look(by: NodeOwner, nodes: readonly RaftNode[], mark = ''): void {
+    for (const [place, running] of this.#running)
+      if (running.by === by && !nodes.some(({ id }) => id + mark === place)) this.#running.delete(place)
     for (const node of nodes) {
       const place = node.id + mark
-      const client = this.#lives.get(place)
-      if (client?.node === node) continue
-      if (client !== undefined && client.by !== by) this.#fail('one host a node', `${place} runs in ${client.by.name} and ${by.name}`)
-      this.#lives.set(place, { by, node })
-      this.#compare(by, client?.by === by ? client.node : null, node)
+      const running = this.#running.get(place)
+      if (running?.node === node) continue
+      if (running !== undefined && running.by !== by) this.#fail('one host a node', `${place} runs in ${running.by.name} and ${by.name}`)
+      this.#running.set(place, { by, node })
+      this.#compare(by, running?.by === by ? running.node : null, node)
     }
   }
 
-  /** A page has died. Its nodes may be started elsewhere. */
-  forget(by: Runs): void {
-    for (const [id, client] of this.#lives) if (client.by === by) this.#lives.delete(id)
+  /** Forgets a dead page's nodes, so that they may start elsewhere. */
+  forget(by: NodeOwner): void {
+    for (const [id, running] of this.#running) if (running.by === by) this.#running.delete(id)
   }
 
-  /** What a message promises must be durable, and no two messages of one term may contradict each other. */
+  /** Checks an outgoing message: what it promises must be durable, and no two messages of one term may contradict each other. */
   sent(message: Message, mark = ''): void {
     const { type, from, to, term } = message
     const place = from + mark
-    if (type === 'AppendEntries') this.#spoke(term, from)
+    if (type === 'AppendEntries') this.#checkAppendSender(term, from)
     if (type === 'AppendEntriesReply' && message.result.success) {
       const { matchIndex } = message.result
       this.#mustBeDurable(place, message, ({ terms }) => terms.length >= matchIndex)
@@ -131,12 +131,12 @@ export class SafetyChecker {
     if (type === 'RequestVote' && !message.preVote) {
       const { lastLogIndex, lastLogTerm } = message
       this.#vote(place, term, from)
-      // The log may have changed since, but only to one that wins as many votes (5.4.1). That does not hold if the term has a leader
-      // already: the node then follows its log, and its own votes no longer matter.
-      const isOver = this.#reigns.has(term)
-      const isAsGood = (terms: readonly Term[]): boolean =>
-        isOver || (terms.at(-1) ?? 0) > lastLogTerm || ((terms.at(-1) ?? 0) === lastLogTerm && terms.length >= lastLogIndex)
-      this.#mustBeDurable(place, message, ({ votedFor, terms }) => votedFor === from && isAsGood(terms))
+      // The log may have changed since the request, but only to one that is at least as up to date (§5.4.1). That does not hold once the
+      // term has a leader: the node then follows that leader's log, and its own votes no longer matter.
+      const hasLeader = this.#leaderships.has(term)
+      const isUpToDate = (terms: readonly Term[]): boolean =>
+        hasLeader || (terms.at(-1) ?? 0) > lastLogTerm || ((terms.at(-1) ?? 0) === lastLogTerm && terms.length >= lastLogIndex)
+      this.#mustBeDurable(place, message, ({ votedFor, terms }) => votedFor === from && isUpToDate(terms))
     }
     if (type === 'RequestVoteReply' && !message.preVote && message.granted) {
       this.#vote(place, term, to)
@@ -144,14 +144,14 @@ export class SafetyChecker {
     }
   }
 
-  #compare(by: Runs, before: RaftNode | null, after: RaftNode): void {
+  #compare(by: NodeOwner, before: RaftNode | null, after: RaftNode): void {
     if (this.#simulation.isTracing) this.#describe(by, before, after)
     this.#checkEntries(before, after)
     if (after.snapshot !== null && after.snapshot !== before?.snapshot) this.#checkSnapshot(after, after.snapshot)
     const isElected = after.role.name === 'leader' && !(before?.role.name === 'leader' && before.currentTerm === after.currentTerm)
     if (isElected) this.#elected(by, after)
     if (after.abstains && after.role.name === 'leader') this.#fail('who cannot apply leads nobody', `${after.id} in ${by.name}`)
-    // What was committed up to the base was checked before it went into the snapshot: see `checkSnapshot`.
+    // Entries up to the log's base were checked before they went into the snapshot: see `#checkSnapshot`.
     for (let index = Math.max(before?.commitIndex ?? 0, after.log.base.index) + 1; index <= after.commitIndex; index++)
       this.#commit(after, index)
     if (after.role.name === 'leader' && before !== null && after.commitIndex > before.commitIndex) this.#checkQuorum(after)
@@ -162,9 +162,9 @@ export class SafetyChecker {
     for (let index = before === null ? log.base.index + 1 : log.divergence(before.log); index <= log.lastIndex; index++) {
       const entry = log.at(index)!
       const previousTerm = log.termAt(index - 1)!
-      const page = this.#pageOf(entry.term)
-      const known = page.get(index)
-      if (known === undefined) page.set(index, { entry, previousTerm })
+      const entries = this.#entriesOf(entry.term)
+      const known = entries.get(index)
+      if (known === undefined) entries.set(index, { entry, previousTerm })
       else if (known.previousTerm !== previousTerm || !isSameEntry(known.entry, entry)) {
         const elsewhere = `${printOf(known.entry)} after term ${known.previousTerm}`
         return this.#fail('Log Matching', `${id} at ${index}: ${printOf(entry)} after term ${previousTerm}; elsewhere ${elsewhere}`)
@@ -172,7 +172,10 @@ export class SafetyChecker {
     }
   }
 
-  /** A snapshot contains committed entries only, ends where it says, and is the same wherever it was taken (State Machine Safety). */
+  /**
+   * Checks that a snapshot covers only committed entries, ends at the stated index and term, and is identical on all nodes (State Machine
+   * Safety).
+   */
   #checkSnapshot({ id }: RaftNode, { index, term, hash }: Snapshot): void {
     if (this.#committed[index - 1]?.entry.term !== term) {
       this.#fail('a snapshot holds what is committed', `${id} has one up to ${index} of term ${term}; ${this.lastCommitted} are committed`)
@@ -182,22 +185,22 @@ export class SafetyChecker {
     if (known !== hash) this.#fail('equal snapshots', `${id} has another one up to ${index} than others`)
   }
 
-  #pageOf(term: Term): Map<Index, Noted> {
-    const known = this.#book.get(term)
+  #entriesOf(term: Term): Map<Index, SeenEntry> {
+    const known = this.#entriesByTerm.get(term)
     if (known !== undefined) return known
-    const page = new Map<Index, Noted>()
-    this.#book.set(term, page)
-    return page
+    const entries = new Map<Index, SeenEntry>()
+    this.#entriesByTerm.set(term, entries)
+    return entries
   }
 
-  #elected(by: Runs, { id, currentTerm, log }: RaftNode): void {
-    const other = this.#reigns.get(currentTerm)
+  #elected(by: NodeOwner, { id, currentTerm, log }: RaftNode): void {
+    const other = this.#leaderships.get(currentTerm)
     if (other !== undefined && (other.node !== id || other.by !== by)) {
       this.#fail('Election Safety', `term ${currentTerm}: ${other.node} in ${other.by.name}, and ${id} in ${by.name}`)
     }
-    this.#reigns.set(currentTerm, { node: id, by, log })
+    this.#leaderships.set(currentTerm, { node: id, by, log })
     const last = this.#committed.findLast(({ knownIn }) => knownIn < currentTerm)
-    if (last !== undefined && !isIn(log, last.entry)) {
+    if (last !== undefined && !hasEntry(log, last.entry)) {
       this.#fail('Leader Completeness', `${id} leads term ${currentTerm} without ${last.entry.index}`)
     }
   }
@@ -210,8 +213,8 @@ export class SafetyChecker {
       return this.#fail('State Machine Safety', `${index} is ${printOf(known.entry)}, but ${node.id} has ${printOf(entry)}`)
     }
     this.#learn(entry, node.currentTerm)
-    for (const [term, { node: leader, log }] of this.#reigns) {
-      if (term > node.currentTerm && !isIn(log, entry)) {
+    for (const [term, { node: leader, log }] of this.#leaderships) {
+      if (term > node.currentTerm && !hasEntry(log, entry)) {
         this.#fail('Leader Completeness', `${leader} was elected in term ${term} without ${index}, committed in ${node.currentTerm}`)
       }
     }
@@ -223,7 +226,7 @@ export class SafetyChecker {
     this.#onCommit(entry)
   }
 
-  /** One voter may change at a time, so that majorities of neighbouring configurations always overlap (dissertation 4.1). */
+  /** Checks that one voter changes at a time, so that majorities of consecutive configurations overlap (dissertation §4.1). */
   #configured(next: Configuration): void {
     const [before, after] = [this.#configuration.voters, next.voters].map((voters) => voters.map(({ node }) => node))
     const changed = [...before!.filter((node) => !after!.includes(node)), ...after!.filter((node) => !before!.includes(node))]
@@ -231,7 +234,7 @@ export class SafetyChecker {
     this.#configuration = next
   }
 
-  /** Whatever a leader counts as committed is on the disks of a majority of the configuration in force. */
+  /** Checks that a leader's commit index is on the disks of a majority of its configuration. */
   #checkQuorum(leader: RaftNode): void {
     const { commitIndex, log, id } = leader
     const entry = { index: commitIndex, term: log.termAt(commitIndex)! }
@@ -239,7 +242,7 @@ export class SafetyChecker {
     this.#fail('committed on a quorum', `${id} counts ${commitIndex} of term ${entry.term} as committed`)
   }
 
-  /** If the disk already has a later term, the message does not matter any more. */
+  /** Fails unless the message's promise is on disk. A later term on disk makes the message obsolete, which also passes. */
   #mustBeDurable(place: string, { term, type }: Message, isOnDisk: (disk: OnDisk) => boolean): void {
     const disk = this.journals.of(place)
     if (disk !== null && (disk.term > term || (disk.term === term && isOnDisk(disk)))) return
@@ -259,13 +262,13 @@ export class SafetyChecker {
     }
   }
 
-  #spoke(term: Term, leader: NodeId): void {
-    const known = this.#speakers.get(term) ?? leader
-    this.#speakers.set(term, known)
+  #checkAppendSender(term: Term, leader: NodeId): void {
+    const known = this.#appendSenders.get(term) ?? leader
+    this.#appendSenders.set(term, known)
     if (known !== leader) this.#fail('Election Safety', `${known} and ${leader} both speak as leaders of term ${term}`)
   }
 
-  #describe(by: Runs, before: RaftNode | null, after: RaftNode): void {
+  #describe(by: NodeOwner, before: RaftNode | null, after: RaftNode): void {
     const stateOf = ({ role, currentTerm, log, commitIndex, configurations, saves }: RaftNode): string => {
       const { voters, learners } = configurations.at(-1)?.configuration ?? { voters: [], learners: [] }
       const members = `${voters.map(({ node }) => node).join()}/${learners.map(({ node }) => node).join()}`

@@ -1,6 +1,6 @@
 /**
- * Determines which commands of the committed log take effect. Written independently of the replica: it remembers all sessions, and which
- * of them were forgotten.
+ * Reference model of client sessions: decides which commands of the committed log take effect. Written independently of the replica, it
+ * remembers every session, including the evicted ones.
  */
 import type { Millis } from '../host/ports.ts'
 import type { Entry, Index } from '../raft/types.ts'
@@ -10,7 +10,7 @@ import type { SessionLimits } from '../replica/sessions.ts'
 interface KnownSession {
   last: number
   usedAt: Millis
-  /** The index of its newest command, which is unique. */
+  /** The log index of the session's newest command. */
   index: Index
 }
 
@@ -19,8 +19,8 @@ export type Fate = 'next' | 'repeat' | 'gap' | 'expired'
 export class SessionModel {
   readonly #limits: SessionLimits
   readonly #known = new Map<string, KnownSession>()
-  /** Forgotten sessions, with the log time of their last use. */
-  readonly #forgotten = new Map<string, Millis>()
+  /** Evicted sessions, with the log time of their last use. */
+  readonly #evicted = new Map<string, Millis>()
   #time: Millis = 0
   #level = 1
 
@@ -28,21 +28,21 @@ export class SessionModel {
     this.#limits = limits
   }
 
-  /** True for forgotten sessions, and for those that cannot be told from a forgotten one. */
+  /** True for evicted sessions, and for unknown ones that cannot be distinguished from an evicted one. */
   isExpired(session: string): boolean {
-    return !this.#known.has(session) && [...this.#forgotten.values()].some((usedAt) => birthOf(session) <= usedAt)
+    return !this.#known.has(session) && [...this.#evicted.values()].some((usedAt) => birthOf(session) <= usedAt)
   }
 
-  /** What happens to the command in the next entry of the log. Null if it has none. */
+  /** Applies the next log entry and classifies its command. Null if it has no command. */
   take({ index, time, body }: Entry): Fate | null {
     this.#time = Math.max(this.#time, time)
     if (body.type === 'level') this.#level = Math.max(this.#level, body.level)
-    const fate = body.type === 'command' ? this.#say(body.command.header, index) : null
-    if (this.#level > 1) this.#forget()
+    const fate = body.type === 'command' ? this.#classify(body.command.header, index) : null
+    if (this.#level > 1) this.#evict()
     return fate
   }
 
-  #say({ session, seq }: { readonly session: string; readonly seq: number }, index: Index): Fate {
+  #classify({ session, seq }: { readonly session: string; readonly seq: number }, index: Index): Fate {
     const isAhead = this.#level > 1 && !this.#known.has(session) && birthOf(session) > this.#time
     if (this.isExpired(session) || isAhead) return 'expired'
     const last = this.#known.get(session)?.last ?? 0
@@ -51,12 +51,12 @@ export class SessionModel {
     return 'next'
   }
 
-  #forget(): void {
+  #evict(): void {
     const newest = [...this.#known].toSorted(([, a], [, b]) => b.index - a.index)
     for (const [at, [session, { usedAt }]] of newest.entries()) {
       if (at < this.#limits.count && this.#time - usedAt <= this.#limits.idle) continue
       this.#known.delete(session)
-      this.#forgotten.set(session, usedAt)
+      this.#evicted.set(session, usedAt)
     }
   }
 }

@@ -1,59 +1,56 @@
-/**
- * The signaling server as pages see it. While it is up, it introduces pages to each other and reports which have left, as far as it can
- * know.
- */
+/** The simulated signaling server. While it is up, it connects pages to each other and reports those that have disconnected. */
 import type { Millis } from '../host/ports.ts'
 import type { Prng } from './prng.ts'
 import type { SimTransport } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 
-const NEWS: readonly [Millis, Millis] = [1, 20]
-/** After an outage, the probability that a page reconnects later than others, who then see it as gone. */
-const BEHIND = 0.3
+const LATENCY_MS: readonly [Millis, Millis] = [1, 20]
+/** After an outage, the probability that a page reconnects later than its peers, which then see it as gone. */
+const LATE_RECONNECT = 0.3
 
 export class Signaling {
   isUp = true
   readonly #simulation: Simulation
   readonly #transports: ReadonlySet<SimTransport>
   readonly #prng: Prng
-  readonly #tellsWhoLeft: () => boolean
+  readonly #reportsDepartures: () => boolean
 
   constructor(simulation: Simulation, transports: ReadonlySet<SimTransport>, tellsWhoLeft: () => boolean) {
-    this.#tellsWhoLeft = tellsWhoLeft
+    this.#reportsDepartures = tellsWhoLeft
     this.#simulation = simulation
     this.#transports = transports
     this.#prng = simulation.prng('signaling')
   }
 
   joined(transport: SimTransport): void {
-    if (this.isUp) this.#tell(transport)
+    if (this.isUp) this.#notifyState(transport)
   }
 
   turn(isUp: boolean): void {
     this.isUp = isUp
     for (const transport of this.#transports) {
-      this.#tell(transport)
-      if (isUp && this.#prng.chance(BEHIND)) this.left(transport)
+      this.#notifyState(transport)
+      if (isUp && this.#prng.chance(LATE_RECONNECT)) this.left(transport)
     }
   }
 
-  /** The connection ended. The page may have, too. */
+  /** Notifies the peers that a page's signaling connection ended. The page itself may still be running. */
   left({ station: { tab } }: SimTransport): void {
-    if (!this.isUp || !this.#tellsWhoLeft()) return
+    if (!this.isUp || !this.#reportsDepartures()) return
     for (const other of this.#transports) {
       if (other.station.tab === tab) continue
-      this.#news(other, () => {
+      this.#deliverLater(other, () => {
         if (other.incoming.get(tab)?.isUp === true) other.hear((listener) => listener.left(tab))
       })
     }
   }
 
-  #tell(transport: SimTransport): void {
+  #notifyState(transport: SimTransport): void {
     const state = this.isUp ? 'up' : 'down'
-    this.#news(transport, () => transport.hear((listener) => listener.signaling(state)))
+    this.#deliverLater(transport, () => transport.hear((listener) => listener.signaling(state)))
   }
 
-  #news(to: SimTransport, hear: () => void): void {
-    this.#simulation.after(this.#prng.between(...NEWS), () => to.station.deliver(hear))
+  #deliverLater(to: SimTransport, notify: () => void): void {
+    this.#simulation.after(this.#prng.between(...LATENCY_MS), () => to.station.deliver(notify))
   }
 }

@@ -1,10 +1,10 @@
-/** Virtual time. Events run one after the other, and all promises settle between two of them. */
+/** The discrete-event loop. Events run one at a time in virtual time, and all promises settle between two events. */
 import type { Millis } from '../host/ports.ts'
 import { EventQueue } from './event-queue.ts'
 import type { Planned } from './event-queue.ts'
 import { Prng } from './prng.ts'
 
-/** A broken law, described in words. The seed reproduces it. */
+/** A violated invariant. The seed reproduces it. */
 export interface Violation {
   readonly at: Millis
   readonly invariant: string
@@ -16,39 +16,39 @@ export type Trace = (line: string) => void
 
 export interface SimulationOptions {
   readonly seed: number
-  /** The limit on steps of nodes. A cluster that is busy for ever then fails instead of hanging. */
+  /** Limit on node steps, so that a livelocked cluster fails instead of hanging. */
   readonly budget: number
   readonly trace: Trace | null
-  /** How to let all promises settle. By default `drain` does it. Tests pass one that can never stop too early. */
+  /** Waits until all promises have settled. The default is a fast heuristic. Tests pass one that never stops too early. */
   readonly drain?: () => Promise<void>
 }
 
 /**
- * After this many turns of the promise queue without a call to a port, nothing is under way. The longest chain after a port's answer
- * takes 7. Everything that a frame or a timer starts calls a port at once, or is a turn of a node, which reads the clock.
+ * After this many microtask turns without a call to a port, nothing is pending. The longest promise chain after a port's answer takes 7.
+ * Whatever a frame or timer starts either calls a port immediately or is a node step, which reads the clock.
  */
-const QUIET = 16
+const QUIET_TURNS = 16
 const QUIET_WITHOUT_ANSWER = 4
-/** Far more events than ever happen at one time, and few enough that an endless loop is reported quickly. */
-const MOMENT_MAX = 100_000
-const nothing = Promise.resolve()
+/** Limit on events at one instant: far more than ever occur, yet low enough to report an endless loop quickly. */
+const EVENTS_PER_INSTANT_MAX = 100_000
+const resolved = Promise.resolve()
 
 export class Simulation {
   readonly options: SimulationOptions
   now: Millis = 0
-  /** Steps of nodes so far. */
+  /** Number of node steps so far. */
   steps = 0
   /** Increases with every call from the code under test to a port. */
   activity = 0
   violation: Violation | null = null
-  /** The first broken law among the suspended ones. */
+  /** The first violation of a suspended invariant. */
   tolerated: Violation | null = null
   readonly #suspended = new Set<string>()
-  readonly #agenda = new EventQueue()
+  readonly #queue = new EventQueue()
   #isTouched = false
-  /** A promise that a port returned was settled. */
+  /** A promise from a port was settled during the current event. */
   #isAnswered = false
-  #minted = 0
+  #idCount = 0
   /** Events since time last advanced. */
   #events = 0
 
@@ -60,26 +60,26 @@ export class Simulation {
     return new Prng(this.options.seed, stream)
   }
 
-  /** A unique id. It is short, because messages consist mostly of ids. */
+  /** A unique, deterministic id. It is short, because messages consist mostly of ids. */
   randomId(): string {
-    return `i${++this.#minted}`
+    return `i${++this.#idCount}`
   }
 
   at(time: Millis, run: () => void): Planned {
-    return this.#agenda.add(Math.max(time, this.now), run)
+    return this.#queue.add(Math.max(time, this.now), run)
   }
 
   after(delay: Millis, run: () => void): Planned {
     return this.at(this.now + delay, run)
   }
 
-  /** The code under test was called. Let it finish before time advances. */
+  /** Notes that the code under test was called, so that its promises settle before time advances. */
   touch(): void {
     this.#isTouched = true
     this.activity++
   }
 
-  /** A port has answered the code under test. */
+  /** Notes that a port has settled a promise of the code under test. */
   answered(): void {
     this.touch()
     this.#isAnswered = true
@@ -93,12 +93,12 @@ export class Simulation {
     this.options.trace?.(`${this.now.toFixed(3).padStart(10)} ${who.padEnd(8)} ${what}`)
   }
 
-  /** Violations of these laws no longer end the run. */
+  /** Violations of these invariants no longer end the run. */
   suspend(invariants: readonly string[]): void {
     for (const invariant of invariants) this.#suspended.add(invariant)
   }
 
-  /** The first violation ends the run. */
+  /** Reports a violation. The first one of an invariant that is not suspended ends the run. */
   fail(invariant: string, detail: string): void {
     if (this.violation !== null) return
     const violation = { at: this.now, invariant, detail }
@@ -114,9 +114,9 @@ export class Simulation {
   /** Runs until `end`, the first violation, or until `isDone` returns true (called after every event). */
   async run(end: Millis, isDone: () => boolean = () => false): Promise<void> {
     while (this.violation === null && !isDone()) {
-      const next = this.#agenda.peek()
+      const next = this.#queue.peek()
       if (next === null || next.at > end) break
-      this.#agenda.take()
+      this.#queue.take()
       this.#events = next.at > this.now ? 0 : this.#events + 1
       this.now = next.at
       try {
@@ -126,7 +126,7 @@ export class Simulation {
       }
       if (this.#isTouched) await this.#settle()
       if (this.steps > this.options.budget) this.fail('no livelock', `more than ${this.options.budget} steps`)
-      if (this.#events > MOMENT_MAX) this.fail('no livelock', `more than ${MOMENT_MAX} events at one moment`)
+      if (this.#events > EVENTS_PER_INSTANT_MAX) this.fail('no livelock', `more than ${EVENTS_PER_INSTANT_MAX} events at one moment`)
     }
     if (this.violation === null && !isDone()) this.now = Math.max(this.now, end)
   }
@@ -136,8 +136,8 @@ export class Simulation {
     if (this.options.drain !== undefined) return this.options.drain()
     let seen = this.activity
     let quiet = 0
-    while (quiet < (this.#isAnswered ? QUIET : QUIET_WITHOUT_ANSWER)) {
-      await nothing
+    while (quiet < (this.#isAnswered ? QUIET_TURNS : QUIET_WITHOUT_ANSWER)) {
+      await resolved
       quiet++
       if (this.activity === seen) continue
       seen = this.activity

@@ -1,4 +1,4 @@
-/** Storage that is wiped or rolled back. A cluster survives that as long as a majority of the voters keep theirs. */
+/** Storage faults: wiped, rolled-back or corrupted data. A cluster survives them while a majority of the voters keep their storage. */
 import type { NodeId } from '../host/ports.ts'
 import { configurationOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -12,7 +12,7 @@ import type { Oracle } from './oracle.ts'
 import type { SimPage } from './page.ts'
 import type { Simulation } from './simulation.ts'
 
-interface Watched {
+interface ObservedCluster {
   readonly simulation: Simulation
   readonly invariants: SafetyChecker
   readonly oracle: Oracle
@@ -20,13 +20,13 @@ interface Watched {
 }
 
 export class Losses {
-  readonly #watched: Watched
+  readonly #cluster: ObservedCluster
   /** Nodes that were rolled back. They never run again. */
   readonly #rolledBack = new Set<NodeId>()
   readonly #corrupt = new Set<SimPage>()
 
-  constructor(watched: Watched) {
-    this.#watched = watched
+  constructor(cluster: ObservedCluster) {
+    this.#cluster = cluster
   }
 
   has(node: NodeId): boolean {
@@ -38,19 +38,19 @@ export class Losses {
     return this.#corrupt.has(page)
   }
 
-  /** Changes the list in the page's memory but not its log. What the page shows is not checked from then on. */
+  /** Corrupts the list in the page's memory, but not its log. Suspends the checks of what pages show. */
   corrupt(page: SimPage): void {
     if (page.client === null) return
-    const { simulation } = this.#watched
+    const { simulation } = this.#cluster
     simulation.trace(page.name, 'is corrupt')
     simulation.suspend(['equal lists', 'a read shows what is committed'])
     this.#corrupt.add(page)
     page.client.replica.agreed.apply(LEVELS.min, { type: 'add', after: null, text: 'corrupt' }, { id: 'corrupt.1' })
   }
 
-  /** True if the disks of these browsers hold a majority of the voters in every configuration that may be in force among them. */
+  /** True if these browsers' disks hold a majority of the voters of every configuration that may be in force among them. */
   areEnough(machines: readonly SimMachine[], without: NodeId | null = null): boolean {
-    const { invariants } = this.#watched
+    const { invariants } = this.#cluster
     const all = machines.flatMap(({ storage }) => [...storage.journals.keys()])
     const stored = new Set(all.filter((node) => node !== without && !this.#rolledBack.has(node)))
     if (invariants.configuration.voters.length === 0) return false // No page has shown the new list yet.
@@ -58,18 +58,18 @@ export class Losses {
     return [invariants.configuration, ...onDisk].every((inForce) => isMajority(inForce, stored))
   }
 
-  /** Deletes everything that this browser stored. Returns false, and does nothing, if that would end the list. */
+  /** Deletes everything that this browser stored. Does nothing and returns false if the cluster would lose its quorum for good. */
   wipe(machine: SimMachine): boolean {
-    const others = this.#watched.machines.filter((other) => other !== machine)
-    if (!this.areEnough(others) || !this.suit(this.#watched.machines, others)) return false
-    this.#watched.oracle.wiped([...machine.storage.sessions.keys()])
+    const others = this.#cluster.machines.filter((other) => other !== machine)
+    if (!this.areEnough(others) || !this.suit(this.#cluster.machines, others)) return false
+    this.#cluster.oracle.wiped([...machine.storage.sessions.keys()])
     machine.wipe()
     return true
   }
 
-  /** Restores a journal to before its last start, which the registry remembers. Returns false if there is none. */
+  /** Rolls a journal back to before its last start, which the registry still records. Returns false if no journal qualifies. */
   rollBack(machine: SimMachine): boolean {
-    const { machines } = this.#watched
+    const { machines } = this.#cluster
     for (const [node, records] of machine.storage.journals) {
       const last = lastStart(records)
       const remembered = machine.storage.nodes.get(node)?.incarnation ?? 0
@@ -83,13 +83,13 @@ export class Losses {
   }
 
   /**
-   * True if the nodes in the running browsers can go on with these disks. A change that is on few disks may still need a node that is
-   * lost. In that case all wait until its disk is back.
+   * True if every node in the running browsers can still reach a majority with these disks. A configuration change that is on few disks may
+   * need a lost node, in which case all nodes wait until its disk is back.
    */
   suit(running: readonly SimMachine[], disks: readonly SimMachine[], without: NodeId | null = null): boolean {
     const stored = new Set(disks.flatMap(({ storage }) => [...storage.journals.keys()]).filter((node) => node !== without))
-    const living = running.flatMap(({ pages }) => pages.flatMap(({ nodes }): readonly RaftNode[] => nodes))
-    return living.every((node) => isMajority(configurationOf(node), stored))
+    const nodesRunning = running.flatMap(({ pages }) => pages.flatMap(({ nodes }): readonly RaftNode[] => nodes))
+    return nodesRunning.every((node) => isMajority(configurationOf(node), stored))
   }
 }
 
@@ -97,7 +97,7 @@ function isMajority(configuration: Configuration, stored: ReadonlySet<NodeId>): 
   return configuration.voters.length === 0 || isQuorum(configuration, (node) => stored.has(node))
 }
 
-/** Null if no record would be left before it. */
+/** The journal's last start record. Null if there is none after the first record. */
 function lastStart(records: ReadonlyMap<number, Uint8Array>): { readonly number: number; readonly incarnation: number } | null {
   const numbers = [...records.keys()].sort((a, b) => a - b)
   for (const number of numbers.slice(1).toReversed()) {

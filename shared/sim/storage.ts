@@ -16,9 +16,9 @@ export class Storage {
   readonly lists = new Map<string, ListRecord>()
   readonly nodes = new Map<NodeId, NodeRecord>()
   readonly sessions = new Map<string, StoredSession>()
-  /** On a server: the newest Keep or Stop. */
+  /** On a keeper's server: the newest Keep or Stop decision. */
   decision: KeepDecision | null = null
-  /** In a browser: the Stop that its user pressed. */
+  /** In a browser: the Stop request that its user made. */
   stop: RememberedStop | null = null
 
   /** How many commands in the outbox have no known result. */
@@ -26,7 +26,7 @@ export class Storage {
     return [...this.sessions.values()].reduce((sum, { commands }) => sum + commands.size, 0)
   }
 
-  /** Distinguishes the disk of a copy from the original. Empty for all others. */
+  /** Suffix that distinguishes a cloned disk from the original. Empty for all others. */
   readonly mark: string
   readonly #busy = new Map<string, Millis>()
 
@@ -51,7 +51,7 @@ export class Storage {
     return copy
   }
 
-  /** Writes to one place happen in the order in which they were requested. */
+  /** Returns when a write to `place` lands: at `at`, or later if needed to keep that place's writes in order. */
   queue(place: string, at: Millis): Millis {
     const due = Math.max(at, this.#busy.get(place) ?? 0)
     this.#busy.set(place, due)

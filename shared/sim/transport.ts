@@ -11,9 +11,9 @@ export interface Station {
   readonly machine: number
   readonly isAlive: boolean
   readonly isFrozen: boolean
-  /** Runs the function when the page can run: at once, after a freeze, or never. */
+  /** Runs the function when the page can run: immediately, after a freeze ends, or never. */
   deliver(run: () => void): void
-  /** The same, for promises that a port returned. */
+  /** Like `deliver`, for resolving a promise that a port returned. */
   answer(resolve: () => void): void
 }
 
@@ -25,35 +25,35 @@ export interface Lane {
   readonly to: SimTransport
   readonly delay: Millis
   isUp: boolean
-  /** The other side's HELLO has been sent, and later changes of it follow. */
+  /** The sender's HELLO has been sent, and later changes to it will follow. */
   isGreeted: boolean
-  /** The two have connected once, so they do not need the signaling server any more. */
+  /** The two pages have connected before, so they no longer need the signaling server. */
   hasMet: boolean
-  /** The newest HELLO of the other side that arrived or is under way. */
+  /** The sender's newest HELLO that has arrived or is in flight. */
   told: Uint8Array | null
   /** Frames of an older generation are lost. */
   generation: number
-  /** When the last frame that keeps its order arrives. */
+  /** Arrival time of the last in-order frame. */
   lastAt: Millis
   greeting: Planned | null
   silence: Planned | null
-  /** How long that may last. */
+  /** The timeout with which the `silence` timer was started. */
   patience: Millis
 }
 
-/** The network of a simulated world, as pages use it and the adversary troubles it. */
+/** A simulated network, as pages and the fault injector use it. */
 export interface SimulationNetwork {
-  /** Makes the transport of a page that opens. */
+  /** Creates the transport of a page that is opening. */
   transport(station: Station, clock: Clock): Transport
-  /** Checks all links, because it has changed who can reach whom. */
+  /** Re-evaluates all links. Call it whenever reachability has changed. */
   look(): void
   block(barrier: Barrier): void
-  /** Adds to the delay of the frames that the barrier names. */
+  /** Delays the frames that match the barrier. */
   clog(barrier: Barrier, delay: Millis): void
   /** Removes a barrier or a clog. */
   free(barrier: Barrier): void
   heal(): void
-  /** No new pair is introduced while the signaling server is down. */
+  /** Starts or stops the signaling server. While it is down, no new pair of pages can connect. */
   signaling(isUp: boolean): void
 }
 
@@ -75,7 +75,7 @@ export class SimTransport implements Transport {
   /** Links that either side has refused. They stay closed. */
   readonly closed = new Set<TabId>()
   cutOff: ReadonlySet<TabId> = new Set()
-  /** Links to these may be silent for long. */
+  /** Peers whose links are idle, and may therefore stay silent for longer. */
   resting: ReadonlySet<TabId> = new Set()
   hello: Uint8Array = new Uint8Array(0)
   readonly #network: Medium
@@ -140,9 +140,9 @@ export class SimTransport implements Transport {
     this.farewell([])
   }
 
-  /** All calls into the code under test go through here. */
-  hear(tell: (listener: TransportListener) => void): void {
-    if (this.#listener !== null && !this.isGone) tell(this.#listener)
+  /** Calls the transport's listener, unless the page is gone. All calls into the code under test go through here. */
+  hear(call: (listener: TransportListener) => void): void {
+    if (this.#listener !== null && !this.isGone) call(this.#listener)
   }
 }
 
@@ -163,12 +163,12 @@ export function laneBetween(from: SimTransport, to: SimTransport, delay: Millis)
   }
 }
 
-/** After so much silence a link is down: later while both tabs rest. */
+/** The silence after which a link counts as down. It is longer while the link is idle. */
 export function lostAfter({ from, to }: Lane): Millis {
   return to.resting.has(from.station.tab) ? 30_000 : 1_000
 }
 
-/** Frames under way are lost. */
+/** Takes a lane down. Frames in flight are lost. */
 export function fallSilent(lane: Lane): void {
   lane.isUp = false
   lane.isGreeted = false
@@ -178,15 +178,15 @@ export function fallSilent(lane: Lane): void {
   lane.greeting = lane.silence = null
 }
 
-/** Cancels it. */
+/** Cancels a scheduled event. Returns null, for clearing the field that held it. */
 export function off(planned: { run: (() => void) | null }): null {
   planned.run = null
   return null
 }
 
-// Reads the messages between pages.
+// Decoding of traffic, for the checkers.
 
-/** The messages of a frame. None for frames of another kind. */
+/** The Raft messages in a frame. Empty for other kinds of frame. */
 export function overhear(bytes: Uint8Array): readonly Message[] {
   const frame = decodeFrame(bytes)
   return frame.ok ? frame.value.messages : []

@@ -1,4 +1,4 @@
-/** The larger of the small worlds about votes, saves and journals, visited state by state. `npm run explore` shows them with their numbers. */
+/** Model checks the larger models of votes, saves, journals and idle mode. `npm run explore` prints their statistics. */
 import { holdInEveryState, isSmall } from './model-checker.ts'
 import { FIGURE_8 } from './configurations/figure-8.ts'
 import { REST } from './configurations/idle.ts'

@@ -1,4 +1,4 @@
-/** The larger of the small worlds about who is a member, visited state by state. */
+/** Model checks the larger models of membership changes. */
 import { holdInEveryState, isSmall } from './model-checker.ts'
 import { AUTOPILOT } from './configurations/autopilot.ts'
 import { LEAVING } from './configurations/leaving.ts'

@@ -1,4 +1,4 @@
-/** The smallest worlds, visited state by state. `npm run explore` shows them with their numbers. */
+/** Model checks the smallest models. `npm run explore` prints their statistics. */
 import { holdInEveryState, isSmall } from './model-checker.ts'
 import { MODELS } from './configurations.ts'
 

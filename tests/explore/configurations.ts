@@ -1,4 +1,4 @@
-/** All small worlds. */
+/** All models for the model checker. */
 import { AUTOPILOT } from './configurations/autopilot.ts'
 import { FIGURE_8 } from './configurations/figure-8.ts'
 import { GOING_ON } from './configurations/recovery.ts'

@@ -1,27 +1,27 @@
 /**
- * Finds messages that can never change anything again, so that states need not differ by them. The terms on disks only rise, and a start
- * continues from there. So a node with term t on its disk can lead t only if it already leads or is a candidate in it.
- * `tests/explore/explore.test.ts` delivers the removed messages and checks that nothing changes.
+ * Detects messages that can never have an effect again, so that states need not differ by them. Terms on disk only rise, and a restart
+ * continues from them, so a node with term t on disk can lead t only if it is already leader or candidate in t.
+ * `tests/explore/explore.test.ts` checks that dropping these messages loses no node state.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Term } from '../../shared/raft/types.ts'
 import type { Place } from './state.ts'
 
-/** `to` and `from` are the current states of both nodes. */
+/** True if the message can have no further effect. `to` and `from` are the current states of its two nodes. */
 export function isSpent(message: Message, to: Place, from: Place, termMax: Term): boolean {
   const stored = to.disk.durable.currentTerm
   const { core } = to
   const role = core !== null && core.currentTerm === message.term ? core.role.name : null
   switch (message.type) {
-    // Only a candidate of the same term counts it. A refusal only tells a term.
+    // Only a candidate of the same term counts a granted vote. A refusal only conveys a term.
     case 'RequestVoteReply':
-      // Its question was about a term that is over here.
+      // The pre-vote was for a term that the receiver has already reached.
       if (message.preVote && message.granted) return stored >= message.asked
       return stored >= message.term && (!message.granted || role !== 'candidate')
-    // Only the leader of the same term uses it.
+    // Only the leader of the same term uses an AppendEntriesReply.
     case 'AppendEntriesReply':
       return stored >= message.term && role !== 'leader' && role !== 'candidate'
-    // It is refused, and the refusal tells its sender no new term, because there is no higher one.
+    // The request will be refused, and the refusal cannot raise the sender's term, which is already the maximum.
     case 'AppendEntries':
       return stored > message.term && from.disk.durable.currentTerm >= termMax
     case 'RequestVote': {

@@ -1,4 +1,4 @@
-/** A move as a line of a scene in the language of tests/support/cluster. */
+/** Formats a move of a counterexample as a line of the scripted-cluster DSL in tests/support/cluster. */
 import type { Move } from './state.ts'
 
 export function tell(move: Move): string {

@@ -1,4 +1,4 @@
-/** The explorer leaves out parts of states to be fast. In worlds small enough for a complete search, the results must be the same. */
+/** Checks the model checker's state reductions: in models small enough for a full search, they must not change the results. */
 import { expect, test } from 'vitest'
 import { Keys, hash } from './keys.ts'
 import { Moves } from './moves.ts'
@@ -16,19 +16,19 @@ const THREE: Model = {
   ...NO_EVENTS,
 }
 
-test('messages that are forgotten could have changed nothing: the nodes come to the same states without', () => {
-  // Without messages that wait for a save.
+test('dropping dead messages visits fewer states but reaches the same node states', () => {
+  // Ignores messages that are held for a save.
   const nodes = ({ places, past }: State): string => `${places.map(({ keys }) => keys[0]!.replace(/h.*@/, '@')).join('|')}|${past.led}`
-  const [swept, kept] = [true, false].map((forgetsSpent) => {
+  const [reduced, full] = [true, false].map((forgetsSpent) => {
     const moves = new Moves(TWO, 'all', { forgetsSpent })
     const all = visit(TWO, moves)
     return { count: all.length, nodes: new Set(all.map(nodes)) }
   })
-  expect(swept!.count).toBeLessThan(kept!.count)
-  expect(swept!.nodes).toEqual(kept!.nodes)
+  expect(reduced!.count).toBeLessThan(full!.count)
+  expect(reduced!.nodes).toEqual(full!.nodes)
 })
 
-test('states that differ only in the names of equal nodes are visited once, and none is lost', () => {
+test('symmetry reduction visits states that differ only in node names once, and loses none', () => {
   const alike: Model = { ...THREE, alike: THREE.ids }
   const keys = new Keys(alike)
   const renamed = ({ places, flight, ...rest }: State): string => {
@@ -44,12 +44,12 @@ test('states that differ only in the names of equal nodes are visited once, and 
   expect(new Set(apart.map(renamed))).toEqual(new Set(together.map(renamed)))
 })
 
-test('two texts that differ in one letter have different hashes', () => {
+test('the state hash has no collisions among 10,000 similar keys', () => {
   const texts = Array.from({ length: 10_000 }, (_, k) => `n1|n2|${k}|`)
   expect(new Set(texts.map(hash)).size).toBe(texts.length)
 })
 
-/** All states, each once. */
+/** All reachable states, each once. */
 function visit(model: Model, moves: Moves): readonly State[] {
   const first = begin(model, moves)
   const all = [first]

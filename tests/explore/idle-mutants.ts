@@ -1,4 +1,4 @@
-/** A node that rests and never wakes by itself. */
+/** Mutant: an idle node does not wake when its election timer fires. */
 import { inFile } from '../mutants/mutant.ts'
 import type { BrokenRule } from './mutants.ts'
 

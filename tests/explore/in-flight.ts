@@ -1,9 +1,9 @@
-/** Messages on their way from one node to another in a small world. */
+/** Normalizes and copies the messages in flight in a model. */
 import type { Message } from '../../shared/raft/messages.ts'
 
 /**
- * Removes fields that are only for display, and the reason of an election where nobody is sticky. Otherwise equal messages would look
- * different.
+ * Removes display-only fields, and the election reason, which matters only for leader stickiness. Otherwise equivalent messages would give
+ * different states.
  */
 export function unadorned(message: Message): Message {
   if (message.type === 'AppendEntries') return message.matches.length === 0 ? message : { ...message, matches: [] }

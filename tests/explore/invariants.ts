@@ -1,4 +1,6 @@
-/** The laws for every state of a small world: Figure 3 over all lives, and nothing is promised before it is durable. */
+/**
+ * The invariants for every state of a model: Figure 3 of the Raft paper across restarts, and that nothing is promised before it is durable.
+ */
 import type { Message } from '../../shared/raft/messages.ts'
 import { configurationOf } from '../../shared/raft/node.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
@@ -7,12 +9,12 @@ import type { Entry, NodeId } from '../../shared/raft/types.ts'
 import type { Journal } from './journal.ts'
 import type { Agreed, Past, Place } from './state.ts'
 
-/** A law was broken. */
+/** Thrown when an invariant is violated. */
 export class Broken extends Error {}
 
 /**
- * A message leaves its node, so what it promises must be on the disk. A journal's term never falls, and its vote in a term never changes
- * (see `rewritten`). Together these give one vote a term over all lives.
+ * Checks that what an outgoing message promises is on disk. Together with `checkJournalUpdate`, this ensures one vote per term across
+ * restarts.
  */
 export function promised(message: Message, { id, core, disk }: Place): void {
   const { durable } = disk
@@ -31,7 +33,7 @@ export function promised(message: Message, { id, core, disk }: Place): void {
   }
 }
 
-/** Compares two states of one journal. */
+/** Checks that a journal's term never falls, and that its vote within a term never changes. */
 export function rewritten(id: NodeId, before: Journal, after: Journal): void {
   const [was, is] = [before.durable, after.durable]
   if (is.currentTerm < was.currentTerm) throw new Broken(`the term on ${id}'s disk falls`)
@@ -40,7 +42,7 @@ export function rewritten(id: NodeId, before: Journal, after: Journal): void {
   }
 }
 
-/** If two logs have the same entry, they are equal up to there. */
+/** Checks Log Matching: two logs that share an entry are equal up to it. */
 export function matching(node: RaftNode, places: readonly Place[]): void {
   for (const { id, core } of places) {
     if (core === null || id === node.id) continue
@@ -52,14 +54,14 @@ export function matching(node: RaftNode, places: readonly Place[]): void {
   }
 }
 
-/** The core itself checks Leader Append-Only. Returns what the observer remembers from now on. */
+/** Checks a step against the history and returns the updated history. The core itself checks Leader Append-Only. */
 export function observed(before: RaftNode, after: RaftNode, past: Past): Past {
   const agreed = after.commitIndex > before.commitIndex ? agreeing(after, before.commitIndex + 1, past.agreed) : past.agreed
   const leads = after.role.name === 'leader' && (before.role.name !== 'leader' || before.currentTerm !== after.currentTerm)
-  return leads ? { agreed, led: ruling(after, { ...past, agreed }) } : agreed === past.agreed ? past : { ...past, agreed }
+  return leads ? { agreed, led: checkNewLeader(after, { ...past, agreed }) } : agreed === past.agreed ? past : { ...past, agreed }
 }
 
-/** Entries that a node commits must be the same as those that others have committed (State Machine Safety). */
+/** Checks State Machine Safety for a node's newly committed entries, and returns the extended committed log. */
 export function agreeing({ id, log, commitIndex, currentTerm }: RaftNode, from: number, agreed: readonly Agreed[]): readonly Agreed[] {
   let all = agreed
   for (let index = from; index <= commitIndex; index++) {
@@ -71,11 +73,8 @@ export function agreeing({ id, log, commitIndex, currentTerm }: RaftNode, from: 
   return all
 }
 
-/**
- * A node becomes leader. Nobody may have led this term before, in any life, and it must have everything that was committed in earlier
- * terms.
- */
-function ruling({ id, currentTerm, log }: RaftNode, { led, agreed }: Past): number {
+/** Checks Election Safety and Leader Completeness for a new leader. Returns the updated bit set of terms that had a leader. */
+function checkNewLeader({ id, currentTerm, log }: RaftNode, { led, agreed }: Past): number {
   if ((led & (1 << currentTerm)) !== 0) throw new Broken(`Election Safety: ${id} is the second to lead term ${currentTerm}`)
   for (const [at, { entry, since }] of agreed.entries()) {
     if (since >= currentTerm) continue
@@ -86,7 +85,7 @@ function ruling({ id, currentTerm, log }: RaftNode, { led, agreed }: Past): numb
   return led | (1 << currentTerm)
 }
 
-/** What a leader commits is on the disks of a majority of the configuration in force. */
+/** Checks that what a leader commits is on the disks of a majority of its configuration. */
 export function stored(before: RaftNode, after: RaftNode, places: readonly Place[]): void {
   if (after.role.name !== 'leader' || after.commitIndex === before.commitIndex) return
   const term = after.log.termAt(after.commitIndex)
@@ -95,7 +94,7 @@ export function stored(before: RaftNode, after: RaftNode, places: readonly Place
     throw new Broken(`${after.id} commits entry ${after.commitIndex}, which no majority has stored`)
 }
 
-/** Compares term and kind, the number of a command, and the members of a configuration. */
+/** Compares two entries by term and body. */
 function isSame(a: Entry, b: Entry): boolean {
   if (a === b || (a.term === b.term && a.body === b.body)) return true
   if (a.term !== b.term || a.body.type !== b.body.type) return false

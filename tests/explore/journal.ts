@@ -1,6 +1,6 @@
 /**
- * The journal of a node in a small world. In worlds with late writes it also has the records. Starts use the product's own code
- * (wire/replay). `add` refuses a number that exists, as IndexedDB does.
+ * A node's journal in a model. In models with late writes it also holds the records. Restarts use the real replay code, and `add` refuses
+ * an existing record number, as IndexedDB does.
  */
 import type { Durable } from '../../shared/raft/node.ts'
 import type { Save } from '../../shared/raft/persistence.ts'
@@ -14,11 +14,11 @@ type Record = Birth | Start | SaveRecord
 
 export interface Journal {
   readonly durable: Durable
-  /** Record k is at position k - 1. Empty if the world has no late writes. */
+  /** Record k is at position k - 1. Empty if the model has no late writes. */
   readonly records: readonly Record[]
-  /** Writes of dead hosts that the browser has not made or refused yet. */
+  /** Writes of dead hosts that the browser has not yet performed or refused. */
   readonly late: readonly { readonly number: number; readonly save: Save }[]
-  /** One of them was refused. */
+  /** A late write was refused. */
   readonly hasCollided: boolean
 }
 
@@ -43,7 +43,7 @@ export function birth(node: NodeId, entries: readonly Entry[], keepsRecords: boo
   return { durable, records: keepsRecords ? [first] : [], late: [], hasCollided: false }
 }
 
-/** Null if the number exists: the transaction is aborted as a whole. */
+/** Appends a save. Null if the record number exists, which aborts the whole transaction. */
 export function add(journal: Journal, number: number, save: Save): Journal | null {
   if (journal.records.length === 0) return { ...journal, durable: taken(journal.durable, save) }
   if (number <= journal.records.length) return null
@@ -51,7 +51,7 @@ export function add(journal: Journal, number: number, save: Save): Journal | nul
   return { ...journal, durable: taken(journal.durable, save), records: [...journal.records, { kind: 'save', ...content }] }
 }
 
-/** As in the host: a record with only commitIndex, never beside a save. */
+/** True if a commit hint is due. As in the host, that is a record with only `commitIndex`, never written during a save. */
 export function isHintDue({ core, save, disk }: Place): boolean {
   return core !== null && save === null && core.commitIndex > disk.durable.commitIndex
 }
@@ -60,7 +60,7 @@ export function hinted(journal: Journal, commitIndex: Index): Journal {
   return { ...journal, durable: { ...journal.durable, commitIndex } }
 }
 
-/** The journal after a start has read it and taken its number. Null if it is damaged. */
+/** The journal after a restart has replayed it and appended its start record. Null if it is damaged. */
 export function open(journal: Journal): Journal | null {
   if (journal.durable.commitIndex > journal.durable.entries.length) return null
   if (journal.records.length === 0) return journal
@@ -70,7 +70,7 @@ export function open(journal: Journal): Journal | null {
   const { records, state } = started.value
   const added = records.map((bytes, k) => {
     const read = decodeRecord(journal.records.length + k + 1, bytes)
-    if (!read.ok) throw new Error('a start writes what can be read')
+    if (!read.ok) throw new Error('the start record cannot be decoded')
     return read.value as Start
   })
   const { term: currentTerm, votedFor, entries, commitIndex } = state

@@ -1,21 +1,20 @@
 /**
- * A state as a short text, so that states that were visited before are recognised. It leaves out the following, because nothing depends
- * on it:
+ * Encodes a state as a short key, to recognise visited states. The key omits what no behaviour depends on:
  *
- * - Times. Clocks stand still between a world's ticks, and `rested` sets every deadline to "never" after each step. A timeout is a move that
- *   may happen at any moment. Log time does not move either.
+ * - Times. Clocks stand still between a model's ticks, and every deadline is set to "never" after each step. A timeout is a move that may
+ * happen at any moment. Log time does not advance either.
  * - `heardAt`, `reason` and `graced`. They matter only for stickiness and late timers, and while time stands still only leaders are sticky.
- *   Most worlds run without pre-vote, which only removes possible events. One world is about pre-vote.
- * - The size of a member's window. Entries never fill it. What is under way is described by the last entry of each message.
- * - The reads of a leader, and when it last sent anything. Nobody reads.
- * - When a rest ended. An answer came at once or, after a silence, never.
- * - `matches` in messages and followers. They are only for display.
- * - `handedOut`, which equals `commitIndex` after every step, and `lastApplied`, which nothing uses. The numbers of saves matter only relative
- *   to each other, so they are written relative to the newest.
- * - The log that the newest save covers. The core only checks whether it is the current one, and where they differ.
- * - The order of messages under way or held back, and the number of equal ones. (Copies are limited separately.)
+ * Most models run without pre-vote, which only removes possible events. One model covers pre-vote.
+ * - The size of a member's window, which entries never fill. Appends in flight are identified by their last entries.
+ * - A leader's reads, and when it last sent anything. Models have no reads.
+ * - When an idle period ended. A reply came either immediately or, after a silence, never.
+ * - `matches` in messages and followers, which is only for display.
+ * - `handedOut`, which equals `commitIndex` after every step, and `lastApplied`, which is unused. Save numbers matter only relative to each
+ * other, so they are written relative to the newest.
+ * - The log that the newest save covers. The core only checks whether it is the current one, and where the two diverge.
+ * - The order of messages in flight or held back, and the number of equal ones. (Duplicates have their own bound.)
  *
- * If nodes cannot be told apart (`alike`), the least text over all their namings represents all of them.
+ * Symmetry reduction: if nodes are interchangeable (`alike`), the smallest key over all their permutations represents the state.
  */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
@@ -55,7 +54,7 @@ export class Keys {
     return least
   }
 
-  /** The object that represents this message. */
+  /** Interns a message: equal messages share one object. */
   flying(message: Message): Flying {
     const key = this.#message(message, this.#namings[0]!)
     const known = this.#flights.get(key)
@@ -84,23 +83,23 @@ export class Keys {
     const { issued } = core.saves
     const waiting = held.map(({ message, after }) => `${after! - issued.number}${this.#message(message, name)}`).sort()
     const saving =
-      save === null ? '' : `s${save.term}${called(name, save.votedFor)}${save.commitIndex},${save.from}${this.#entries(save.entries, name)}`
+      save === null ? '' : `s${save.term}${nodeKey(name, save.votedFor)}${save.commitIndex},${save.from}${this.#entries(save.entries, name)}`
     return `${stored}${this.#core(core, name)}${saving}h${waiting.join(';')}@${clock}`
   }
 
   #disk({ durable, records, late, hasCollided }: Journal, name: Naming): string {
     const { currentTerm, votedFor, entries, commitIndex } = durable
-    const text = `${currentTerm}${called(name, votedFor)}${commitIndex}${this.#entries(entries, name)}`
+    const text = `${currentTerm}${nodeKey(name, votedFor)}${commitIndex}${this.#entries(entries, name)}`
     if (records.length === 0) return text
-    const kept = records.map((record) => {
+    const encodedRecords = records.map((record) => {
       return record.kind === 'save'
-        ? `${record.term}${called(name, record.votedFor)}${record.from}${this.#entries(record.entries, name)}`
+        ? `${record.term}${nodeKey(name, record.votedFor)}${record.from}${this.#entries(record.entries, name)}`
         : record.kind
     })
     const waiting = late.map(
-      ({ number, save }) => `${number}:${save.term}${called(name, save.votedFor)}${save.from}${this.#entries(save.entries, name)}`,
+      ({ number, save }) => `${number}:${save.term}${nodeKey(name, save.votedFor)}${save.from}${this.#entries(save.entries, name)}`,
     )
-    return `${text}(${kept.join(';')})(${waiting.join(';')})${hasCollided ? '!' : ''}`
+    return `${text}(${encodedRecords.join(';')})(${waiting.join(';')})${hasCollided ? '!' : ''}`
   }
 
   #core(core: RaftNode, name: Naming): string {
@@ -110,13 +109,13 @@ export class Keys {
     const before = configurations.at(-2)
     const parts = log === issued.log ? '=' : String(log.divergence(issued.log))
     const placed = `${inForce.index}${this.#configuration(inForce.configuration, name)}${before ? this.#configuration(before.configuration, name) : ''}`
-    const known = `${issued.term}${called(name, issued.votedFor)}${parts},${inFlight ? `${inFlight.term}${called(name, inFlight.votedFor)}${inFlight.lastIndex}` : '-'},${durable.term}${called(name, durable.votedFor)}${durable.lastIndex}`
+    const known = `${issued.term}${nodeKey(name, issued.votedFor)}${parts},${inFlight ? `${inFlight.term}${nodeKey(name, inFlight.votedFor)}${inFlight.lastIndex}` : '-'},${durable.term}${nodeKey(name, durable.votedFor)}${durable.lastIndex}`
     const rest = core.rests ? 'z' : ''
-    return `${rest}${currentTerm}${called(name, votedFor)}${commitIndex}${this.#entries(log.slice(1), name)}${placed}${known}${this.#role(core, name)}`
+    return `${rest}${currentTerm}${nodeKey(name, votedFor)}${commitIndex}${this.#entries(log.slice(1), name)}${placed}${known}${this.#role(core, name)}`
   }
 
   #role({ role }: RaftNode, name: Naming): string {
-    if (role.name === 'follower') return `f${called(name, role.leader)}`
+    if (role.name === 'follower') return `f${nodeKey(name, role.leader)}`
     if (role.name !== 'leader')
       return `${role.name[0]}${[...role.granted]
         .map((id) => name.get(id)!)
@@ -128,7 +127,7 @@ export class Keys {
         return `${name.get(id)}${matchIndex},${nextIndex}${state[0]}${underWay.join('+')},${ackedSentAt},${commitSent},${overtaken},${since},${departing ? `${departing.index},${departing.until}` : ''}${rests ? 'z' : ''}`
       },
     )
-    return `l${members.sort().join(';')}${role.transfer ? `t${called(name, role.transfer.to)}${role.transfer.asked}` : ''}`
+    return `l${members.sort().join(';')}${role.transfer ? `t${nodeKey(name, role.transfer.to)}${role.transfer.asked}` : ''}`
   }
 
   #message(message: Message, name: Naming): string {
@@ -142,8 +141,8 @@ export class Keys {
         return `${message.quiet ? 'Q' : 'A'}${head},${message.prevLogIndex},${message.prevLogTerm},${message.leaderCommit},${message.sentAt}${message.rests === true ? 'z' : ''}${this.#entries(message.entries, name)}`
       case 'AppendEntriesReply': {
         const { result } = message
-        const said = result.success ? `+${result.matchIndex}` : `-${result.prevLogIndex},${result.hintIndex},${result.hintTerm}`
-        return `a${head},${message.sentAt},${message.commitIndex}${said}${message.rests === true ? 'z' : ''}`
+        const outcome = result.success ? `+${result.matchIndex}` : `-${result.prevLogIndex},${result.hintIndex},${result.hintTerm}`
+        return `a${head},${message.sentAt},${message.commitIndex}${outcome}${message.rests === true ? 'z' : ''}`
       }
       case 'Farewell': {
         const successors = message.successors.map((id) => name.get(id)).join('')
@@ -157,7 +156,7 @@ export class Keys {
       case 'ReadIndexReply':
       case 'InstallSnapshot':
       case 'InstallSnapshotReply':
-        throw new Error('in a small world proposals are made at the leader, and nobody reads or takes snapshots')
+        throw new Error('unexpected message: models propose only at the leader, and have no reads or snapshots')
     }
   }
 
@@ -193,7 +192,7 @@ export class Keys {
     return text
   }
 
-  /** The order of members matters only for the choice of the first successor among equals. */
+  /** Encodes members. Their order matters only for choosing the first successor among equals. */
   #members(members: readonly Member[], name: Naming): string {
     const names = members.map(({ node }) => name.get(node)!)
     return (this.#sorted ? names.sort() : names).join('')
@@ -204,7 +203,7 @@ function bounds({ timeouts, heartbeats, proposals, crashes, leaves, changes, tic
   return `${timeouts},${heartbeats},${proposals},${crashes},${leaves},${changes},${ticks},${copies},${transfers},${hints},${rests}`
 }
 
-const called = (name: Naming, id: NodeId | null): string => (id === null ? '_' : `n${name.get(id)}`)
+const nodeKey = (name: Naming, id: NodeId | null): string => (id === null ? '_' : `n${name.get(id)}`)
 
 function permutations(ids: readonly NodeId[]): readonly (readonly NodeId[])[] {
   if (ids.length < 2) return [ids]

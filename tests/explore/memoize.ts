@@ -1,14 +1,14 @@
-/** Results that depend on one node and one change of it. States have most of their nodes in common, so each result is needed many times. */
+/** Memoizes the result of applying one change to one node. States share most of their nodes, so each result is needed many times. */
 import type { Place } from './state.ts'
 
-/** Then all results are forgotten, because they take memory. */
+/** The cache is cleared at this many results, to bound memory. */
 const KNOWN_MAX = 300_000
 
 export class Once {
   #known = new WeakMap<Place, Map<unknown, unknown>>()
   #count = 0
 
-  /** Calls `make` only the first time. `change` names it, and has the same type of result for all nodes. */
+  /** Calls `make` only the first time for this `place` and `change`. A given `change` must have the same result type for all nodes. */
   of<T>(place: Place, change: unknown, make: () => T): T {
     let known = this.#known.get(place)
     const found = known?.get(change)

@@ -1,6 +1,7 @@
 /**
- * The possible moves in a small world, and their results. The steps are those of the real core. `BareServer` does not run them, because it
- * changes in place: here thousands of states share one immutable `Place`, and a journal with late writes is read by the product's code.
+ * The transition relation of a model: the possible moves and their results, computed with the real Raft core. It does not use the core
+ * simulation's server, which mutates in place: here thousands of states share one immutable `Place`, and a journal with late writes is
+ * replayed by the real code.
  */
 import { farewells } from '../../shared/raft/farewell.ts'
 import { configurationIndex, mayCampaign, start } from '../../shared/raft/node.ts'
@@ -26,12 +27,12 @@ import type { Bounds, Flying, Move, Past, Place, State, Model } from './state.ts
 const SETTINGS: Settings = { ...ROOMY, preVote: false, appendsInFlight: 2, uncommittedMax: 100 }
 
 /**
- * `harm`: only Figure 3, to see the consequences of a broken rule. `all`: also promises that are not durable, and the core's own
- * invariants. `none`: checks nothing, for looking ahead.
+ * Which invariants to check. `harm`: only Figure 3 of the Raft paper, to follow a mutant to its consequences. `all`: also durability of
+ * promises, and the core's own assertions. `none`: for lookahead.
  */
 export type Invariants = 'none' | 'harm' | 'all'
 
-/** A state being changed. */
+/** A mutable copy of a state, while a move is applied. */
 interface Draft {
   readonly places: Place[]
   flight: Flying[]
@@ -44,18 +45,18 @@ export class Moves {
   readonly #model: Model
   readonly #invariants: Invariants
   readonly #settings: Settings
-  readonly #forgets: boolean
-  readonly #once = new Once()
+  readonly #dropsDeadMessages: boolean
+  readonly #memo = new Once()
 
   constructor(model: Model, invariants: Invariants, { forgetsSpent = true } = {}) {
-    this.#forgets = forgetsSpent
+    this.#dropsDeadMessages = forgetsSpent
     this.#model = model
     this.#invariants = invariants
     this.#settings = { ...SETTINGS, ...model.settings }
     this.keys = new Keys(model)
   }
 
-  /** The first state: all nodes have started, with one configuration that is stored and known to be committed. */
+  /** The initial state: all nodes have started, with one configuration that is stored and known to be committed. */
   first(): State {
     const { ids, voters, learners = [], bounds, lateWrites = false } = this.#model
     const entry: Entry = { index: 1, term: 0, time: 0, body: { type: 'configuration', configuration: configuration(voters, learners) } }
@@ -76,16 +77,16 @@ export class Moves {
     return may === undefined ? moves : moves.filter((move) => may(move, state))
   }
 
-  /** The state after a move. Null if nothing relevant changes, or if the core stopped and only harm counts. */
+  /** The state after a move. Null if nothing relevant changes, or if the core throws while its own assertions are not being checked. */
   after(state: State, move: Move): State | null {
     const draft: Draft = { places: [...state.places], flight: [...state.flight], past: state.past, left: state.left }
     try {
-      if (!this.#make(draft, move)) return null
+      if (!this.#apply(draft, move)) return null
     } catch (error) {
       if (this.#invariants === 'all' || error instanceof Broken) throw error
       return null
     }
-    if (this.#forgets) this.#sweep(draft)
+    if (this.#dropsDeadMessages) this.#dropDeadMessages(draft)
     return { ...draft, left: spend(state.left, move) }
   }
 
@@ -118,7 +119,7 @@ export class Moves {
     for (const next of this.#model.changes?.(core, place) ?? []) moves.push({ type: 'change', at, configuration: next })
   }
 
-  #make(draft: Draft, move: Move): boolean {
+  #apply(draft: Draft, move: Move): boolean {
     if (move.type === 'deliver' || move.type === 'copy') {
       if (move.type === 'deliver') draft.flight.splice(draft.flight.indexOf(move.flying), 1)
       this.#step(draft, this.#at(move.flying.message.to), move.flying, { type: 'message', message: arrived(move.flying.message) })
@@ -166,25 +167,25 @@ export class Moves {
     }
   }
 
-  /** One step of the core with one input, which `change` names. Returns false if nothing relevant has changed. */
+  /** Steps a node's core with one input. `change` is the memoization key. Returns false if nothing relevant changed. */
   #step(draft: Draft, at: number, change: unknown, input: Input, adjust?: (core: RaftNode) => Role): boolean {
     const place = draft.places[at]!
     const before = place.core!
-    const { core, after, waiting, leaving } = this.#once.of(place, change, () => this.#turn(place, input, adjust))
+    const { core, after, waiting, leaving } = this.#memo.of(place, change, () => this.#computeStep(place, input, adjust))
     if (input.type === 'change' && core.log === before.log) return false
     draft.places[at] = after
     if (core.log !== before.log && this.#invariants === 'all') matching(core, draft.places)
     if (this.#invariants === 'all') stored(before, core, draft.places)
     if (this.#invariants !== 'none') draft.past = observed(before, core, draft.past)
     draft.places[at] = waiting
-    this.#leave(draft, leaving)
-    // As in the host, the next turn is told what was applied.
+    this.#send(draft, leaving)
+    // As in the host, the next step learns what was applied.
     if (core.commitIndex > before.commitIndex) this.#step(draft, at, 'applied', { type: 'applied', index: core.commitIndex })
     return true
   }
 
-  /** What a step does to its node: the node `after` it, the same with messages `waiting` for a save, and those `leaving` at once. */
-  #turn(place: Place, input: Input, adjust?: (core: RaftNode) => Role) {
+  /** Computes a step: the node `after` it, the same node with the messages `waiting` for a save, and the messages `leaving` immediately. */
+  #computeStep(place: Place, input: Input, adjust?: (core: RaftNode) => Role) {
     const before = place.core!
     const { node, output } = step(adjust ? { ...before, role: adjust(before) } : before, [input], { now: place.clock, random: 0 })
     const core = rested(node, place.clock)
@@ -201,19 +202,19 @@ export class Moves {
     return this.keys.flying(message)
   }
 
-  #leave({ flight }: Draft, leaving: readonly Flying[]): void {
+  #send({ flight }: Draft, leaving: readonly Flying[]): void {
     for (const flying of leaving) if (!flight.includes(flying)) flight.push(flying)
   }
 
-  /** As in the host: first sends the messages that waited for the save, except acks of an older term, then tells the node. */
+  /** Completes a save as the host does: sends the messages that waited for it, except acks of an older term, then notifies the core. */
   #saved(draft: Draft, at: number): boolean {
     const place = draft.places[at]!
     const save = place.save!
-    const { after, leaving } = this.#once.of(place, 'landed', () => this.#landed(place, save))
-    // Another host writes this journal, so the node stops.
+    const { after, leaving } = this.#memo.of(place, 'landed', () => this.#landed(place, save))
+    // Another host is writing this journal, so the node stops.
     if (after === null) return this.#crash(draft, at, false)
     draft.places[at] = after
-    this.#leave(draft, leaving)
+    this.#send(draft, leaving)
     return this.#step(draft, at, 'saved', { type: 'saved', number: save.number })
   }
 
@@ -230,7 +231,7 @@ export class Moves {
 
   #crash(draft: Draft, at: number, isLate: boolean): boolean {
     const place = draft.places[at]!
-    draft.places[at] = this.#once.of(place, isLate ? 'late' : 'crash', (): Place => {
+    draft.places[at] = this.#memo.of(place, isLate ? 'late' : 'crash', (): Place => {
       const { id, disk, save, record, clock } = place
       const late = isLate && save !== null ? [...disk.late, { number: record + 1, save }] : disk.late
       return { id, core: null, held: [], save: null, disk: { ...disk, late }, record: 0, clock, keys: [] }
@@ -240,7 +241,7 @@ export class Moves {
 
   #restart(draft: Draft, at: number): boolean {
     const before = draft.places[at]!
-    const place = this.#once.of(before, 'restart', () => {
+    const place = this.#memo.of(before, 'restart', () => {
       const { id, disk, clock } = before
       const opened = open(disk)
       if (opened === null) throw new Broken(`the journal of ${id} contradicts itself`)
@@ -268,22 +269,22 @@ export class Moves {
     return true
   }
 
-  /** As `leave` in shared/host: sends the farewells, saves nothing, and never steps again. */
+  /** A graceful shutdown, like `leave` in shared/host: sends the farewells, saves nothing, and never steps again. */
   #farewell(draft: Draft, at: number): boolean {
     const { id, core, clock } = draft.places[at]!
-    const said = farewells(core!, [{ node: id, incarnation: 1 }], { now: clock, random: 0 }, () => true)
+    const messages = farewells(core!, [{ node: id, incarnation: 1 }], { now: clock, random: 0 }, () => true)
     const place = draft.places[at]!
-    this.#leave(
+    this.#send(
       draft,
-      said.map((farewell) => this.#flying(unadorned(farewell), place)),
+      messages.map((farewell) => this.#flying(unadorned(farewell), place)),
     )
     return this.#crash(draft, at, false)
   }
 
-  #sweep(draft: Draft): void {
+  #dropDeadMessages(draft: Draft): void {
     const place = (id: NodeId): Place => draft.places[this.#at(id)]!
-    const isIdle = ({ message }: Flying): boolean => isSpent(message, place(message.to), place(message.from), this.#model.termMax)
-    if (draft.flight.some(isIdle)) draft.flight = draft.flight.filter((flying) => !isIdle(flying))
+    const isDead = ({ message }: Flying): boolean => isSpent(message, place(message.to), place(message.from), this.#model.termMax)
+    if (draft.flight.some(isDead)) draft.flight = draft.flight.filter((flying) => !isDead(flying))
   }
 
   #at(id: NodeId): number {

@@ -1,4 +1,7 @@
-/** Each rule that can be switched off, with the small world that shows why it exists. The patches are like those in tests/mutants. */
+/**
+ * Mutants for the model checker's self-test: each disables one rule, and names the model that yields a counterexample. The patches have the
+ * format of tests/mutants.
+ */
 import { inFile, type Patch } from '../mutants/mutant.ts'
 import { REST_RULES } from './idle-mutants.ts'
 import type { Invariants } from './moves.ts'
@@ -7,11 +10,14 @@ export interface BrokenRule {
   readonly rule: string
   readonly model: string
   readonly patches: readonly Patch[]
-  /** `harm` if the search can reach the harm that the rule prevents. Otherwise it ends at the first broken promise. */
+  /**
+   * `harm` if the search can reach the safety violation that the rule prevents. With `all`, it stops at the first promise that is not
+   * durable.
+   */
   readonly invariants: Invariants
-  /** The law that is broken. */
+  /** Matches the message of the violated invariant. */
   readonly invariant: RegExp
-  /** The length of a shortest way to the violation. */
+  /** The length of a shortest counterexample. */
   readonly moves: number
 }
 
@@ -29,7 +35,7 @@ const COUNTS_UNSAVED = raft(
   'voter === id ? log.lastIndex + 0 * saves.durable.lastIndex : (role.progress.get(voter)?.matchIndex ?? 0),\n  )\n  if',
 )
 
-const NO_SECOND_LOOK = raft('invariants', "assert(durable.term === node.currentTerm, 'a leader is durable in its term')", 'void durable')
+const NO_DURABILITY_ASSERT = raft('invariants', "assert(durable.term === node.currentTerm, 'a leader is durable in its term')", 'void durable')
 
 export const BROKEN_RULES: readonly BrokenRule[] = [
   {
@@ -43,7 +49,7 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
   {
     rule: 'RequestVote waits for term and own vote',
     model: 'a vote request repeated while its save is in flight',
-    patches: [raft('election', 'sendWhenDurable(turn, { ...request(', 'send(turn, { ...request('), NO_SECOND_LOOK],
+    patches: [raft('election', 'sendWhenDurable(turn, { ...request(', 'send(turn, { ...request('), NO_DURABILITY_ASSERT],
     invariants: 'harm',
     invariant: /second to lead term 1/,
     moves: 12,
@@ -99,7 +105,7 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
   {
     rule: 'the own vote counts only when it is durable',
     model: 'a sole voter with a learner that crashes in its first term',
-    patches: [OWN_VOTE_AT_ONCE, NO_SECOND_LOOK],
+    patches: [OWN_VOTE_AT_ONCE, NO_DURABILITY_ASSERT],
     invariants: 'harm',
     invariant: /second to lead term 1/,
     moves: 4,
@@ -151,7 +157,7 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
   {
     rule: 'the own vote counts only when it is durable',
     model: 'two voters with leaving and return',
-    patches: [OWN_VOTE_AT_ONCE, NO_SECOND_LOOK],
+    patches: [OWN_VOTE_AT_ONCE, NO_DURABILITY_ASSERT],
     invariants: 'harm',
     invariant: /second to lead term 2/,
     moves: 10,

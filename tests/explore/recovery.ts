@@ -1,25 +1,25 @@
 /**
- * Can this cluster still commit? Everything under way is lost, saves that began are completed, no node comes or goes, and the network
- * works from now on. Some order of campaigns and heartbeats must then lead to a leader that commits in its term. A positive answer is
- * proved by such an order, a negative one by a complete search.
+ * Liveness check: can this cluster still commit? Messages in flight are lost, pending saves complete, no node starts or stops, and the
+ * network is reliable from now on. Some sequence of campaigns and heartbeats must then produce a leader that commits in its term. Such a
+ * sequence proves a yes, and an exhaustive search proves a no.
  */
 import { isChangeInFlight, mayCampaign } from '../../shared/raft/node.ts'
 import type { Flying, Move, State } from './state.ts'
 import type { Moves } from './moves.ts'
 
-/** The most campaigns in a row. Each is won, or teaches a node a newer term or log. */
+/** Maximum number of consecutive campaigns. Each is either won or teaches a node a newer term or log. */
 const CAMPAIGNS_MAX = 3
 const MOVES_MAX = 400
-const PLENTY = 1_000
+const UNBOUNDED = 1_000
 
 export function canCommit(state: State, moves: Moves): boolean {
-  const calm = settle({ ...state, flight: [], left: { ...state.left, timeouts: PLENTY, heartbeats: PLENTY } }, moves)
-  // Whoever rests first wakes, and campaigns at the next timeout.
-  const resting = calm.places.filter(({ core }) => core?.rests === true).length
-  return reaches(calm, moves, CAMPAIGNS_MAX + resting)
+  const calm = settle({ ...state, flight: [], left: { ...state.left, timeouts: UNBOUNDED, heartbeats: UNBOUNDED } }, moves)
+  // An idle node needs one extra timeout: the first wakes it, and the next starts its campaign.
+  const idle = calm.places.filter(({ core }) => core?.rests === true).length
+  return reaches(calm, moves, CAMPAIGNS_MAX + idle)
 }
 
-/** All nodes restart first, from their disks. */
+/** Like `canCommit`, after restarting every stopped node from its disk. */
 export function canCommitTogether(state: State, moves: Moves): boolean {
   let back = state
   for (const [at, { core }] of state.places.entries()) if (core === null) back = moves.after(back, { type: 'restart', at })!
@@ -36,7 +36,7 @@ function reaches(state: State, moves: Moves, campaigns: number): boolean {
   })
 }
 
-/** The whole log of a leader is committed, so the next entry would be too. */
+/** True if a leader has committed its whole log, so that its next entry would commit too. */
 function hasCommitted({ places }: State): boolean {
   return places.some(({ core }) => {
     if (core?.role.name !== 'leader' || isChangeInFlight(core)) return false
@@ -44,28 +44,28 @@ function hasCommitted({ places }: State): boolean {
   })
 }
 
-/** Delivers and saves until nothing is under way. Then leaders probe silent members twice. */
+/** Delivers and saves until nothing is in flight. Then leaders probe silent members twice. */
 function settle(state: State, moves: Moves): State {
-  let now = quiet(state, moves)
+  let now = drain(state, moves)
   for (let round = 0; round < 2; round++) {
     for (const [at, { core }] of now.places.entries()) {
-      if (core?.role.name === 'leader') now = quiet(moves.after(now, { type: 'silence', at }) ?? now, moves)
+      if (core?.role.name === 'leader') now = drain(moves.after(now, { type: 'silence', at }) ?? now, moves)
     }
   }
   return now
 }
 
-function quiet(state: State, moves: Moves): State {
+function drain(state: State, moves: Moves): State {
   let now = state
   for (let count = 0; count < MOVES_MAX; count++) {
-    const move = kindMove(now)
+    const move = reliableMove(now)
     if (move === null) return now
     now = moves.after(now, move) ?? now
   }
-  throw new Error('a kind network never falls quiet')
+  throw new Error('messages keep flowing on a reliable network')
 }
 
-function kindMove({ places, flight }: State): Move | null {
+function reliableMove({ places, flight }: State): Move | null {
   const at = places.findIndex(({ save }) => save !== null)
   if (at >= 0) return { type: 'saved', at }
   const flying = flight.find((one: Flying) => places.some(({ id, core }) => id === one.message.to && core !== null))

@@ -1,4 +1,4 @@
-/** Visits every state of a small world, the nearest first, so that a violation is shown with a shortest way to it. */
+/** The model checker's breadth-first search, which reports a violation with a shortest counterexample. */
 import { configurationOf, isChangeInFlight } from '../../shared/raft/node.ts'
 import { isQuorum } from '../../shared/raft/quorum.ts'
 import { BrokenInvariant } from '../../shared/assert.ts'
@@ -14,7 +14,7 @@ import { tell } from './describe.ts'
 
 export interface Violation {
   readonly invariant: string
-  /** A shortest way from the beginning of the world, as lines of a scene. */
+  /** A shortest counterexample from the initial state, as lines of the scripted-cluster DSL. */
   readonly schedule: readonly string[]
 }
 
@@ -22,14 +22,14 @@ export interface Report {
   readonly name: string
   readonly states: number
   readonly transitions: number
-  /** How many moves the farthest visited state is away from the beginning. */
+  /** The distance of the farthest visited state from the initial state, in moves. */
   readonly depth: number
   /** False if the search was cut off at `statesMax`. All states up to `depth` - 1 moves were visited. */
   readonly isComplete: boolean
   readonly violation: Violation | null
-  /** How many states showed each of the world's events. */
+  /** For each of the model's events, the number of states in which it holds. */
   readonly events: Readonly<Record<string, number>>
-  /** How many states have a living majority that waits for a lost node, and the shortest way to one. */
+  /** The number of states in which a running majority waits for a stopped node, and a shortest path to one. */
   readonly waiting: number
   readonly waitingSchedule: readonly string[] | null
 }
@@ -46,15 +46,15 @@ export function explore(model: Model, options: Options = {}): Report {
 class Search {
   readonly #model: Model
   readonly #moves: Moves
-  readonly #ahead: Moves
+  readonly #lookahead: Moves
   readonly #statesMax: number
   readonly #first: State
   readonly #known = new Set<number>()
-  /** For each visited state, its predecessor and the move from there. */
+  /** For each visited state, its predecessor and the index of the move from there. */
   readonly #parents: number[] = []
-  readonly #ways: number[] = []
+  readonly #moveIndexes: number[] = []
   readonly #events: Record<string, number> = {}
-  /** The results of `canCommit`, for the nodes as they are and with all of them back. */
+  /** Cached results of `canCommit` and `canCommitTogether`, by state hash. */
   readonly #progress = new Map<number, boolean>()
   #transitions = 0
   #waiting = 0
@@ -63,7 +63,7 @@ class Search {
   constructor(model: Model, { invariants = 'all', statesMax = model.statesMax }: Options) {
     this.#model = model
     this.#moves = new Moves(model, invariants)
-    this.#ahead = new Moves(model, 'none')
+    this.#lookahead = new Moves(model, 'none')
     this.#statesMax = statesMax
     this.#first = begin(model, this.#moves)
     for (const event of Object.keys(model.events)) this.#events[event] = 0
@@ -90,11 +90,11 @@ class Search {
   }
 
   #expand(number: number, state: State, next: { number: number; state: State }[]): Violation | null {
-    for (const [way, move] of this.#moves.from(state).entries()) {
+    for (const [moveIndex, move] of this.#moves.from(state).entries()) {
       this.#transitions++
       try {
         const after = this.#moves.after(state, move)
-        const fresh = after === null ? null : this.#visit(after, number, way)
+        const fresh = after === null ? null : this.#visit(after, number, moveIndex)
         if (fresh !== null) next.push({ number: fresh, state: after! })
       } catch (error) {
         if (!(error instanceof Broken || error instanceof BrokenInvariant)) throw error
@@ -104,48 +104,48 @@ class Search {
     return null
   }
 
-  /** The number of a new state. Null if it was visited before. */
-  #visit(state: State, parent: number, way: number): number | null {
-    const print = hash(this.#moves.keys.of(state))
-    if (this.#known.has(print)) return null
-    this.#known.add(print)
+  /** Registers a new state and returns its number. Null if it was visited before. */
+  #visit(state: State, parent: number, moveIndex: number): number | null {
+    const fingerprint = hash(this.#moves.keys.of(state))
+    if (this.#known.has(fingerprint)) return null
+    this.#known.add(fingerprint)
     this.#parents.push(parent)
-    this.#ways.push(way)
+    this.#moveIndexes.push(moveIndex)
     const number = this.#parents.length - 1
     for (const [event, holds] of Object.entries(this.#model.events)) if (holds(state)) this.#events[event]!++
-    if (this.#model.asksProgress === true) this.#askProgress(state, number)
+    if (this.#model.asksProgress === true) this.#checkProgress(state, number)
     return number
   }
 
-  #askProgress(state: State, number: number): void {
-    // States that differ only in what is under way or may still happen have the same answers.
+  #checkProgress(state: State, number: number): void {
+    // States that differ only in messages in flight or remaining bounds have the same result.
     const key = this.#moves.keys.of({ ...state, flight: [], left: this.#first.left })
-    if (!this.#asked(state, `together${key}`, canCommitTogether))
+    if (!this.#memoized(state, `together${key}`, canCommitTogether))
       throw new Broken('wedged for good: with everybody back, nobody can commit')
-    const isLiving = (id: string): boolean => state.places.some((place) => place.id === id && place.core !== null)
-    if (!isQuorum(committedConfiguration(state), isLiving) || this.#asked(state, `living${key}`, canCommit)) return
+    const isRunning = (id: string): boolean => state.places.some((place) => place.id === id && place.core !== null)
+    if (!isQuorum(committedConfiguration(state), isRunning) || this.#memoized(state, `living${key}`, canCommit)) return
     this.#waiting++
     this.#waitingSchedule ??= this.#schedule(number)
-    const isExcused = state.places.some(({ core }) => core !== null && isChangeInFlight(core) && !isQuorum(configurationOf(core), isLiving))
+    const isExcused = state.places.some(({ core }) => core !== null && isChangeInFlight(core) && !isQuorum(configurationOf(core), isRunning))
     if (!isExcused || this.#model.forbidsWaiting === true) throw new Broken('a living majority cannot go on')
   }
 
-  /** Asks the question once for all states with this key. */
-  #asked(state: State, key: string, question: (state: State, moves: Moves) => boolean): boolean {
-    const print = hash(key)
-    const known = this.#progress.get(print)
+  /** Evaluates `question` once per key. */
+  #memoized(state: State, key: string, question: (state: State, moves: Moves) => boolean): boolean {
+    const fingerprint = hash(key)
+    const known = this.#progress.get(fingerprint)
     if (known !== undefined) return known
-    const answer = question(state, this.#ahead)
-    this.#progress.set(print, answer)
+    const answer = question(state, this.#lookahead)
+    this.#progress.set(fingerprint, answer)
     return answer
   }
 
   #schedule(number: number): readonly string[] {
-    const ways: number[] = []
-    for (let at = number; at > 0; at = this.#parents[at]!) ways.push(this.#ways[at]!)
+    const moveIndexes: number[] = []
+    for (let at = number; at > 0; at = this.#parents[at]!) moveIndexes.push(this.#moveIndexes[at]!)
     let state = this.#first
-    return ways.toReversed().map((way) => {
-      const move = this.#moves.from(state)[way]!
+    return moveIndexes.toReversed().map((moveIndex) => {
+      const move = this.#moves.from(state)[moveIndex]!
       state = this.#moves.after(state, move)!
       return tell(move)
     })

@@ -1,4 +1,4 @@
-/** A whole cluster as one immutable value, which the explorer visits. */
+/** The model checker's types: a whole cluster as one immutable state, its moves, and the model that bounds them. */
 import type { Message } from '../../shared/raft/messages.ts'
 import type { RaftNode, Settings } from '../../shared/raft/node.ts'
 import type { Save } from '../../shared/raft/persistence.ts'
@@ -9,7 +9,7 @@ import type { Journal } from './journal.ts'
 /** One node: the running core, messages that it holds back, and its disk. */
 export interface Place {
   readonly id: NodeId
-  /** Null while it is down. */
+  /** Null while the node is down. */
   readonly core: RaftNode | null
   /** Messages that wait for a save. */
   readonly held: readonly Outgoing[]
@@ -18,33 +18,33 @@ export interface Place {
   readonly disk: Journal
   /** The number of the newest record that this host has written or read. */
   readonly record: number
-  /** The node's clock. Only the world's ticks move it. */
+  /** The node's clock. Only `tick` moves advance it. */
   readonly clock: Millis
-  /** The text of this node in each naming of the world's symmetry. Computed when needed. */
+  /** This node's state key under each permutation of interchangeable nodes. Computed lazily. */
   readonly keys: string[]
 }
 
-/** A message under way. Equal messages are the same object within one exploration. */
+/** A message in flight. Equal messages are the same object within one search. */
 export interface Flying {
   readonly message: Message
   readonly keys: readonly string[]
 }
 
-/** A committed entry, and the term in which a node first knew that. */
+/** A committed entry, and the term in which a node first knew it to be committed. */
 export interface Agreed {
   readonly entry: Entry
   readonly since: Term
 }
 
-/** What an observer remembers who never crashes. Only what the laws need, because it is a part of the state. */
+/** History variables, which survive crashes. They are part of the state, so they hold only what the invariants need. */
 export interface Past {
   /** Bit t is set if term t had a leader. */
   readonly led: number
-  /** From index 1. */
+  /** The committed log, from index 1. */
   readonly agreed: readonly Agreed[]
 }
 
-/** How often each of these may still happen. */
+/** How many more times each kind of move may happen. */
 export interface Bounds {
   readonly timeouts: number
   readonly heartbeats: number
@@ -57,7 +57,7 @@ export interface Bounds {
   readonly copies: number
   readonly transfers: number
   readonly hints: number
-  /** How often a leader is told that nobody does anything. Whoever rests may be roused at any moment. */
+  /** How many times a node may be told to go idle. An idle node may be woken at any moment, without a bound. */
   readonly rests: number
 }
 
@@ -88,32 +88,32 @@ export interface Model {
   /** The configuration at index 1, which all nodes have stored and know to be committed. */
   readonly voters: readonly NodeId[]
   readonly learners?: readonly NodeId[]
-  /** Nodes that are interchangeable. Not for worlds in which leaders leave, because they order their successors. */
+  /** Interchangeable nodes, for symmetry reduction. Not valid if leaders leave, because they rank their successors. */
   readonly alike?: readonly NodeId[]
   readonly bounds: Partial<Bounds>
-  /** How far a tick moves the clock of one node. */
+  /** How far a tick advances one node's clock. */
   readonly tickMs?: number
-  /** Nobody campaigns beyond this term. */
+  /** No node campaigns beyond this term. */
   readonly termMax: Term
   readonly settings?: Partial<Settings>
-  /** The search is cut off at this many states. A test checks that it reaches them. */
+  /** The search stops at `statesMax` states. A test checks that it visits at least `statesMin`. */
   readonly statesMax: number
   readonly statesMin: number
-  /** The moves before the exploration begins, see `Story`. */
+  /** A script of moves to play before the search begins (see initial-state.ts). */
   readonly before?: readonly string[]
-  /** Changes that a leader may make besides those of its autopilot. */
+  /** The configuration changes that a leader may make. */
   readonly changes?: (leader: RaftNode, place: Place) => readonly Configuration[]
   /** A save in flight at a crash may land after the next start. Journals are then kept as records. */
   readonly lateWrites?: boolean
-  /** Returns false for moves that cannot happen in this world. */
+  /** Returns false for moves that this model excludes. */
   readonly may?: (move: Move, state: State) => boolean
-  /** The events that this world is about. Each must occur in some state. */
+  /** Coverage conditions: each must hold in some visited state. */
   readonly events: Readonly<Record<string, (state: State) => boolean>>
-  /** Whether somebody must be able to commit from every state, with all nodes back. */
+  /** Whether to check that the cluster can commit from every state, once all nodes are back. */
   readonly asksProgress?: boolean
-  /** Whether it is a violation if a living majority waits for a node that is gone (U1 to U3). */
+  /** Whether it is a violation if a running majority waits for a node that is gone (U1 to U3). */
   readonly forbidsWaiting?: boolean
-  /** Whether such states exist. */
+  /** Whether the model is expected to have states in which a running majority waits for a node that is gone. */
   readonly knowsWaiting?: boolean
 }
 
@@ -143,7 +143,7 @@ export type Move =
 
 export const committedConfiguration = ({ past }: State): Configuration => {
   const found = past.agreed.findLast(({ entry }) => entry.body.type === 'configuration')
-  if (found?.entry.body.type !== 'configuration') throw new Error('the first entry is a configuration')
+  if (found?.entry.body.type !== 'configuration') throw new Error('the committed log has no configuration')
   return found.entry.body.configuration
 }
 

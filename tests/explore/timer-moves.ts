@@ -1,11 +1,11 @@
-/** Time as moves: deadlines never come by themselves (see keys.ts), and these functions let one come. */
+/** Timers as explicit moves. Deadlines never expire on their own (see keys.ts), and these functions make one expire. */
 import type { Sent } from '../../shared/raft/flow-control.ts'
 import type { Progress, RaftNode, Role } from '../../shared/raft/node.ts'
 import type { Millis, NodeId } from '../../shared/raft/types.ts'
 
 type Leader = Extract<Role, { name: 'leader' }>
 
-/** Removes all deadlines except those that a move sets (see keys.ts). */
+/** Sets all of a node's deadlines to "never", so that only a move can trigger them (see keys.ts). */
 export function rested(core: RaftNode, clock: Millis): RaftNode {
   const { role } = core
   const waits = { deadline: Infinity, graced: false }
@@ -25,7 +25,7 @@ export function rested(core: RaftNode, clock: Millis): RaftNode {
   return { ...core, role: { ...role, ...waits } }
 }
 
-/** Refused messages count as missing at once. This sends more than in real time, not less. */
+/** Backdates appends in flight, so that a refused one counts as lost immediately. This sends more than real time would, never less. */
 function sentLongAgo(progress: Leader['progress']): Leader['progress'] {
   const isFresh = ({ flow }: Progress): boolean => flow.underWay.some(({ sentAt }) => sentAt > -Infinity)
   if (![...progress.values()].some(isFresh)) return progress
@@ -33,19 +33,19 @@ function sentLongAgo(progress: Leader['progress']): Leader['progress'] {
   return new Map([...progress].map(([id, known]) => [id, { ...known, flow: { ...known.flow, underWay: underWay(known) } }]))
 }
 
-/** The next heartbeat is due, also to members that rest. */
+/** Makes a leader's next heartbeat due, also for idle members. */
 export function due({ role }: RaftNode): Role {
   return role.name === 'leader' ? { ...role, heartbeatDue: -Infinity, rest: { ...role.rest, due: -Infinity } } : role
 }
 
-/** So much time has passed that members without an answer count as silent. */
+/** Makes every member count as silent, as if its last ack were long ago. */
 export function unheard(role: Role): Role {
   if (role.name !== 'leader') return role
   const silent = ([id, known]: [NodeId, Progress]): [NodeId, Progress] => [id, { ...known, ackedSentAt: -Infinity }]
   return { ...role, progress: new Map([...role.progress].map(silent)) }
 }
 
-/** True if a member owes this leader an answer. */
+/** True if this leader is waiting for a member's reply. */
 export function isWaited({ role }: RaftNode): boolean {
   return role.name === 'leader' && [...role.progress.values()].some(({ state, flow }) => state === 'stream' && flow.underWay.length > 0)
 }

@@ -1,4 +1,4 @@
-/** Many tabs on one processor: each turn of a node may have to wait for others. */
+/** Simulates many tabs on one processor, where any step of a node may be delayed. */
 import { expect, test } from 'vitest'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import { BareCluster } from './core/cluster.ts'
@@ -8,7 +8,7 @@ import { Simulation } from '../../shared/sim/simulation.ts'
 
 const MINUTES = 5
 
-test.each([150, 600, 1_200])('E32: where one turn in ten waits for up to %i ms, a leader stays for minutes', async (longest) => {
+test.each([150, 600, 1_200])('E32: leadership stays stable for minutes when one step in ten is delayed by up to %i ms', async (longest) => {
   const simulation = new Simulation({ seed: 1, budget: 1e6, trace: null })
   const prng = new Prng(1, 'busy')
   const cluster = new BareCluster(simulation, {
@@ -24,9 +24,9 @@ test.each([150, 600, 1_200])('E32: where one turn in ten waits for up to %i ms, 
     },
   })
   await simulation.run(10_000)
-  const reigns = cluster.invariants.reigns
+  const elections = cluster.invariants.reigns
   await simulation.run(simulation.now + MINUTES * 60_000)
   expect(simulation.violation).toBe(null)
   expect(cluster.leaders).not.toEqual([])
-  expect(cluster.invariants.reigns - reigns).toBeLessThanOrEqual(MINUTES)
+  expect(cluster.invariants.reigns - elections).toBeLessThanOrEqual(MINUTES)
 })

@@ -1,16 +1,18 @@
-/** Tests the simulator: it must find planted mistakes. This is a sample of those that it finds quickly; `npm run mutants` runs all. */
+/**
+ * Self-test of the full-stack simulator: it must kill a sample of the mutants that it finds quickly. `npm run mutants` runs all of them.
+ */
 import { describe, expect, test } from 'vitest'
 import { readKills } from '../mutants/kills.ts'
 import type { Kill } from '../mutants/kills.ts'
 import { mutantNamed, plant } from '../mutants/inject.ts'
 
-/** Worlds change with the code, so a mistake may need a few more seeds. */
+/** Runs change with the code, so killing a mutant may take a few more seeds than recorded. */
 const SEEDS = 20
 const SAMPLE = 8
-/** These laws need a whole world. */
+/** Violations of these invariants take a full run to show, so the sample skips them. */
 const SLOW = /livelock|progress|never ends/
 
-/** Some mistakes for each law, the quickest first. */
+/** Picks a few mutants for each invariant, the fastest to kill first. */
 function sample(kills: readonly Kill[]): readonly string[] {
   const found = kills.filter(
     ({ swarm }) => swarm?.invariant !== undefined && swarm.invariant !== null && swarm.seeds === 1 && !SLOW.test(swarm.invariant),
@@ -23,10 +25,10 @@ function sample(kills: readonly Kill[]): readonly string[] {
   return inTurn.slice(0, SAMPLE).map(({ name }) => name)
 }
 
-describe(`a planted mistake is found within ${SEEDS} seeds`, () => {
+describe(`full-stack simulator self-test, with up to ${SEEDS} seeds`, () => {
   const names = sample([...readKills().values()])
 
-  test.each(names)('%s', async (name) => {
+  test.each(names)('the full-stack simulation kills the mutant "%s"', async (name) => {
     const { runSeed } = await plant(mutantNamed(name))
     let found: string | null = null
     for (let seed = 1; seed <= SEEDS && found === null; seed++) {
@@ -36,7 +38,7 @@ describe(`a planted mistake is found within ${SEEDS} seeds`, () => {
     expect(found).not.toBeNull()
   })
 
-  test(`these were ${SAMPLE}`, () => {
+  test(`the sample contains ${SAMPLE} mutants`, () => {
     expect(names.length).toBe(SAMPLE)
   })
 })

@@ -1,4 +1,4 @@
-/** A tab whose list was changed in memory is detected, and the others go on. */
+/** Checksums detect a tab whose in-memory list is corrupt, while the other tabs continue. */
 import { describe, expect, test } from 'vitest'
 import type { Fault } from './harness/fault-schedule.ts'
 import { runSeed, scheduleOf } from './harness/run.ts'
@@ -6,7 +6,7 @@ import { runSeed, scheduleOf } from './harness/run.ts'
 const ARRIVALS: readonly Fault[] = [10, 20].map((at) => ({ at, kind: 'new-machine', who: 0, other: 0, lasts: 0 }))
 const CALM = { loss: 0, duplicate: 0, reorder: 0, spike: 0, farewellLoss: 0, farewellCut: 0, delayMax: 2, handshake: [20, 60] as const }
 
-async function played(
+async function runWithFaults(
   checksumEvery: number,
   ...faults: readonly Fault[]
 ): Promise<{ readonly invariant: string | null; readonly lines: string[] }> {
@@ -32,23 +32,23 @@ async function played(
   return { invariant: violation?.invariant ?? null, lines }
 }
 
-const seen = (lines: readonly string[], what: RegExp): number => lines.filter((line) => what.test(line)).length
-/** The founder leads, so this strikes the last of three. */
+const countLines = (lines: readonly string[], what: RegExp): number => lines.filter((line) => what.test(line)).length
+/** Corrupts the last of the three tabs, which is a follower because the creator leads. */
 const corrupt: Fault = { at: 6_000, kind: 'corrupt', who: 0.9, other: 0, lasts: 0 }
 
 describe('checksums', () => {
-  test('C11: a tab whose list went wrong stops within the next checksums, the others agree, and it is well after a reload', async () => {
-    const { invariant, lines } = await played(10, corrupt)
-    expect(seen(lines, /is corrupt/)).toBe(1)
+  test('C11: a tab with a corrupt list stops at one of the next checksums and recovers after a reload, while the others keep agreeing', async () => {
+    const { invariant, lines } = await runWithFaults(10, corrupt)
+    expect(countLines(lines, /is corrupt/)).toBe(1)
     const stopped = lines.filter((line) => /stopped .*: disagrees/.test(line))
     expect(stopped.map((line) => Number(line.slice(0, 10)) < 8_000)).toEqual([true])
     expect(invariant).toBeNull()
   })
 
-  test('C10: if no replica is wrong, none stops, however often they compare', async () => {
-    const { invariant, lines } = await played(2)
-    expect(seen(lines, /"type":"checksum"/)).toBeGreaterThan(20)
-    expect(seen(lines, /disagrees/)).toBe(0)
+  test('C10: no tab stops when all replicas are intact, even with a checksum every two entries', async () => {
+    const { invariant, lines } = await runWithFaults(2)
+    expect(countLines(lines, /"type":"checksum"/)).toBeGreaterThan(20)
+    expect(countLines(lines, /disagrees/)).toBe(0)
     expect(invariant).toBeNull()
   })
 })

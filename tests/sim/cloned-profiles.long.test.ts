@@ -1,14 +1,14 @@
-/** Copied browser profiles that go on alone or beside their original. */
+/** Simulates browser profiles that are moved, or cloned and run beside their original. */
 import { describe, expect, test } from 'vitest'
 import type { Fault } from './harness/fault-schedule.ts'
 import { runSeed, scheduleOf } from './harness/run.ts'
 import type { WholeVerdict } from './harness/run.ts'
 
-/** Three browsers with one tab each. The fault strikes the first one. */
+/** With these arrivals there are three browsers with one tab each. The tests' faults hit the first. */
 const ARRIVALS: readonly Fault[] = [10, 20].map((at) => ({ at, kind: 'new-machine', who: 0, other: 0, lasts: 0 }))
-const KIND = { quiet: 5_000, chaos: 3_000, machinesMax: 3, pagesMax: 1, isAtLeaders: false, commandEvery: 60 }
+const PROFILE = { quiet: 5_000, chaos: 3_000, machinesMax: 3, pagesMax: 1, isAtLeaders: false, commandEvery: 60 }
 
-async function played(
+async function runWithFaults(
   seed: number,
   ...faults: readonly Fault[]
 ): Promise<{ readonly verdict: WholeVerdict; readonly lines: readonly string[] }> {
@@ -18,7 +18,7 @@ async function played(
   const verdict = await runSeed({
     seed,
     profile: {
-      ...KIND,
+      ...PROFILE,
       network: { ...network, ...calm },
       disk: { ...disk, saveMin: 1, saveMax: 2, slow: 0, failure: 0 },
       settings: { ...settings, electionMax: 300, preVote: true, appendBytes: 2_000 },
@@ -31,17 +31,17 @@ async function played(
 
 const seen = (lines: readonly string[], what: RegExp): number => lines.filter((line) => what.test(line)).length
 
-describe('a copied profile', () => {
-  test('whose original never runs again is simply the node, and every law holds', async () => {
-    const { verdict, lines } = await played(1, { at: 6_000, kind: 'move', who: 0, other: 0, lasts: 300 })
+describe('cloned and moved profiles', () => {
+  test('a profile that moves to another browser continues as the same node, and every invariant holds', async () => {
+    const { verdict, lines } = await runWithFaults(1, { at: 6_000, kind: 'move', who: 0, other: 0, lasts: 300 })
     expect(seen(lines, /disk +is moved/)).toBe(1)
     expect(seen(lines, /refuses .*: copied/)).toBe(0)
     expect(verdict).toMatchObject({ violation: null, tolerated: null })
   })
 
-  test('whose original runs and is in touch is told at once, stops, and the list of the others is safe', async () => {
+  test('a cloned profile that can reach its running original is refused promptly, and every invariant holds', async () => {
     for (const seed of [1, 2]) {
-      const { verdict, lines } = await played(seed, { at: 6_000, kind: 'copy', who: 0, other: 0, lasts: 300 })
+      const { verdict, lines } = await runWithFaults(seed, { at: 6_000, kind: 'copy', who: 0, other: 0, lasts: 300 })
       expect(seen(lines, /disk +is copied/)).toBe(1)
       const refusedAt = lines.filter((line) => /refuses .*: copied/.test(line)).map((line) => Number(line.slice(0, 10)))
       expect(refusedAt.length).toBeGreaterThan(0)
@@ -50,19 +50,19 @@ describe('a copied profile', () => {
     }
   })
 
-  test('that was kept apart from its original may have voted twice; once they meet, one stops and no disk was harmed', async () => {
-    const apart: Fault = { at: 5_900, kind: 'partition', who: 0.9, other: 0.1, lasts: 2_000 }
+  test('a cloned profile that is partitioned from its original can violate a cluster-wide invariant, but no other', async () => {
+    const partition: Fault = { at: 5_900, kind: 'partition', who: 0.9, other: 0.1, lasts: 2_000 }
     const harmed: string[] = []
     for (let seed = 1; seed <= 6 && harmed.length === 0; seed++) {
-      const { verdict } = await played(seed, apart, { at: 6_000, kind: 'copy', who: 0, other: 0, lasts: 300 })
+      const { verdict } = await runWithFaults(seed, partition, { at: 6_000, kind: 'copy', who: 0, other: 0, lasts: 300 })
       expect(verdict.violation).toBeNull()
       if (verdict.tolerated !== null) harmed.push(verdict.tolerated.invariant)
     }
-    expect(harmed, 'else nothing would have to be suspended').not.toEqual([])
+    expect(harmed, 'some seed must violate a suspended invariant').not.toEqual([])
   })
 })
 
-test('seeds draw profiles that move and profiles that are copied, and both are played', async () => {
+test('random fault schedules both move and clone profiles', async () => {
   const kinds = (seed: number): readonly string[] => scheduleOf(seed).faults.map(({ kind }) => kind)
   const first = (kind: string, seen: RegExp) => async (): Promise<boolean> => {
     for (let seed = 1; seed <= 200; seed++) {
@@ -77,7 +77,7 @@ test('seeds draw profiles that move and profiles that are copied, and both are p
   expect(await first('copy', /disk +is copied/)()).toBe(true)
 })
 
-test('a farewell arrives whole, never, or only to the first of those it was for', async () => {
+test('random runs cover farewells that are sent, dropped entirely, and cut off partway', async () => {
   const ends = new Set<string>()
   for (let seed = 1; seed <= 40 && ends.size < 3; seed++) {
     await runSeed({

@@ -1,4 +1,4 @@
-/** Bare worlds: the seed determines everything, enough happens in them, and they find planted mistakes. */
+/** Self-tests of the core-only simulation: runs are deterministic, cover the intended events, and kill mutants. */
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { runBareSeed } from './core/run.ts'
@@ -10,22 +10,22 @@ async function traceOf(seed: number): Promise<{ readonly lines: readonly string[
   return { lines, hash: createHash('sha256').update(lines.join('\n')).digest('hex') }
 }
 
-describe('one seed decides a bare world', () => {
-  test.each([3, 41, 72])('seed %i gives the same trace, byte for byte, when it is run again', async (seed) => {
+describe('determinism of the core-only simulation', () => {
+  test.each([3, 41, 72])('core-only seed %i gives a byte-identical trace when run again', async (seed) => {
     const first = await traceOf(seed)
     expect(first.lines.length).toBeGreaterThan(500)
     expect((await traceOf(seed)).hash).toBe(first.hash)
   })
 
-  test('a run without a trace ends like the run with one', async () => {
-    const verdict = await runBareSeed({ seed: 7 })
-    expect(await runBareSeed({ seed: 7, trace: () => {} })).toEqual(verdict)
-    expect(verdict).toMatchObject({ seed: 7, violation: null })
-    expect(verdict.steps).toBeGreaterThan(5_000)
+  test('a core-only run has the same result with and without tracing', async () => {
+    const result = await runBareSeed({ seed: 7 })
+    expect(await runBareSeed({ seed: 7, trace: () => {} })).toEqual(result)
+    expect(result).toMatchObject({ seed: 7, violation: null })
+    expect(result.steps).toBeGreaterThan(5_000)
   })
 })
 
-const WHAT = [
+const EXPECTED_EVENTS = [
   'its write is lost',
   'its write is landed',
   'its write is late',
@@ -36,25 +36,27 @@ const WHAT = [
   'installs a snapshot',
 ]
 
-test('in some bare worlds there are many leaders, reads, snapshots, lost and late writes, farewells and changes', async () => {
+test('20 core-only seeds cover many elections, reads, snapshots, lost and late writes, farewells and membership changes', async () => {
   const seen = new Set<string>()
   let [reigns, answered] = [0, 0]
   for (let seed = 1; seed <= 20; seed++) {
     const trace = (line: string): void => {
-      for (const what of WHAT) if (line.includes(what)) seen.add(what)
+      for (const what of EXPECTED_EVENTS) if (line.includes(what)) seen.add(what)
     }
-    const verdict = await runBareSeed({ seed, trace })
-    reigns += verdict.reigns
-    answered += verdict.answered
+    const result = await runBareSeed({ seed, trace })
+    reigns += result.reigns
+    answered += result.answered
   }
-  expect([...seen].toSorted()).toEqual(WHAT.toSorted())
+  expect([...seen].toSorted()).toEqual(EXPECTED_EVENTS.toSorted())
   expect(reigns).toBeGreaterThan(100)
   expect(answered).toBeGreaterThan(100)
 })
 
-/** Any of these laws may be the first to break. `nothing throws` means an invariant of the core itself. */
+/**
+ * Seeds to try per mutant. `KILLED_BY` lists the invariants that may be violated first; `nothing throws` means an assertion in the core.
+ */
 const SEEDS = 30
-const FOUND: Readonly<Record<string, RegExp>> = {
+const KILLED_BY: Readonly<Record<string, RegExp>> = {
   'two votes in a term': /Election Safety|one vote a term|nothing throws/,
   'half of an even number is a majority': /Election Safety|Leader Completeness|committed on a quorum/,
   'votes are a number: a removed node counts itself': /Election Safety|Leader Completeness|nothing throws/,
@@ -63,11 +65,11 @@ const FOUND: Readonly<Record<string, RegExp>> = {
   'a node that its own uncommitted log removes does not campaign (4.2.2)': /progress once all is well/,
 }
 
-describe(`a mistake planted in the core is found within ${SEEDS} bare worlds`, () => {
-  test.each(Object.entries(FOUND))('%s', async (name, invariant) => {
-    const planted = await injectIntoCore(mutantNamed(name))
+describe(`core-only simulator self-test, with up to ${SEEDS} seeds`, () => {
+  test.each(Object.entries(KILLED_BY))('the core-only simulation kills the mutant "%s"', async (name, invariant) => {
+    const mutated = await injectIntoCore(mutantNamed(name))
     let found: string | null = null
-    for (let seed = 1; seed <= SEEDS && found === null; seed++) found = (await planted.runBareSeed({ seed })).violation?.invariant ?? null
+    for (let seed = 1; seed <= SEEDS && found === null; seed++) found = (await mutated.runBareSeed({ seed })).violation?.invariant ?? null
     expect(found).toMatch(invariant)
   })
 })

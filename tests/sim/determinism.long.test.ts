@@ -16,7 +16,7 @@ async function traceOf(seed: number, drain?: () => Promise<void>): Promise<{ rea
   return { lines, hash: hash.digest('hex') }
 }
 
-/** The first run of each seed, with which others are compared. */
+/** Caches each seed's first run, which later runs are compared with. */
 const firsts = new Map<number, ReturnType<typeof traceOf>>()
 function firstOf(seed: number): ReturnType<typeof traceOf> {
   const first = firsts.get(seed) ?? traceOf(seed)
@@ -24,33 +24,33 @@ function firstOf(seed: number): ReturnType<typeof traceOf> {
   return first
 }
 
-describe('one seed decides everything', () => {
-  test.each(SEEDS)('seed %i gives the same trace, byte for byte, when it is run again', async (seed) => {
+describe('determinism of the full-stack simulation', () => {
+  test.each(SEEDS)('full-stack seed %i gives a byte-identical trace when run again', async (seed) => {
     const first = await firstOf(seed)
     expect(first.lines).toBeGreaterThan(1_000)
     expect(await traceOf(seed)).toEqual(first)
   })
 
-  test.each(SEEDS)('seed %i gives the same trace when every promise surely ends before time goes on', async (seed) => {
-    // An immediate runs after all promises, so nothing was under way when the simulator assumed that.
-    const surely = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
-    expect(await traceOf(seed, surely)).toEqual(await firstOf(seed))
+  test.each(SEEDS)('full-stack seed %i gives the same trace when promises are drained with setImmediate', async (seed) => {
+    // An immediate runs after all microtasks, so an equal trace shows that the fast drain never stops too early.
+    const drainFully = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
+    expect(await traceOf(seed, drainFully)).toEqual(await firstOf(seed))
   })
 
-  test('a run without a trace ends like the run with one', async () => {
-    const verdict = await runSeed({ seed: 7 })
-    expect(await runSeed({ seed: 7, trace: () => {} })).toEqual(verdict)
-    expect(verdict.steps).toBeGreaterThan(100)
+  test('a full-stack run has the same result with and without tracing', async () => {
+    const result = await runSeed({ seed: 7 })
+    expect(await runSeed({ seed: 7, trace: () => {} })).toEqual(result)
+    expect(result.steps).toBeGreaterThan(100)
   })
 
-  test('other seeds give other traces', async () => {
+  test('different seeds give different traces', async () => {
     const hashes = await Promise.all([1, 2, 3, 4].map(async (seed) => (await traceOf(seed)).hash))
     expect(new Set(hashes).size).toBe(4)
   })
 })
 
-describe('dice', () => {
-  test('are sfc32: the same numbers on every machine', () => {
+describe('Prng', () => {
+  test('the PRNG yields the same sfc32 numbers on every machine', () => {
     const prng = new Prng(42, 'golden')
     expect([prng.next(), prng.next(), prng.below(1_000_000), prng.between(5, 6)]).toMatchInlineSnapshot(`
       [
@@ -62,7 +62,7 @@ describe('dice', () => {
     `)
   })
 
-  test('of another stream roll other numbers', () => {
+  test('two PRNG streams with the same seed yield different numbers', () => {
     const [one, other] = [new Prng(1, 'network'), new Prng(1, 'disk')]
     expect(one.next()).not.toBe(other.next())
   })

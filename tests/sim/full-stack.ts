@@ -1,57 +1,57 @@
-/** Runs many small worlds, each with its own faults. */
+/** Defines the swarm tests: many short simulation runs, each with its own random faults. */
 import { expect, test } from 'vitest'
 import type { RunResult } from './harness/run-result.ts'
 import { plant, injectIntoCore } from '../mutants/inject.ts'
 
 /**
- * How many bare worlds the tests run. Whole worlds cost more, so there are fewer. `WORLDS=n` changes all of them; `npm test -- --all` runs
- * 2,000 bare ones.
+ * The number of core-only runs. The other kinds cost more, so `COUNTS` has fewer of them. `WORLDS=n` scales all kinds, and `npm test --
+ * --all` does 2,000 core-only runs.
  */
-const WORLDS = Number(process.env['WORLDS'] ?? 200)
+const RUNS = Number(process.env['WORLDS'] ?? 200)
 export const COUNTS = {
-  bare: WORLDS,
-  whole: Math.ceil(WORLDS / 4),
-  meshed: Math.ceil(WORLDS / 66),
-  parted: Math.ceil(WORLDS / 100),
-  kept: Math.ceil(WORLDS / 100),
-  counted: Math.ceil(WORLDS / 100),
-  recovery: Math.ceil(WORLDS / 40),
+  bare: RUNS,
+  whole: Math.ceil(RUNS / 4),
+  meshed: Math.ceil(RUNS / 66),
+  parted: Math.ceil(RUNS / 100),
+  kept: Math.ceil(RUNS / 100),
+  counted: Math.ceil(RUNS / 100),
+  recovery: Math.ceil(RUNS / 40),
 }
 
-/** The number of worlds in one test. */
+/** The number of seeds per test. */
 const BATCH = 50
 
-/** One of several files with worlds of one kind, so that several cores can run them. */
-interface Part {
+/** A shard of the seeds. Each shard is one test file, so that several cores can run them. */
+interface Shard {
   readonly part: number
   readonly of: number
 }
 
-/** The least number of steps in a world, on average, because worlds in which little happens prove little. */
+/** Minimum average number of steps per run, because runs in which little happens prove little. */
 const EVENTS_MIN = { bare: 5_000, whole: 1_800 }
 
-/** Whole worlds: tabs, bytes, disks and the list. */
-export function swarm(part: Part): void {
+/** Tests the full-stack simulation: tabs, encoding, disks and the list. */
+export function swarm(part: Shard): void {
   const simulator = plant(null)
-  holdInAll('whole', part, 'npm run sim --', async (seed) => (await simulator).runSeed({ seed }))
+  testSeeds('whole', part, 'npm run sim --', async (seed) => (await simulator).runSeed({ seed }))
 }
 
-/** Worlds with cores only, and many more of them. */
-export function bareSwarm(part: Part): void {
+/** Tests the core-only simulation, with many more seeds. */
+export function bareSwarm(part: Shard): void {
   const simulator = injectIntoCore(null)
-  holdInAll('bare', part, 'npm run sim -- --bare', async (seed) => (await simulator).runBareSeed({ seed }))
+  testSeeds('bare', part, 'npm run sim -- --bare', async (seed) => (await simulator).runBareSeed({ seed }))
 }
 
 /**
- * One test for each batch. A failure names its seeds, and `command` shows what happened. `run` comes from a compiled file, because module
- * lookups of the test runner would cost more time than the laws.
+ * Defines one test per batch of seeds. A failure prints `command`, which replays the seed. `run` comes from a bundle, because the test
+ * runner's module lookups would take longer than the checks.
  */
-function holdInAll(kind: 'bare' | 'whole', { part, of }: Part, command: string, run: (seed: number) => Promise<RunResult>): void {
+function testSeeds(kind: 'bare' | 'whole', { part, of }: Shard, command: string, run: (seed: number) => Promise<RunResult>): void {
   const [from, to] = [part - 1, part].map((parts) => Math.ceil((parts * COUNTS[kind]) / of)) as [number, number]
   let [seeds, events] = [0, 0]
   for (let first = from + 1; first <= to; first += BATCH) {
     const last = Math.min(first + BATCH - 1, to)
-    test(`all laws hold in the worlds of seeds ${first} to ${last}`, async () => {
+    test(`all invariants hold in the simulation runs of seeds ${first} to ${last}`, async () => {
       const broken: string[] = []
       for (let seed = first; seed <= last; seed++) {
         const { violation, steps } = await run(seed)
@@ -63,7 +63,7 @@ function holdInAll(kind: 'bare' | 'whole', { part, of }: Part, command: string, 
     })
   }
 
-  test('enough happened in them', () => {
+  test('every seed of the shard ran, with enough steps on average', () => {
     expect(seeds).toBe(to - from)
     expect(events).toBeGreaterThanOrEqual(seeds * EVENTS_MIN[kind])
   })

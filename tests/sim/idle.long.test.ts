@@ -1,4 +1,4 @@
-/** Whole tabs on machines of their own, which nobody uses for a while. */
+/** Idle mode in the full-stack simulation, with one tab per machine. */
 import { expect, test } from 'vitest'
 import { Cluster } from '../../shared/sim/cluster.ts'
 import { Network } from '../../shared/sim/network.ts'
@@ -8,8 +8,8 @@ import { Simulation } from '../../shared/sim/simulation.ts'
 
 const CALM = { loss: 0, duplicate: 0, reorder: 0, spike: 0, delayMin: 5, delayMax: 40, handshake: [20, 60] as const }
 
-/** Three tabs, at rest for a while. */
-async function atRest(
+/** A cluster of three tabs that has been idle for a while. */
+async function idleCluster(
   seed: number,
 ): Promise<{ readonly cluster: Cluster; readonly simulation: Simulation; readonly frames: () => number }> {
   const simulation = new Simulation({ seed, budget: 100_000, trace: null })
@@ -43,7 +43,7 @@ async function atRest(
 const leads = ({ nodes }: SimPage): boolean => nodes.some(({ role }) => role.name === 'leader')
 const terms = ({ pages }: Cluster): readonly number[] => pages.flatMap(({ nodes }) => nodes.map(({ currentTerm }) => currentTerm))
 
-/** From an edit until it is agreed in its tab, in virtual time. */
+/** Submits an edit, and returns the virtual time until it is agreed in its tab. */
 async function agreedAfter(simulation: Simulation, page: SimPage): Promise<number> {
   const before = page.client!.replica.lastApplied
   const since = simulation.now
@@ -53,8 +53,8 @@ async function agreedAfter(simulation: Simulation, page: SimPage): Promise<numbe
   return simulation.now - since
 }
 
-test('E28 K8: three tabs that nobody uses exchange a heartbeat and its answer every five seconds, in one term', async () => {
-  const { cluster, simulation, frames } = await atRest(1)
+test('E28 K8: three idle tabs exchange only a heartbeat and its reply every five seconds, and stay in one term', async () => {
+  const { cluster, simulation, frames } = await idleCluster(1)
   const [before, since] = [terms(cluster), frames()]
   expect(cluster.pages.map(({ client }) => client?.host.resting.activity)).toEqual(['resting', 'resting', 'resting'])
   await simulation.run(simulation.now + 60_000)
@@ -63,9 +63,9 @@ test('E28 K8: three tabs that nobody uses exchange a heartbeat and its answer ev
   expect(simulation.violation).toBeNull()
 })
 
-test('E29 K8: the first edit after a rest takes no longer than the next, and no election begins', async () => {
+test('E29 K8: the first edit after an idle period is as fast as the next, and starts no election', async () => {
   for (let seed = 1; seed <= 4; seed++) {
-    const { cluster, simulation } = await atRest(seed)
+    const { cluster, simulation } = await idleCluster(seed)
     const before = terms(cluster)
     const page = cluster.pages.find((one) => !leads(one))!
     const first = await agreedAfter(simulation, page)
@@ -76,9 +76,9 @@ test('E29 K8: the first edit after a rest takes no longer than the next, and no 
   }
 })
 
-test('E29 K8: where the leader crashed during a rest and nobody was told, it is agreed within 1.2 s', async () => {
+test('E29 K8: an edit is agreed within 1.2 s after the leader of an idle cluster crashed unnoticed', async () => {
   for (let seed = 1; seed <= 8; seed++) {
-    const { cluster, simulation } = await atRest(seed)
+    const { cluster, simulation } = await idleCluster(seed)
     cluster.network.signaling(false)
     cluster.pages.find(leads)!.crash()
     await simulation.run(simulation.now + 100 * seed)
@@ -90,9 +90,9 @@ test('E29 K8: where the leader crashed during a rest and nobody was told, it is 
   }
 })
 
-test('E30: whoever is left alone asks for votes rarely, and agrees as soon as ever when another is back', async () => {
+test('E30: a tab without a majority campaigns rarely, and has a leader within a second after a second voter returns', async () => {
   for (let seed = 1; seed <= 4; seed++) {
-    const { cluster, simulation } = await atRest(seed)
+    const { cluster, simulation } = await idleCluster(seed)
     const [first, ...others] = cluster.pages
     for (const page of others) page.crash()
     await simulation.run(simulation.now + 60_000)

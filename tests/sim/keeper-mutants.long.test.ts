@@ -1,4 +1,4 @@
-/** Mistakes planted in the rule who votes beside a keeper (A17). */
+/** Mutants of the rule that decides which tabs vote beside a keeper (A17). */
 import { describe, expect, test } from 'vitest'
 import { inFile } from '../mutants/mutant.ts'
 import type { Patch } from '../mutants/mutant.ts'
@@ -9,7 +9,7 @@ const SEEDS = 150
 
 const besideKeeper = inFile('besideKeeper')
 
-describe('a list with a keeper', () => {
+describe('keeper simulation self-test', () => {
   test.each<[string, number, Patch]>([
     ['a hidden phone keeps its vote', 53, besideKeeper('(tab?.seen === true && isListUsed)', 'isListUsed')],
     [
@@ -22,7 +22,7 @@ describe('a list with a keeper', () => {
       27,
       besideKeeper('others.filter((voter) => !staying.includes(voter))', 'others.toReversed()'),
     ],
-  ])('is seen to wait where %s', async (_, first, ...patches) => {
+  ])('the keeper simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {
     const { broken } = await searchKept(patches, first, SEEDS, true)
     expect(broken).toHaveLength(1)
   })

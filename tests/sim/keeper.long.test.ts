@@ -4,7 +4,7 @@ import { COUNTS } from './full-stack.ts'
 
 const SEEDS = COUNTS.kept
 
-test('A17: beside a keeper nobody waits, whoever sleeps, vanishes or returns, and nothing that was agreed is lost', async () => {
+test('A17: with a keeper, edits never stall and no agreed edit is lost while phones sleep, vanish and return', async () => {
   const { broken, looked, paired } = await searchKept([], 1, SEEDS)
   expect(broken).toEqual([])
   expect(looked).toBeGreaterThan(2 * SEEDS)

@@ -1,4 +1,4 @@
-/** Leaders whose timers are late, but not so late that others campaign. */
+/** Simulates leaders whose timers lag, but not enough for followers to campaign. */
 import { expect, test } from 'vitest'
 import type { Fault } from './harness/fault-schedule.ts'
 import { runSeed, scheduleOf } from './harness/run.ts'
@@ -6,7 +6,7 @@ import { runSeed, scheduleOf } from './harness/run.ts'
 const SEEDS = 6
 /** Four browsers with one tab each. */
 const ARRIVALS: readonly Fault[] = [10, 20, 30].map((at) => ({ at, kind: 'new-machine', who: 0, other: 0, lasts: 0 }))
-const KIND = {
+const PROFILE = {
   machinesMax: 4,
   pagesMax: 1,
   quiet: 2_000,
@@ -19,7 +19,7 @@ const KIND = {
 }
 const CALM = { loss: 0, duplicate: 0, reorder: 0, spike: 0, delayMax: 2, handshake: [20, 60] as const }
 
-test('L11, L12: they hand over to one that is on time, and nobody does so twice in half a minute', async () => {
+test('L11, L12: a leader with lagging timers transfers leadership, and no node does so twice in half a minute', async () => {
   let [handed, seen] = [0, 0]
   for (let seed = 1; seed <= SEEDS; seed++) {
     const { network, disk, settings } = scheduleOf(seed).profile
@@ -28,7 +28,7 @@ test('L11, L12: they hand over to one that is on time, and nobody does so twice 
       seed,
       faults: ARRIVALS,
       profile: {
-        ...KIND,
+        ...PROFILE,
         network: { ...network, ...CALM },
         disk: { ...disk, slow: 0, failure: 0 },
         settings: { ...settings, electionMax: 300, preVote: true },
@@ -44,5 +44,5 @@ test('L11, L12: they hand over to one that is on time, and nobody does so twice 
     seen += by.length
   }
   expect(handed).toBeGreaterThan(0)
-  expect(seen, 'no more than a late leader each').toBeLessThanOrEqual(2 * SEEDS)
+  expect(seen, 'too many leadership transfers').toBeLessThanOrEqual(2 * SEEDS)
 })

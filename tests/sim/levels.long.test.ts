@@ -1,11 +1,11 @@
-/** Two builds in one cluster, one of which has a newer level. */
+/** Simulates a cluster with two builds, one of which supports a newer level. */
 import { expect, test } from 'vitest'
 import { runSeed } from './harness/run.ts'
 
 const SEEDS = 6
 
-test('C12, C13: if all tabs can, the level is raised; tabs of an older build that meet it lead no more, and are well once reloaded', async () => {
-  let [raised, told] = [0, 0]
+test('C12, C13: the level is raised once all tabs support it, and older builds then abstain from leading and recover after a reload', async () => {
+  let [raised, abstained] = [0, 0]
   for (let seed = 1; seed <= SEEDS; seed++) {
     const { violation } = await runSeed({
       seed,
@@ -14,12 +14,12 @@ test('C12, C13: if all tabs can, the level is raised; tabs of an older build tha
         if (transition.type !== 'stepped') return
         for (const input of transition.inputs) {
           if (input.type === 'mark' && input.mark.type === 'level') raised++
-          if (input.type === 'abstain') told++
+          if (input.type === 'abstain') abstained++
         }
       },
     })
     expect(violation, `seed ${seed}`).toBeNull()
   }
   expect(raised).toBeGreaterThan(0)
-  expect(told).toBeGreaterThan(0)
+  expect(abstained).toBeGreaterThan(0)
 })

@@ -1,4 +1,4 @@
-/** Tests the checker itself, with histories that are linearizable and others that are not. */
+/** Self-test of the linearizability checker, with valid and invalid histories. */
 import { describe, expect, test } from 'vitest'
 import type { CommandResult } from '../../shared/list/commands.ts'
 import { Prng } from '../../shared/sim/prng.ts'
@@ -29,56 +29,56 @@ const read = (value: number, called: number, returned: number): Operation<Write,
   returned,
 })
 
-describe('a register', () => {
+describe('linearize on a register', () => {
   test.each([
-    ['nothing', []],
-    ['one after the other', [write(1, 1, 2), read(1, 3, 4), write(2, 5, 6), read(2, 7, 8)]],
-    ['a read beside a write sees the old value', [write(1, 1, 10), read(0, 2, 3)]],
-    ['or the new one', [write(1, 1, 10), read(1, 2, 3)]],
-    ['two reads beside a write see old, then new', [write(1, 1, 10), read(0, 2, 3), read(1, 4, 5)]],
-    ['two writes at once, seen in either order', [write(1, 1, 10), write(2, 1, 10), read(2, 11, 12)]],
+    ['an empty history', []],
+    ['sequential writes and reads', [write(1, 1, 2), read(1, 3, 4), write(2, 5, 6), read(2, 7, 8)]],
+    ['a read concurrent with a write sees the old value', [write(1, 1, 10), read(0, 2, 3)]],
+    ['a read concurrent with a write sees the new value', [write(1, 1, 10), read(1, 2, 3)]],
+    ['two reads concurrent with a write see the old value, then the new one', [write(1, 1, 10), read(0, 2, 3), read(1, 4, 5)]],
+    ['a read sees either of two concurrent writes', [write(1, 1, 10), write(2, 1, 10), read(2, 11, 12)]],
     ['a write of unknown outcome took effect late', [write(1, 1, Infinity), read(0, 2, 3), read(1, 4, 5)]],
-    ['or never', [write(1, 1, Infinity), read(0, 2, 3), read(0, 4, 5)]],
-    ['of unknown outcome, between two others', [write(1, 1, Infinity), write(2, 2, 3), read(1, 4, 5)]],
-  ])('could have given: %s', (_, history) => {
+    ['a write of unknown outcome never took effect', [write(1, 1, Infinity), read(0, 2, 3), read(0, 4, 5)]],
+    ['a write of unknown outcome took effect after a later write', [write(1, 1, Infinity), write(2, 2, 3), read(1, 4, 5)]],
+  ])('accepts as linearizable: %s', (_, history) => {
     const found = linearize(REGISTER, history)
     expect(found.is).toBe('found')
-    if (found.is === 'found') expectExplained(history, found.order)
+    if (found.is === 'found') expectValidOrder(history, found.order)
   })
 
   test.each([
     ['a stale read', [write(1, 1, 2), read(0, 3, 4)]],
-    ['a value that nobody wrote', [write(1, 1, 2), read(7, 3, 4)]],
-    ['new, then old, beside one write', [write(1, 1, 10), read(1, 2, 3), read(0, 4, 5)]],
+    ['a read of a value that was never written', [write(1, 1, 2), read(7, 3, 4)]],
+    ['reads that see the new value, then the old one, during one write', [write(1, 1, 10), read(1, 2, 3), read(0, 4, 5)]],
     ['two readers that disagree on the order of two writes', [write(1, 1, 4), write(2, 1, 4), read(1, 5, 6), read(2, 7, 8)]],
     ['a write of unknown outcome that took effect twice', [write(1, 1, Infinity), read(1, 2, 3), write(2, 4, 5), read(1, 6, 7)]],
     ['an effect before its call', [read(1, 1, 2), write(1, 3, 4)]],
-  ])('could not have given: %s', (_, history) => {
+  ])('rejects as not linearizable: %s', (_, history) => {
     expect(linearize(REGISTER, history).is).toBe('none')
   })
 
-  test('drawn histories of one register are found, and stop being so when one read is falsified', () => {
+  test('accepts random valid register histories, and rejects them once one read is falsified', () => {
     const prng = new Prng(1, 'histories')
     for (let k = 0; k < 300; k++) {
-      const history = drawn(prng)
+      const history = randomHistory(prng)
       const found = linearize(REGISTER, history)
       expect(found.is).toBe('found')
-      if (found.is === 'found') expectExplained(history, found.order)
+      if (found.is === 'found') expectValidOrder(history, found.order)
       const reads = history.filter(({ input }) => input === 'read')
       if (reads.length === 0) continue
-      const lie = prng.pick(reads)
+      const falsified = prng.pick(reads)
       expect(
         linearize(
           REGISTER,
-          history.map((one) => (one === lie ? { ...one, output: 1_000 } : one)),
+          history.map((one) => (one === falsified ? { ...one, output: 1_000 } : one)),
         ).is,
       ).toBe('none')
     }
   })
 })
 
-/** The order respects time, and a single copy would have given these results. */
-function expectExplained(history: readonly Operation<Write, number | 'done'>[], order: readonly number[]): void {
+/** Asserts that the order respects real time and gives the recorded results on a sequential register. */
+function expectValidOrder(history: readonly Operation<Write, number | 'done'>[], order: readonly number[]): void {
   let state = REGISTER.initial
   for (const [at, i] of order.entries()) {
     for (const later of order.slice(at)) expect(history[later]!.returned).toBeGreaterThanOrEqual(history[i]!.called)
@@ -90,7 +90,7 @@ function expectExplained(history: readonly Operation<Write, number | 'done'>[], 
 }
 
 /** Twelve operations that take effect at a random moment between call and return. Some are never answered. */
-function drawn(prng: Prng): readonly Operation<Write, number | 'done'>[] {
+function randomHistory(prng: Prng): readonly Operation<Write, number | 'done'>[] {
   let value = 0
   return Array.from({ length: 12 }, (_, k) => {
     const effect = 10 * (k + 1)
@@ -102,7 +102,7 @@ function drawn(prng: Prng): readonly Operation<Write, number | 'done'>[] {
   })
 }
 
-describe('the history of a list', () => {
+describe('linearizability of list histories', () => {
   const ok = (id: string, revision: number, overwrote = false): CommandResult => ({ ok: true, id, revision, overwrote })
   const deleted: CommandResult = { ok: false, reason: 'deleted' }
 
@@ -116,7 +116,7 @@ describe('the history of a list', () => {
     return history
   }
 
-  test('two edits at once get one revision each, in some order', () => {
+  test('accepts two concurrent edits that get consecutive revisions', () => {
     const history = added()
     history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
     history.asked('b.1', { type: 'edit', id: 's.1', revision: 1, text: 'Small tent' })
@@ -125,7 +125,7 @@ describe('the history of a list', () => {
     expect(history.check()).toBeNull()
   })
 
-  test('two people cannot both have been first', () => {
+  test('rejects two concurrent edits that get the same revision', () => {
     const history = added()
     history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
     history.asked('b.1', { type: 'edit', id: 's.1', revision: 1, text: 'Small tent' })
@@ -134,7 +134,7 @@ describe('the history of a list', () => {
     expect(history.check()).toContain('none of these can come next')
   })
 
-  test('an edit after an answered deletion is refused, and an edit that nobody was told of may have come before it or never', () => {
+  test('accepts an unanswered edit before a delete, but rejects a command that succeeds after the delete was answered', () => {
     const history = added()
     history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
     history.asked('b.1', { type: 'delete', id: 's.1' })
@@ -147,7 +147,7 @@ describe('the history of a list', () => {
     expect(history.check()).not.toBeNull()
   })
 
-  test('of two people who take an item at once, one has it', () => {
+  test('accepts two concurrent takes of an item only if one of them fails', () => {
     const take = { type: 'take', id: 's.1', taken: true, from: null } as const
     for (const [second, isPossible] of [
       [ok('s.1', 1), false],
@@ -168,7 +168,7 @@ describe('the history of a list', () => {
     }
   })
 
-  test('an edit that was applied twice shows', () => {
+  test('rejects a history in which an edit was applied twice', () => {
     const history = added()
     history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
     history.told('a.1', ok('s.1', 2))
@@ -177,7 +177,7 @@ describe('the history of a list', () => {
     expect(history.check()).not.toBeNull()
   })
 
-  test('an acknowledged edit that was lost shows', () => {
+  test('rejects a history in which an acknowledged edit was lost', () => {
     const history = added()
     history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
     history.told('a.1', ok('s.1', 2))
@@ -187,10 +187,10 @@ describe('the history of a list', () => {
   })
 
   test.each([
-    ['before an edit that was told of', (history: History) => history.saw('s.1', TENT, later(history))],
-    ['nothing where an item is', (history: History) => history.saw('s.1', null, later(history))],
-    ['another name', (history: History) => history.saw(NAME, 'Camping', later(history))],
-  ])('Q1: a read shows that saw %s', (_, saw) => {
+    ['the state before an acknowledged edit', (history: History) => history.saw('s.1', TENT, later(history))],
+    ['an existing item as missing', (history: History) => history.saw('s.1', null, later(history))],
+    ['a list name that was never set', (history: History) => history.saw(NAME, 'Camping', later(history))],
+  ])('Q1: rejects a read that sees %s', (_, saw) => {
     const history = added()
     history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
     history.told('a.1', ok('s.1', 2))
@@ -201,18 +201,18 @@ describe('the history of a list', () => {
     expect(history.check()).toMatch(/look/)
   })
 
-  test('Q1: a read beside an edit may see what was there before, or what it made', () => {
+  test('Q1: accepts a read concurrent with an edit, whether it sees the old or the new value', () => {
     for (const seen of [TENT, { ...TENT, text: 'Big tent', revision: 2 }]) {
       const history = added()
-      const beside = later(history)
+      const concurrent = later(history)
       history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
       history.told('a.1', ok('s.1', 2))
-      history.saw('s.1', seen, beside)
+      history.saw('s.1', seen, concurrent)
       expect(history.check()).toBeNull()
     }
   })
 
-  test('the model of an item agrees with itself on what is the same state', () => {
+  test("the item model's state key is unchanged by an edit that keeps the text", () => {
     const { state } = ITEM_MODEL.step(null, { id: 's.1', command: { type: 'add', after: null, text: 'Tent' } })
     const again = ITEM_MODEL.step(state, { id: 'a.1', command: { type: 'edit', id: 's.1', revision: 1, text: 'Tent' } })
     expect(ITEM_MODEL.keyOf(again.state)).toBe(ITEM_MODEL.keyOf(state))

@@ -1,4 +1,4 @@
-/** A night of editing in virtual time: what a tab stores and plans stays as much as it was. */
+/** Soak test over a night of virtual time: a tab's stored data and scheduled timers must not grow. */
 import { expect, test } from 'vitest'
 import type { Planned } from '../../shared/sim/event-queue.ts'
 import { Cluster } from '../../shared/sim/cluster.ts'
@@ -9,13 +9,13 @@ import { Simulation } from '../../shared/sim/simulation.ts'
 
 const MINUTE = 60_000
 const HOURS = 8
-/** In between, the tabs rest. */
+/** Interval between bursts of edits. The tabs are idle in between. */
 const EDITING_EVERY = 30 * MINUTE
-/** One a second. */
+/** Edits per burst, at one per second. */
 const EDITS_IN_A_ROW = 30
 const TIMES = (HOURS * 60 * MINUTE) / EDITING_EVERY
 
-/** Counts the timers, frames and writes that are under way. */
+/** A simulation that counts its pending timers, frames and writes. */
 class CountingSimulation extends Simulation {
   readonly #planned = new Set<Planned>()
 
@@ -34,7 +34,7 @@ class CountingSimulation extends Simulation {
   }
 }
 
-test('after a night of editing, disks and timers hold no more than after its first hours', async () => {
+test('stored data and pending timers do not grow over eight hours of periodic editing', async () => {
   const simulation = new CountingSimulation({ seed: 1, budget: Infinity, trace: null })
   const { profile: drawn } = scheduleOf(1)
   const profile = {

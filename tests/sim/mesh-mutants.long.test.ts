@@ -2,16 +2,16 @@ import { expect, test } from 'vitest'
 import { inFile } from '../mutants/mutant.ts'
 import { search } from './mesh.ts'
 
-/** The first world that shows the mistake ends the search. */
+/** Maximum number of seeds. The search stops at the first that kills the mutant. */
 const SEEDS = 20
 
-test('not everybody agrees where frames take no long way', async () => {
-  const nowhere = inFile('ways')(
+test('the mesh simulation fails its liveness check when relaying is disabled', async () => {
+  const noRelay = inFile('ways')(
     "if (this.#neighbours.has(tab) && this.#isNearUsed(tab)) return 'near'",
     'if (tab.length > 0) return null',
     'to',
   )
-  const { broken } = await search([nowhere], SEEDS, true)
+  const { broken } = await search([noRelay], SEEDS, true)
   expect(broken).toHaveLength(1)
   expect(broken[0]).toContain('progress once all is well')
 })

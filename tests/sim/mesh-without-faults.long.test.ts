@@ -1,4 +1,4 @@
-/** The code that links tabs in browsers, in simulated worlds with one fault each. */
+/** Runs the real mesh code in simulations with no random faults, and at most one chosen fault each. */
 import { expect, test } from 'vitest'
 import type { Millis } from '../../shared/host/ports.ts'
 import type { Fault } from './harness/fault-schedule.ts'
@@ -24,17 +24,17 @@ const CALM = {
 
 const CUT_AT: Millis = 10_000
 
-interface Calm {
+interface CalmOptions {
   readonly browsers: number
   readonly chaos: Millis
   readonly faults?: readonly Fault[]
-  /** One way between two browsers. */
+  /** One-way latency between two browsers. */
   readonly delay?: Millis
   readonly isCut?: (simulation: Simulation) => Barrier
 }
 
-/** Browsers with a tab each. Nothing unusual happens in them but what is asked for. */
-async function calmSimulation({ browsers, chaos, faults = [], delay = 20, isCut = () => () => false }: Calm): Promise<RunResult> {
+/** Runs browsers with one tab each, with only the requested faults. */
+async function calmSimulation({ browsers, chaos, faults = [], delay = 20, isCut = () => () => false }: CalmOptions): Promise<RunResult> {
   const seed = 1
   const { network, disk, settings } = scheduleOf(seed).profile
   return runSeed({
@@ -49,9 +49,9 @@ async function calmSimulation({ browsers, chaos, faults = [], delay = 20, isCut 
       settings: { ...settings, electionMax: TIMES.electionMax, preVote: true },
     },
     surround(simulation, profile, sent) {
-      const made = new MeshNetwork(simulation, profile, sent, isCut(simulation))
-      simulation.at(CUT_AT + 1, () => made.look())
-      return made
+      const mesh = new MeshNetwork(simulation, profile, sent, isCut(simulation))
+      simulation.at(CUT_AT + 1, () => mesh.look())
+      return mesh
     },
   })
 }
@@ -59,18 +59,18 @@ async function calmSimulation({ browsers, chaos, faults = [], delay = 20, isCut 
 const fault = (kind: Fault['kind'], at: Millis): Fault => ({ at, kind, who: 0, other: 0, lasts: 0 })
 
 test.each([
-  ['neither hears the other', true],
-  ['only one hears the other', false],
-])('N7: terms stay as they are where a third tab carries between leader and follower, and %s', async (_, isBoth) => {
+  ['is cut both ways', true],
+  ['is cut one way', false],
+])('N7: a third tab relays without a new election when the link between leader and follower %s', async (_, isBoth) => {
   const isCut = (simulation: Simulation): Barrier => {
-    const isSo: Barrier = (from, to) => from.machine === 0 && to.machine === 1
-    return (from, to) => simulation.now > CUT_AT && (isSo(from, to) || (isBoth && isSo(to, from)))
+    const matches: Barrier = (from, to) => from.machine === 0 && to.machine === 1
+    return (from, to) => simulation.now > CUT_AT && (matches(from, to) || (isBoth && matches(to, from)))
   }
   const { violation, reigns } = await calmSimulation({ browsers: 3, chaos: 30_000, isCut })
   expect([violation, reigns]).toEqual([null, 1])
 })
 
-test('N10: nine browsers that only the signaling server links keep their leader, and have the next one when it goes', async () => {
+test('N10: nine browsers connected only through the server relay keep their leader, and elect one successor when it closes', async () => {
   const isCut: Barrier = (from, to) => from.machine !== to.machine
   const { violation, reigns } = await calmSimulation({
     browsers: 9,
@@ -81,12 +81,12 @@ test('N10: nine browsers that only the signaling server links keep their leader,
   expect([violation, reigns]).toEqual([null, 2])
 })
 
-test('N15: twelve browsers, most of them linked only to those that vote, keep their leader', async () => {
+test('N15: twelve browsers in a sparse topology keep their leader', async () => {
   const { violation, reigns } = await calmSimulation({ browsers: 12, chaos: 20_000 })
   expect([violation, reigns]).toEqual([null, 1])
 })
 
-test('A10: who comes back where an answer takes more than a second is a member again', async () => {
+test('A10: a returning tab becomes a member again when round trips take more than a second', async () => {
   const { violation, reigns } = await calmSimulation({ browsers: 3, chaos: 38_000, delay: 1_100, faults: [fault('close-tab', 25_000)] })
   expect([violation, reigns]).toEqual([null, 2])
 })

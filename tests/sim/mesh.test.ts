@@ -1,9 +1,9 @@
-/** The code that links tabs in browsers, in simulated worlds: two browsers never reach each other, and frames go round. */
+/** Runs the real mesh code in simulations in which two browsers never connect directly, so that frames are relayed. */
 import { expect, test } from 'vitest'
 import { search } from './mesh.ts'
 import { COUNTS } from './full-stack.ts'
 
-test('N7, N10, N15: all laws hold and everybody agrees though two browsers never reach each other', async () => {
+test('N7, N10, N15: all invariants hold and all tabs agree when two browsers can never connect directly', async () => {
   const { broken, carried, byServer } = await search([], COUNTS.meshed)
   expect(broken).toEqual([])
   expect(carried).toBeGreaterThan(5 * COUNTS.meshed)

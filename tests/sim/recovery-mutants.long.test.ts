@@ -1,4 +1,4 @@
-/** Mistakes planted in the code that unites clusters. */
+/** Mutants of the code that merges clusters. */
 import { describe, expect, test } from 'vitest'
 import { inFile } from '../mutants/mutant.ts'
 import type { Patch } from '../mutants/mutant.ts'
@@ -11,7 +11,7 @@ const keptLog = inFile('keptLog')
 const COMMITTED =
   'return { snapshot: compaction?.snapshot ?? null, entries: entries.filter(({ index }) => index <= arguments[0].commitIndex) }'
 
-describe('a list that goes on in several clusters', () => {
+describe('quorum-loss simulation self-test', () => {
   test.each<[string, number, ...Patch[]]>([
     [
       'only what is known to be committed goes on and comes in',
@@ -41,7 +41,7 @@ describe('a list that goes on in several clusters', () => {
       inFile('oldCopies')('(!isVoting && clock.now()', '(clock.now()'),
       inFile('goingBack')('kind.hasAll(here.replica, { log, replica })', 'false'),
     ],
-  ])('is seen to go wrong where %s', async (_, first, ...patches) => {
+  ])('the quorum-loss simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {
     const { broken } = await search(patches, first, SEEDS, true)
     expect(broken).toHaveLength(1)
   })

@@ -4,7 +4,7 @@ import { COUNTS } from './full-stack.ts'
 
 const SEEDS = COUNTS.parted
 
-test('G4 to G9: a list that goes on in several clusters comes together in one, with everything that anybody saw agreed', async () => {
+test('G4 to G9: a list that was forced into several clusters merges into one, with every edit that any tab showed as agreed', async () => {
   const { broken, clusters, survivors, steps, unions, listed, borrowed } = await search([], 1, SEEDS)
   expect(broken).toEqual([])
   expect(clusters).toBeGreaterThan(2 * SEEDS)

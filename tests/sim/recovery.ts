@@ -1,11 +1,14 @@
-/** Worlds in which devices are lost, people go on without them, whether needed or not, and all meet again. */
+/**
+ * Runs the quorum-loss simulation over a range of seeds: devices are lost, users force new clusters whether needed or not, and all
+ * reconnect.
+ */
 import type * as Parted from './recovery/run.ts'
 import type { Patch } from '../mutants/mutant.ts'
 import { buildWithMutant } from '../mutants/inject.ts'
 
 const ENTRY = 'tests/sim/recovery/run.ts'
 
-interface Found {
+interface SearchResult {
   readonly broken: readonly string[]
   readonly clusters: number
   readonly survivors: number
@@ -15,21 +18,21 @@ interface Found {
   readonly borrowed: number
 }
 
-/** Looks at `count` seeds, from `first` on. With `isFirstEnough`, stops at the first broken law. */
-export async function search(patches: readonly Patch[], first: number, count: number, isFirstEnough = false): Promise<Found> {
+/** Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. */
+export async function search(patches: readonly Patch[], first: number, count: number, stopsAtFirst = false): Promise<SearchResult> {
   const { runPartedSeed } = await buildWithMutant<typeof Parted>(ENTRY, patches)
   const broken: string[] = []
   let [clusters, survivors, steps, unions, listed, borrowed] = [0, 0, 0, 0, 0, 0]
   for (let seed = first; seed < first + count; seed++) {
-    const verdict = await runPartedSeed({ seed })
-    clusters += verdict.clusters
-    survivors += verdict.survivors
-    steps += verdict.steps
-    unions += verdict.unions
-    listed += verdict.listed
-    borrowed += verdict.borrowed
-    if (verdict.violation !== null) broken.push(`seed ${seed}: ${verdict.violation.invariant}: ${verdict.violation.detail}`)
-    if (isFirstEnough && broken.length > 0) break
+    const result = await runPartedSeed({ seed })
+    clusters += result.clusters
+    survivors += result.survivors
+    steps += result.steps
+    unions += result.unions
+    listed += result.listed
+    borrowed += result.borrowed
+    if (result.violation !== null) broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
+    if (stopsAtFirst && broken.length > 0) break
   }
   return { broken, clusters, survivors, steps, unions, listed, borrowed }
 }

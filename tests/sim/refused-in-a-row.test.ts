@@ -1,4 +1,4 @@
-/** Commands that no leader takes, many at once, from the tab that does not lead. */
+/** Submits many commands that the leader refuses, all at once and from a follower. */
 import { expect, test } from 'vitest'
 import { Cluster } from '../../shared/sim/cluster.ts'
 import { drawProfile, ORDINARY } from '../../shared/sim/parameters.ts'
@@ -7,7 +7,7 @@ import { ROOMY } from '../support/settings.ts'
 
 const COMMANDS = 30
 
-test('C1 C6: they use up their numbers within seconds', async () => {
+test('C1 C6: many refused commands from a follower are all reported as skipped within seconds', async () => {
   const simulation = new Simulation({ seed: 1, budget: 5_000, trace: null })
   const cluster = new Cluster(simulation, { ...drawProfile(simulation.prng('profile')), settings: ROOMY, ...ORDINARY })
   cluster.calm()

@@ -1,8 +1,8 @@
-/** Worlds in which a law was broken once, reduced, each with its lesson. */
+/** Regression tests: simulation runs, most of them shrunk, that once violated an invariant. Each title starts with its seed. */
 import { expect, test } from 'vitest'
 import { runSeed } from './harness/run.ts'
 
-test('1116: a start that is refused because the journal was rolled back leaves nothing, or the next tab would take it for a newer one', async () => {
+test('1116: a start that is refused because the journal was rolled back writes nothing, so the next tab does not take the journal for a newer one', async () => {
   const { violation } = await runSeed({
     seed: 1116,
     profile: {
@@ -43,7 +43,7 @@ test('1116: a start that is refused because the journal was rolled back leaves n
   expect(violation).toBeNull()
 })
 
-test('3155: a tab whose own log is old takes the voter stored beside it, though that was a learner when it last heard', async () => {
+test('3155: a tab with an outdated log adopts a voter stored in its browser, even if that log lists it as a learner', async () => {
   const { violation } = await runSeed({
     seed: 3155,
     faults: [
@@ -60,7 +60,7 @@ test('3155: a tab whose own log is old takes the voter stored beside it, though 
   expect(violation).toBeNull()
 })
 
-test('418: a node that an uncommitted farewell removes is still taken from the disk beside it, since others may need its vote', async () => {
+test('418: a stored node is still adopted when an uncommitted farewell removes it, because its vote may be needed', async () => {
   const { violation } = await runSeed({
     seed: 418,
     profile: {
@@ -89,7 +89,7 @@ test('418: a node that an uncommitted farewell removes is still taken from the d
   expect(violation).toBeNull()
 })
 
-test('517: a tab that has long heard nothing takes whatever lies beside it: it may have come to vote since', async () => {
+test('517: a tab that has been out of contact for long adopts any node stored in its browser, which may have become a voter', async () => {
   const { violation } = await runSeed({
     seed: 517,
     profile: {
@@ -121,10 +121,10 @@ test('517: a tab that has long heard nothing takes whatever lies beside it: it m
   expect(violation).toBeNull()
 })
 
-test('347: a leader that cannot store does not leave the voters while a change is in flight: two lists would begin', async () => {
+test('347: a leader that cannot save does not remove itself from the voters while a change is in flight, which would split the cluster', async () => {
   expect((await runSeed({ seed: 347 })).violation).toBeNull()
 })
 
-test('5489: a newcomer that waits in vain takes the voter beside it, of whose log only the birth was noted', async () => {
+test("5489: a new tab that is not admitted adopts a voter stored in its browser, even if only that voter's creation was registered", async () => {
   expect((await runSeed({ seed: 5489 })).violation).toBeNull()
 })

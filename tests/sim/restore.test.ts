@@ -4,7 +4,7 @@ import { COUNTS } from './full-stack.ts'
 
 const SEEDS = COUNTS.recovery
 
-test('G10 to G13, K12, K20: after faults of storage, Keep and Stop, members have the same state and no agreed edit is lost silently', async () => {
+test('G10 to G13, K12, K20: after storage faults, Keep and Stop, all members have the same state and no agreed edit is lost silently', async () => {
   const results = await runSeeds(1, SEEDS)
   const total = (what: 'survivors' | 'restored' | 'clusters'): number => results.reduce((sum, result) => sum + result[what], 0)
   expect(violationsIn(results)).toEqual([])

@@ -14,7 +14,7 @@ export async function runSeeds(first: number, count: number): Promise<readonly R
   return results
 }
 
-/** Each with the command that reproduces it. */
+/** Describes each violation, with the command that reproduces it. */
 export function violationsIn(results: readonly Recovery.RecoveryResult[]): readonly string[] {
   return results.flatMap(({ seed, violation }) =>
     violation === null ? [] : `npm run sim -- --restore --seed ${seed}: ${violation.invariant}: ${violation.detail}`,

@@ -1,4 +1,4 @@
-/** Mistakes planted in the leader of a room, which runs each command on the state after everything in its log (O1). */
+/** Mutants of a room's leader, which must run each command on the state that results from its whole log (O1). */
 import { describe, expect, test } from 'vitest'
 import { inFile } from '../mutants/mutant.ts'
 import type { Patch } from '../mutants/mutant.ts'
@@ -8,7 +8,7 @@ const SEEDS = 20
 
 const gate = inFile('gate')
 
-describe('a room in which people count', () => {
+describe('room simulation self-test', () => {
   test.each<[string, Patch]>([
     [
       'a new leader goes on from the state with which it led before',
@@ -18,7 +18,7 @@ describe('a room in which people count', () => {
       'a new leader does not run again what its log has beyond the applied state',
       gate('log = completing?.follow(log, body.command.bytes)', 'void body', '#scan'),
     ],
-  ])('gives a number twice where %s', async (_, ...patches) => {
+  ])('the room simulation finds a duplicate counter value with the mutant in which %s', async (_, ...patches) => {
     const { broken } = await searchCounted(patches, 1, SEEDS, true)
     expect(broken[0]).toContain('no two answers are the same number')
   })

@@ -10,7 +10,7 @@ const MUTANT_SEEDS = 30
 const NO_HISTORY = inFile('replica')('history: history.snapshot()', 'history: null', 'snapshot')
 const NO_TAIL = inFile('newClusters')('state.hasHistory ?', 'false ?', 'foundAfter')
 
-test('O5: members of a room never diverge and lose no command that one of them has, through forced clusters and restores', async () => {
+test('O5: members of a room never diverge or lose a command that one of them has, despite forced clusters and restores', async () => {
   const results = await searchRecovery([], 1, COUNTS.counted)
   expect(results.filter(({ violation }) => violation !== null)).toEqual([])
   expect(results.some(({ clusters, restored, owed }) => clusters > 2 && restored > 0 && owed > 20)).toBe(true)

@@ -4,7 +4,7 @@ import { COUNTS } from './full-stack.ts'
 
 const SEEDS = COUNTS.counted
 
-test('O1: no number is given twice in a room, whichever leaders end, stall or are cut off, and all come to the same count', async () => {
+test("O1: a room's counter never returns a number twice, and all members converge, while leaders stop, freeze or are partitioned", async () => {
   const { broken, answered } = await searchCounted([], 1, SEEDS)
   expect(broken).toEqual([])
   expect(answered).toBeGreaterThan(50 * SEEDS)

@@ -1,24 +1,24 @@
-/** Worlds with a room in which people count. */
+/** Runs the room simulations, whose app is a shared counter, over a range of seeds. */
 import type * as Recovery from './room/recovery-run.ts'
 import type * as Counted from './room/run.ts'
 import type { Patch } from '../mutants/mutant.ts'
 import { buildWithMutant } from '../mutants/inject.ts'
 
-/** Looks at `count` seeds, from `first` on. With `isFirstEnough`, stops at the first broken law. */
+/** Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. */
 export async function searchCounted(
   patches: readonly Patch[],
   first: number,
   count: number,
-  isFirstEnough = false,
+  stopsAtFirst = false,
 ): Promise<{ readonly broken: readonly string[]; readonly answered: number }> {
   const { runCountedSeed } = await buildWithMutant<typeof Counted>('tests/sim/room/run.ts', patches)
   const broken: string[] = []
   let answered = 0
   for (let seed = first; seed < first + count; seed++) {
-    const verdict = await runCountedSeed({ seed })
-    answered += verdict.answered
-    if (verdict.violation !== null) broken.push(`seed ${seed}: ${verdict.violation.invariant}: ${verdict.violation.detail}`)
-    if (isFirstEnough && broken.length > 0) break
+    const result = await runCountedSeed({ seed })
+    answered += result.answered
+    if (result.violation !== null) broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
+    if (stopsAtFirst && broken.length > 0) break
   }
   return { broken, answered }
 }

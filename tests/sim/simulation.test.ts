@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Simulation } from '../../shared/sim/simulation.ts'
 
-test('a world in which time stands still is a failure, and not a hang', async () => {
+test('a simulation whose time never advances fails with a livelock instead of hanging', async () => {
   const simulation = new Simulation({ seed: 1, budget: 10, trace: null })
   const again = (): void => void simulation.after(0, again)
   simulation.after(5, again)

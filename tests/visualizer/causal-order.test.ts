@@ -1,9 +1,9 @@
-/** Events from several tabs, whose clocks differ slightly, are sorted so that causes come first. */
+/** Tests the causal ordering of events from tabs whose clocks differ slightly. */
 import { expect, test } from 'vitest'
 import { inOrder } from '../../client/visualizer/live/causal-order.ts'
 import type { Event, MessageSummary } from '../../shared/trace/types.ts'
 
-const note = (from: string, to: string, type: MessageSummary['type']): MessageSummary => ({
+const message = (from: string, to: string, type: MessageSummary['type']): MessageSummary => ({
   type,
   from,
   to,
@@ -12,11 +12,11 @@ const note = (from: string, to: string, type: MessageSummary['type']): MessageSu
   entries: 0,
   yes: null,
 })
-const ASKED = note('ana', 'ben', 'RequestVote')
-const VOTE = note('ben', 'ana', 'RequestVoteReply')
-const LEADS = note('ana', 'ben', 'AppendEntries')
+const ASKED = message('ana', 'ben', 'RequestVote')
+const VOTE = message('ben', 'ana', 'RequestVoteReply')
+const LEADS = message('ana', 'ben', 'AppendEntries')
 
-const turn = (node: string, at: number, heard: readonly MessageSummary[], said: readonly MessageSummary[]): Event => ({
+const step = (node: string, at: number, heard: readonly MessageSummary[], said: readonly MessageSummary[]): Event => ({
   is: 'turn',
   at,
   node,
@@ -24,23 +24,23 @@ const turn = (node: string, at: number, heard: readonly MessageSummary[], said: 
   said,
   now: {},
 })
-const told = (events: readonly Event[]) =>
+const summarize = (events: readonly Event[]) =>
   events.map((event) => (event.is === 'turn' ? `${event.node} ${event.said.map(({ type }) => type).join()}`.trim() : event.is))
 
-test('no message arrives before it was sent, and its effects come later, too', () => {
+test('causal ordering moves a receive after its send, and delays the events that depend on it', () => {
   const [asks, votes, wins, follows] = [
-    turn('ana', 100, [], [ASKED]),
-    turn('ben', 96, [ASKED], [VOTE]),
-    turn('ana', 101, [VOTE], [LEADS]),
-    turn('ben', 97, [LEADS], []),
+    step('ana', 100, [], [ASKED]),
+    step('ben', 96, [ASKED], [VOTE]),
+    step('ana', 101, [VOTE], [LEADS]),
+    step('ben', 97, [LEADS], []),
   ]
   const order = inOrder([votes, follows, asks, wins])
-  expect(told(order)).toEqual(['ana RequestVote', 'ben RequestVoteReply', 'ana AppendEntries', 'ben'])
+  expect(summarize(order)).toEqual(['ana RequestVote', 'ben RequestVoteReply', 'ana AppendEntries', 'ben'])
   expect(order.map(({ at }) => at)).toEqual(order.map(({ at }) => at).toSorted((a, b) => a - b))
   expect(order.at(-1)!.at).toBeLessThan(102)
 })
 
-test('events in order stay as they are, and a message of the same name much later is not taken for the cause', () => {
-  const events = [turn('ben', 5, [ASKED], []), turn('ana', 4_000, [], [ASKED])]
+test('causal ordering leaves ordered events unchanged, and ignores a much later message with the same key', () => {
+  const events = [step('ben', 5, [ASKED], []), step('ana', 4_000, [], [ASKED])]
   expect(inOrder(events)).toBe(events)
 })

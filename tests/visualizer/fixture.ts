@@ -1,4 +1,4 @@
-/** Pictures made by hand. */
+/** Builders for test frames, nodes and log entries. */
 import type { Cell, DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
 
 export function drawn(id: string, more: Partial<DrawnNode> = {}): DrawnNode {

@@ -1,4 +1,4 @@
-/** The viewer says in every language what it says in English. */
+/** Checks that each of the visualizer's dictionaries is as complete as the English one. */
 import { describe, expect, test } from 'vitest'
 import { ar } from '../../client/visualizer/i18n/ar.ts'
 import { de } from '../../client/visualizer/i18n/de.ts'
@@ -9,9 +9,9 @@ import { ja } from '../../client/visualizer/i18n/ja.ts'
 import type { Why, WhyNot } from '../../client/visualizer/playback/narration-en.ts'
 import { entriesOf, filled } from '../ui/entries.ts'
 
-/** These take lists or reasons. Reasons have a test of their own. */
+/** Entries that take lists or reasons instead of plain values. Reasons have their own test. */
 const OF_OTHERS = new Set(['says.list', 'says.turns.asksForVotes', 'says.turns.asksWhether', 'says.turns.refuses'])
-/** The kind of an entry is translated, and forms for one or several replace the number. */
+/** An entry's kind is translated rather than inserted, so its placeholder does not appear in the text. */
 const isKind = (path: string, mark: string): boolean => path === 'edits.entry' && mark === '⟨2⟩'
 
 const WHY: readonly Why[] = [
@@ -30,8 +30,8 @@ const WHY_NOT: readonly WhyNot[] = [
   { is: 'newer-log' },
 ]
 
-describe.each(Object.entries({ ar, de, es, fr, ja }))('%s', (_, texts: LabTexts) => {
-  test('has every text, with every name and number', () => {
+describe.each(Object.entries({ ar, de, es, fr, ja }))("the visualizer's %s dictionary", (_, texts: LabTexts) => {
+  test('a translation has every English key, and uses every name and number placeholder', () => {
     const [english, entries] = [entriesOf(en), entriesOf(texts)]
     expect([...entries.keys()].toSorted()).toEqual([...english.keys()].toSorted())
     const missing = [...english].flatMap(([path, entry]) => {
@@ -43,7 +43,7 @@ describe.each(Object.entries({ ar, de, es, fr, ja }))('%s', (_, texts: LabTexts)
     expect(missing).toEqual([])
   })
 
-  test('gives every reason', () => {
+  test('a translation includes all details of each campaign and refusal reason', () => {
     const { asksForVotes, asksWhether, refuses } = texts.says.turns
     for (const why of WHY)
       for (const say of [asksForVotes, asksWhether])

@@ -1,4 +1,4 @@
-/** Names stand where no line between boats, and so no message, crosses them. */
+/** Checks that no edge, and so no message, crosses a node's label. */
 import { expect, test } from 'vitest'
 import { boxAt, crosses, sidesOf } from '../../client/visualizer/labels.ts'
 import { placesOf, type Place, type Space } from '../../client/visualizer/layout.ts'
@@ -11,20 +11,20 @@ const [WIDE, PHONE, PANEL] = [
   { width: 384, height: 276 },
 ]
 
-/** How many of this many boats have a name that is crossed or outside. `others`: so many are behind a cut. */
-function wrongIn(room: Space, count: number, others: number): number {
+/** The number of `count` nodes whose label is crossed or out of bounds. `others`: how many are on the far side of a partition. */
+function badLabels(space: Space, count: number, others: number): number {
   const ids = NAMES.slice(0, count)
   const parts = others === 0 ? [ids] : [ids.slice(others), ids.slice(0, others)]
   const places = placesOf(
     ids.map((id) => drawn(id)),
     parts,
-    room,
+    space,
   )
-  const sides = sidesOf(places, others > 0, room)
+  const sides = sidesOf(places, others > 0, space)
   const all = [...places.values()]
   const isWrong = (id: string, place: Place): boolean => {
-    const box = boxAt(place, sides.get(id)!, room)
-    const isOut = box.left < 0 || box.top < 0 || box.right > room.width || box.bottom > room.height
+    const box = boxAt(place, sides.get(id)!, space)
+    const isOut = box.left < 0 || box.top < 0 || box.right > space.width || box.bottom > space.height
     return isOut || all.some((from, nth) => all.slice(nth + 1).some((to) => crosses(box, from, to)))
   }
   return [...places].filter(([id, place]) => isWrong(id, place)).length
@@ -43,6 +43,6 @@ test.each([
   [PANEL, 3, 0],
   [PANEL, 4, 0],
   [PANEL, 5, 0],
-])('in $width × $height, with %i boats of which %i are cut off', (room, count, others) => {
-  expect(wrongIn(room, count, others)).toBe(0)
+])('no label is crossed or clipped in a $width × $height diagram with %i nodes, %i of them partitioned off', (space, count, others) => {
+  expect(badLabels(space, count, others)).toBe(0)
 })

@@ -1,4 +1,4 @@
-/** Where the panel leads people who missed an election. */
+/** Tests where the "Last election" button seeks to. */
 import { expect, test } from 'vitest'
 import { lastElection } from '../../client/visualizer/last-election.ts'
 import { ar } from '../../client/visualizer/i18n/ar.ts'
@@ -10,38 +10,38 @@ import { ja } from '../../client/visualizer/i18n/ja.ts'
 import { Narrator, type Sentence } from '../../client/visualizer/playback/narrator.ts'
 import { recordPractice } from '../../client/visualizer/practice/simulation.ts'
 
-const said = (at: number, kind: Sentence['kind'], text: string): Sentence => ({ at, kind, text, nodes: [] })
+const sentenceAt = (at: number, kind: Sentence['kind'], text: string): Sentence => ({ at, kind, text, nodes: [] })
 
-const FIRST = [said(0, 'leader', 'Two nodes. Ana leads in term 1.'), said(10, 'heartbeat', 'Ana sends heartbeats.')]
+const FIRST = [sentenceAt(0, 'leader', 'Two nodes. Ana leads in term 1.'), sentenceAt(10, 'heartbeat', 'Ana sends heartbeats.')]
 const ELECTION = [
-  said(9_000, 'log', 'Ana knows that “Rope” is committed.'),
-  said(9_100, 'deed', 'Ana is gone.'),
-  said(9_300, 'election', 'Ben asks for votes, term 2.'),
-  said(9_310, 'elected', 'Ben has 2 of 3 votes. It leads term 2.'),
-  said(9_320, 'heartbeat', 'Ben sends heartbeats.'),
+  sentenceAt(9_000, 'log', 'Ana knows that “Rope” is committed.'),
+  sentenceAt(9_100, 'deed', 'Ana is gone.'),
+  sentenceAt(9_300, 'election', 'Ben asks for votes, term 2.'),
+  sentenceAt(9_310, 'elected', 'Ben has 2 of 3 votes. It leads term 2.'),
+  sentenceAt(9_320, 'heartbeat', 'Ben sends heartbeats.'),
 ]
 
-test('the newest election begins with what brought it about', () => {
+test('the last election starts at the event that triggered it', () => {
   expect(lastElection([...FIRST, ...ELECTION])).toBe(9_100)
-  expect(lastElection([...FIRST, ...ELECTION, said(20_000, 'elected', 'Ben has 3 of 3 votes. It leads term 3.')])).toBe(20_000)
+  expect(lastElection([...FIRST, ...ELECTION, sentenceAt(20_000, 'elected', 'Ben has 3 of 3 votes. It leads term 3.')])).toBe(20_000)
 })
 
-test('it begins with the loss of the leader, however long nobody led', () => {
+test('the last election starts at the loss of the leader, however long the cluster was leaderless', () => {
   const late = ELECTION.map((sentence) => (sentence.at > 9_300 ? { ...sentence, at: sentence.at + 5_000 } : sentence))
   expect(lastElection([...FIRST, ...late])).toBe(9_100)
 })
 
-test('it is found in every language', async () => {
+test('the last election is found at the same time in every language', async () => {
   const { crew, from, events } = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', deeds: [] }, 400)
   const found = [en, ar, de, es, fr, ja].map(({ says }) => {
-    const teller = new Narrator(crew, from, says)
-    for (const event of events) teller.hear(event)
-    return lastElection(teller.sentences)
+    const narrator = new Narrator(crew, from, says)
+    for (const event of events) narrator.hear(event)
+    return lastElection(narrator.sentences)
   })
   expect(found[0]).toBeGreaterThan(0)
   expect(new Set(found).size).toBe(1)
 })
 
-test('without one there is nothing to go to', () => {
+test('lastElection returns null when there was no election', () => {
   expect(lastElection(FIRST)).toBeNull()
 })

@@ -6,26 +6,26 @@ import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
 
 const NODES = ['a', 'b', 'c']
 
-function after(...deeds: readonly UserAction[]): ClusterFrame {
+function after(...actions: readonly UserAction[]): ClusterFrame {
   const there = NODES.reduce<ClusterFrame>(
-    (picture, node) => pictureAfter(picture, { is: 'turn', at: 0, node, heard: [], said: [], now: {} }),
+    (frame, node) => pictureAfter(frame, { is: 'turn', at: 0, node, heard: [], said: [], now: {} }),
     blankPicture(0),
   )
-  return deeds.reduce((picture, deed) => pictureAfter(picture, { is: 'deed', at: 1, deed }), there)
+  return actions.reduce((frame, action) => pictureAfter(frame, { is: 'deed', at: 1, deed: action }), there)
 }
 
-const faults = (...deeds: readonly UserAction[]) =>
-  Object.fromEntries(faultsIn(after(...deeds), (node) => (node === 'c' ? null : `tab-${node}`)))
+const faults = (...actions: readonly UserAction[]) =>
+  Object.fromEntries(faultsIn(after(...actions), (node) => (node === 'c' ? null : `tab-${node}`)))
 const NONE = { cut: [], paused: false, slow: 0, lose: 0 }
 
-test('both ends of a cut are told, and nobody for nodes that no tab hosts', () => {
+test('a cut is sent to the tabs on both sides, skipping nodes that no tab hosts', () => {
   expect(faults({ do: 'cut', some: ['a'], others: ['b', 'c'] })).toEqual({
     'tab-a': { ...NONE, cut: ['tab-b'] },
     'tab-b': { ...NONE, cut: ['tab-a'] },
   })
 })
 
-test('faults of a tab add up, and end when they are mended', () => {
+test("a tab's faults accumulate, and are cleared by mend and resume", () => {
   const [slow, pause, lose] = [
     { do: 'slow', node: 'a', by: 100 },
     { do: 'pause', node: 'a' },
@@ -38,16 +38,16 @@ test('faults of a tab add up, and end when they are mended', () => {
   expect(faults(slow, pause, lose, { do: 'mend' }, { do: 'resume', node: 'a' })).toEqual({})
 })
 
-test('a node is freed of what holds it back: of a pause and of being slow alone, of a cut and of losses with all others', () => {
+test("clearing a node's faults ends its own pause and slowness, and ends partitions and message loss for all nodes", () => {
   const [slowA, slowB, pause] = [
     { do: 'slow', node: 'a', by: 100 },
     { do: 'slow', node: 'b', by: 100 },
     { do: 'pause', node: 'a' },
   ] as const
   const cut = { do: 'cut', some: ['a'], others: ['b'] } as const
-  const freed = (...deeds: readonly UserAction[]) => faults(...deeds, ...deedsToFree(['a'], after(...deeds)))
-  expect(freed(slowA, slowB, pause)).toEqual({ 'tab-b': { ...NONE, slow: 100 } })
-  expect(freed(pause, cut)).toEqual({})
-  expect(freed({ do: 'lose', share: 0.5 })).toEqual({})
+  const cleared = (...actions: readonly UserAction[]) => faults(...actions, ...deedsToFree(['a'], after(...actions)))
+  expect(cleared(slowA, slowB, pause)).toEqual({ 'tab-b': { ...NONE, slow: 100 } })
+  expect(cleared(pause, cut)).toEqual({})
+  expect(cleared({ do: 'lose', share: 0.5 })).toEqual({})
   expect(deedsToFree(['c'], after(slowA, pause, cut))).toEqual([])
 })

@@ -1,11 +1,11 @@
-/** Whoever only ever presses Next comes to the end of every scenario, and reads every sentence on the way. */
+/** Checks that pressing only Next completes every scenario and shows every sentence. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Run } from '../../client/visualizer/practice/run.svelte.ts'
 import { SCENARIOS } from '../../client/visualizer/practice/scenarios.ts'
 import type { Scenario } from '../../client/visualizer/practice/scenario-steps.ts'
 import { begin, settle, startWorkerHere } from './practice-in-process.ts'
 
-/** A person who sees nothing new for longer gives up. */
+/** Limit on presses of Next, after which a user would give up. */
 const PRESSES_MAX = 40
 
 beforeAll(startWorkerHere)
@@ -28,18 +28,18 @@ const cases = SCENARIOS.flatMap(({ id, isOnlyOnPaper }) => [
   ...(isOnlyOnPaper === true ? [] : [[id, 'ours', true] as const]),
 ])
 
-test.each(cases)('%s, by the rules of %s, comes to its end by Next alone (without motion: %s)', async (id, rules, leaps) => {
-  const run = await begin(scenarioOf(id), rules, leaps)
+test.each(cases)('Next alone completes the scenario %s under the %s rules (reduced motion: %s)', async (id, rules, jumps) => {
+  const run = await begin(scenarioOf(id), rules, jumps)
   const seen = [sentenceOf(run)]
   while (!run.chapter.isLast && seen.length <= PRESSES_MAX) seen.push(await press(run))
   expect(run.chapter.isLast, seen.join('\n')).toBe(true)
-  // No sentence was passed over.
+  // No sentence was skipped.
   const told = run.playhead.told.map(({ text }) => text)
   expect(told.filter((text) => !seen.includes(text))).toEqual([])
   run.close()
 })
 
-test('after a tool was used, Next tells one thing after the other', async () => {
+test('after a tool is used, Next shows its consequences one sentence at a time', async () => {
   const run = await begin(scenarioOf('one-edit'), 'ours')
   const leader = run.playhead.picture.nodes.find(({ role }) => role === 'leader')!.id
   run.do([{ do: 'leave', node: leader }])
@@ -49,7 +49,7 @@ test('after a tool was used, Next tells one thing after the other', async () => 
   run.close()
 })
 
-test('whoever went back goes on through what was done, and does nothing again', async () => {
+test('Next after going back replays earlier actions without performing them again', async () => {
   const run = await begin(scenarioOf('leader-gone'), 'paper')
   while (run.chapter.nth < 3) await press(run)
   const before = run.playhead.told.map(({ text }) => text)
@@ -62,7 +62,7 @@ test('whoever went back goes on through what was done, and does nothing again', 
   run.close()
 })
 
-test('a button that is pressed twice adds one item', async () => {
+test('pressing Next twice in quick succession adds only one item', async () => {
   const run = await begin(scenarioOf('one-edit'), 'paper')
   run.next()
   run.next()
@@ -71,7 +71,7 @@ test('a button that is pressed twice adds one item', async () => {
   run.close()
 })
 
-test('a phone that was put away is not offered again while it falls asleep, but is after going back', async () => {
+test('the sleep button is disabled while the phone falls asleep, and enabled again after going back', async () => {
   const run = await begin(scenarioOf('kept-list'), 'ours')
   await press(run)
   expect(run.playhead.picture.nodes.map(({ state }) => state)).toEqual(['up', 'up', 'up', 'up'])
@@ -81,7 +81,7 @@ test('a phone that was put away is not offered again while it falls asleep, but 
   run.close()
 })
 
-test('one edit: its way to the leader is a step of its own', async () => {
+test('the one-edit scenario has a separate step for forwarding the edit to the leader', async () => {
   const run = await begin(scenarioOf('one-edit'), 'paper')
   await press(run)
   expect(run.chapter.text).toMatch(
@@ -91,7 +91,7 @@ test('one edit: its way to the leader is a step of its own', async () => {
   run.close()
 })
 
-test('the election begins with empty logs', async () => {
+test('the election scenario starts with empty logs', async () => {
   const run = await begin(scenarioOf('election'), 'paper')
   expect(run.playhead.picture.nodes.map(({ log, commitIndex }) => [log, commitIndex])).toEqual(
     Array.from({ length: 5 }, () => [{ first: 1, cells: [] }, 0]),

@@ -1,4 +1,4 @@
-/** Moving through a recording: to the next new text, and back in the same way. */
+/** Tests how `Playhead` steps and seeks through a recording. */
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { Playhead } from '../../client/visualizer/playhead.svelte.ts'
 import type { Source, FilmStop } from '../../client/visualizer/source.ts'
@@ -6,10 +6,10 @@ import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { pictureOf } from './fixture.ts'
 
 const stop = (at: number, sentence: number, chapter = 0): FilmStop => ({ at, sentence, chapter, halts: false })
-/** The second text has the same moment as the first. The fourth and fifth stops are repeated rounds of heartbeats. */
+/** The second scenario step has the same time as the first. The fourth and fifth stops are repeated rounds of heartbeats. */
 const STOPS = [stop(0, 0), stop(0, 0, 1), stop(10, 1, 1), stop(60, 1, 1), stop(110, 1, 1), stop(130, 2, 1)]
 
-/** Nothing is drawn here. */
+/** These tests run no animation frames. */
 beforeAll(() => {
   vi.stubGlobal('requestAnimationFrame', () => 0)
   vi.stubGlobal('cancelAnimationFrame', () => {})
@@ -25,14 +25,14 @@ beforeEach(() => {
   playhead = new Playhead(source)
 })
 
-const where = (): readonly [at: number, stop: number] => [playhead.at, playhead.stop]
+const position = (): readonly [at: number, stop: number] => [playhead.at, playhead.stop]
 
-test('Next passes over heartbeats that are told already, and Back goes the same way', () => {
-  const way = [0, 1, 2, 3].map(() => {
+test('Next and Back both skip repeated rounds of heartbeats', () => {
+  const path = [0, 1, 2, 3].map(() => {
     playhead.next(true)
-    return where()
+    return position()
   })
-  expect(way.slice(0, 3)).toEqual([
+  expect(path.slice(0, 3)).toEqual([
     [0, 1],
     [10, 2],
     [130, 5],
@@ -40,7 +40,7 @@ test('Next passes over heartbeats that are told already, and Back goes the same 
   playhead.pause()
   const back = [0, 1, 2].map(() => {
     playhead.back()
-    return where()
+    return position()
   })
   expect(back).toEqual([
     [10, 2],
@@ -49,25 +49,25 @@ test('Next passes over heartbeats that are told already, and Back goes the same 
   ])
 })
 
-test('one goes only to what was seen, until all is revealed', () => {
+test('seeking is limited to the part that has been played, until the recording is revealed', () => {
   playhead.next(true)
   playhead.next(true)
   playhead.go(150)
-  expect(where()).toEqual([10, 2])
+  expect(position()).toEqual([10, 2])
   playhead.reveal(false)
   playhead.go(150)
-  expect(where()).toEqual([150, 5])
+  expect(position()).toEqual([150, 5])
 })
 
-test('after a deed in the past what came later is not seen any more', () => {
+test('after a user action in the past, the later part no longer counts as played', () => {
   for (let presses = 0; presses < 3; presses++) playhead.next(true)
   playhead.back()
   playhead.forget()
   playhead.last()
-  expect(where()).toEqual([10, 2])
+  expect(position()).toEqual([10, 2])
 })
 
-test('a film that proves to be a little later shows the same sentence, and whoever is on the way to the next one arrives', () => {
+test('when the timeline is rebuilt with shifted times, the playhead stays at its sentence and keeps playing to the next', () => {
   const replace = (by: number): void => {
     source.told = source.told.map((sentence) => ({ ...sentence, at: sentence.at + by }))
     source.stops = source.stops.map((one) => ({ ...one, at: one.at + by }))
@@ -77,8 +77,8 @@ test('a film that proves to be a little later shows the same sentence, and whoev
   playhead.next(true)
   playhead.reveal(false)
   replace(7)
-  expect(where()).toEqual([17, 2])
+  expect(position()).toEqual([17, 2])
   playhead.next()
   replace(7)
-  expect([playhead.runs, ...where()]).toEqual(['to-next', 24, 2])
+  expect([playhead.runs, ...position()]).toEqual(['to-next', 24, 2])
 })

@@ -1,4 +1,4 @@
-/** Practice without a browser: its Worker runs here, and frames are drawn as fast as they are asked for. */
+/** Runs practice without a browser: the Worker runs in-process, and animation frames fire without delay. */
 import { vi } from 'vitest'
 import { Run } from '../../client/visualizer/practice/run.svelte.ts'
 import type { Scenario } from '../../client/visualizer/practice/scenario-steps.ts'
@@ -6,36 +6,36 @@ import type { Scenario } from '../../client/visualizer/practice/scenario-steps.t
 type Listener = (event: { readonly data: unknown }) => void
 
 const FRAME_MS = 50
-/** Far more than any sentence needs. */
+/** Limit on animation frames, far more than any sentence needs. */
 const FRAMES_MAX = 10_000
 
 let [toWorker, toPage]: [Listener, Listener] = [() => {}, () => {}]
-/** Called once the Worker has answered everything. */
+/** Called once the Worker has answered every request. */
 let answered: () => void = () => {}
-/** What it has not answered yet. */
-let open = 0
+/** The number of requests that the Worker has not answered yet. */
+let pending = 0
 let frames: FrameRequestCallback[] = []
 let now = 0
 
-class WorkerHere {
+class InProcessWorker {
   addEventListener(_: string, listener: Listener): void {
     toPage = listener
   }
   postMessage(data: unknown): void {
-    open++
+    pending++
     toWorker({ data: structuredClone(data) })
   }
   terminate(): void {}
 }
 
-/** Call it before all tests of a file. */
+/** Stubs the browser globals and loads the Worker's module. Call it before all tests of a file. */
 export async function startWorkerHere(): Promise<void> {
-  vi.stubGlobal('Worker', WorkerHere)
+  vi.stubGlobal('Worker', InProcessWorker)
   vi.stubGlobal('addEventListener', (_: string, listener: Listener) => (toWorker = listener))
   vi.stubGlobal('postMessage', (data: unknown) => {
-    open--
+    pending--
     toPage({ data: structuredClone(data) })
-    if (open === 0) answered()
+    if (pending === 0) answered()
   })
   vi.stubGlobal('requestAnimationFrame', (draw: FrameRequestCallback) => frames.push(draw))
   vi.stubGlobal('cancelAnimationFrame', () => (frames = []))
@@ -43,16 +43,16 @@ export async function startWorkerHere(): Promise<void> {
   await import('../../client/visualizer/practice/worker.ts')
 }
 
-export async function begin(scenario: Scenario, rules: 'paper' | 'ours', leaps = false): Promise<Run> {
-  const run = new Run(scenario, rules, () => leaps)
+export async function begin(scenario: Scenario, rules: 'paper' | 'ours', jumps = false): Promise<Run> {
+  const run = new Run(scenario, rules, () => jumps)
   await settle(run)
   return run
 }
 
-/** Until nothing moves and the Worker has answered. */
+/** Runs animation frames until playback has stopped and the Worker has answered. */
 export async function settle({ playhead }: Run): Promise<void> {
   for (let drawn = 0; drawn < FRAMES_MAX; drawn++) {
-    if (open > 0) await new Promise<void>((resolve) => (answered = resolve))
+    if (pending > 0) await new Promise<void>((resolve) => (answered = resolve))
     if (playhead.runs === 'no') return
     now += FRAME_MS
     const due = frames

@@ -1,4 +1,4 @@
-/** What an expert looks for first: who leads, in which term, and what is committed. */
+/** Checks that the diagram shows the essentials of Raft correctly: leaders, terms and commits. */
 import { expect, test } from 'vitest'
 import { stripOf } from '../../client/visualizer/rows.ts'
 import { shapeOf } from '../../client/visualizer/shape.ts'
@@ -11,7 +11,7 @@ import { drawn, entry, pictureOf } from './fixture.ts'
 
 const nameOf = (id: string): string => id
 
-test('two leaders always show two terms, and the pennant of the older one is hollow', async () => {
+test('two simultaneous leaders are shown with different terms, and the older one as stale', async () => {
   let pairs = 0
   for (let seed = 1; seed <= 10; seed++) {
     const begun = (await recordPractice({ seed, nodes: 5, rules: 'paper', deeds: [] }, 400)).events
@@ -23,14 +23,14 @@ test('two leaders always show two terms, and the pennant of the older one is hol
       { at: 300, deed: { do: 'cut', some, others: others.slice(1) } },
       { at: 900, deed: { do: 'mend' } },
     ] as const
-    const film = new RecordingTimeline(await recordPractice({ seed, nodes: 5, rules: 'paper', deeds }, 1_200))
-    for (const { at } of film.events) {
-      const picture = film.pictureAt(at)
-      const leaders = picture.nodes.filter(({ role, state }) => role === 'leader' && state === 'up').toSorted((a, b) => b.term - a.term)
+    const timeline = new RecordingTimeline(await recordPractice({ seed, nodes: 5, rules: 'paper', deeds }, 1_200))
+    for (const { at } of timeline.events) {
+      const frame = timeline.pictureAt(at)
+      const leaders = frame.nodes.filter(({ role, state }) => role === 'leader' && state === 'up').toSorted((a, b) => b.term - a.term)
       if (leaders.length < 2) continue
       pairs++
-      expect(leaders.map((node) => shapeOf(node, picture))).toEqual(['leader', ...leaders.slice(1).map(() => 'old')])
-      const shown = leaders.map((node) => standing(node, picture, nameOf))
+      expect(leaders.map((node) => shapeOf(node, frame))).toEqual(['leader', ...leaders.slice(1).map(() => 'old')])
+      const shown = leaders.map((node) => standing(node, frame, nameOf))
       expect(shown).toEqual(leaders.map(({ term }) => `Leader, term ${term}`))
       expect(new Set(shown).size).toBe(leaders.length)
     }
@@ -39,37 +39,37 @@ test('two leaders always show two terms, and the pennant of the older one is hol
 })
 
 /** Figure 8 of the Raft paper: an entry of an older term, stored by a majority, may still be lost. */
-test('an entry that a majority has stored is not shown as committed before its leader knows it', () => {
+test('an entry that a majority has stored is not shown as committed until its leader commits it', () => {
   const rope: Cell = { ...entry(2, 'Rope'), edit: 'session.1' }
-  const turn = (at: number, node: string, now: Partial<NodeView>): Event => ({ is: 'turn', at, node, heard: [], said: [], now })
+  const step = (at: number, node: string, now: Partial<NodeView>): Event => ({ is: 'turn', at, node, heard: [], said: [], now })
   const nodes = ['ana', 'ben', 'chi', 'dov', 'eve'].map((id) =>
     drawn(id, { term: 4, leader: 'ana', role: id === 'ana' ? 'leader' : 'follower', log: { first: 1, cells: [entry(1)] }, commitIndex: 1 }),
   )
-  const stored = ['ana', 'ben', 'chi'].map((node, nth) => turn(nth + 1, node, { log: { first: 2, cells: [rope] } }))
+  const stored = ['ana', 'ben', 'chi'].map((node, nth) => step(nth + 1, node, { log: { first: 2, cells: [rope] } }))
   const asked: Event = { is: 'asked', at: 0, node: 'ana', edit: rope.edit!, text: 'Rope' }
-  const known = turn(20, 'ana', { log: { first: 3, cells: [entry(4)] }, commitIndex: 3 })
-  const film = new RecordingTimeline({ crew: [], from: pictureOf({ nodes }), events: [asked, ...stored, known] })
+  const known = step(20, 'ana', { log: { first: 3, cells: [entry(4)] }, commitIndex: 3 })
+  const timeline = new RecordingTimeline({ crew: [], from: pictureOf({ nodes }), events: [asked, ...stored, known] })
 
   const isOpen = (at: number): boolean[] =>
-    film
+    timeline
       .pictureAt(at)
       .nodes.flatMap((node: DrawnNode) =>
         stripOf(node, 19).cells.flatMap((cell) => (cell.is === 'entry' && cell.cell.text !== '' ? [!cell.committed] : [])),
       )
-  expect([isOpen(10), film.pictureAt(10).edits[0]?.agreed]).toEqual([[true, true, true], false])
-  expect([isOpen(20), film.pictureAt(20).edits[0]?.agreed]).toEqual([[false, true, true], true])
-  const told = tellAll(film.recording).filter(({ text }) => text.includes('committed'))
+  expect([isOpen(10), timeline.pictureAt(10).edits[0]?.agreed]).toEqual([[true, true, true], false])
+  expect([isOpen(20), timeline.pictureAt(20).edits[0]?.agreed]).toEqual([[false, true, true], true])
+  const told = tellAll(timeline.recording).filter(({ text }) => text.includes('committed'))
   expect(told.map(({ at }) => at)).toEqual([20])
 })
 
-test('a side of a cut can commit if a majority of those who vote is there, whoever else is', () => {
+test('a side of a partition can commit if it has a majority of the voters, regardless of learners', () => {
   const voters = ['ana', 'ben', 'chi']
   const nodes = ['ana', 'ben', 'chi', 'dov', 'eve'].map((id) => drawn(id, { voters }))
   expect(sideWords(pictureOf({ nodes }), ['ana', 'dov', 'eve'])).toBe('1 of 3 cannot')
   expect(sideWords(pictureOf({ nodes }), ['ben', 'chi'])).toBe('2 of 3 can commit')
 })
 
-test('beneath a follower stands how long it will wait, once its leader cannot reach it', () => {
+test("a follower's status shows its remaining timeout once its leader cannot reach it", () => {
   const nodes = [drawn('ana', { role: 'leader', deadline: null }), drawn('ben', { leader: 'ana', deadline: 150 })]
   const ben = nodes[1]!
   const cut = [{ do: 'cut', some: ['ana'], others: ['ben'] }] as const
@@ -78,7 +78,7 @@ test('beneath a follower stands how long it will wait, once its leader cannot re
   expect(standing(ben, pictureOf({ nodes: [{ ...nodes[0]!, state: 'gone' }, ben] }), nameOf)).toBe('Follower, 150 ms left')
 })
 
-test('E10: a pre-vote is not called a vote', () => {
+test('E10: the legend and the node status do not call a pre-vote a vote', () => {
   const asking = drawn('ana', { role: 'pre-candidate', term: 4 })
   expect(votesLegend(pictureOf({ nodes: [asking, drawn('ben')] }))).toEqual({ asks: 'asks whether it could win', yes: 'yes', no: 'no' })
   expect(votesLegend(pictureOf({ nodes: [asking, drawn('ben', { role: 'candidate' })] }))?.asks).toBe('asks for a vote')

@@ -1,4 +1,4 @@
-/** The texts of a recording, and when they appear. */
+/** Tests a recording's transcript and its playback stops. */
 import { describe, expect, test } from 'vitest'
 import { Story } from '../../client/visualizer/story.ts'
 import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
@@ -8,25 +8,25 @@ import { PracticeSimulation, withDeeds } from '../../client/visualizer/practice/
 
 const [ELECTION] = SCENARIOS
 
-/** A film that grows in steps, as the Worker's does, with the texts after each step. */
+/** Grows a timeline in steps, as the Worker does, and returns the transcript after each step. */
 async function grown(steps: readonly number[]): Promise<readonly ReturnType<Story['until']>[]> {
   const { practice } = (await findSeed(ELECTION!, 'paper'))!
   const simulation = await PracticeSimulation.begin(withDeeds(practice, 300, [{ do: 'add', node: 'ben', text: 'Rope' }]))
   const { crew, from } = simulation.film.recording
-  const film = new RecordingTimeline({ crew, from, events: [] })
-  const story = new Story(film, ELECTION!)
+  const timeline = new RecordingTimeline({ crew, from, events: [] })
+  const transcript = new Story(timeline, ELECTION!)
   const read: ReturnType<Story['until']>[] = []
   for (const until of steps) {
     await simulation.runTo(until)
-    film.add(simulation.film.events.slice(film.events.length))
-    story.read()
-    read.push(story.until(until))
+    timeline.add(simulation.film.events.slice(timeline.events.length))
+    transcript.read()
+    read.push(transcript.until(until))
   }
   return read
 }
 
-describe('a story', () => {
-  test('goes on where it was: what was read stays, however often more comes', async () => {
+describe('RecordingTranscript', () => {
+  test('a transcript only appends as its timeline grows, and ends the same as one that is read at once', async () => {
     const steps = Array.from({ length: 30 }, (_, nth) => (nth + 1) * 17)
     const read = await grown(steps)
     for (const [nth, { told, stops }] of read.slice(1).entries()) {
@@ -37,7 +37,7 @@ describe('a story', () => {
     expect(read.at(-1)).toEqual((await grown([steps.at(-1)!]))[0])
   })
 
-  test('has a stop for every text of the scenario, in order, with the sentence of that moment', async () => {
+  test('a transcript has a stop for every scenario step, in time order, each with the sentence current at that time', async () => {
     const [{ told, stops } = { told: [], stops: [] }] = await grown([500])
     expect([...new Set(stops.map(({ chapter }) => chapter))]).toEqual([0, 1, 2, 3, 4, 5])
     expect(stops.map(({ at }) => at)).toEqual(stops.map(({ at }) => at).toSorted((a, b) => a - b))

@@ -1,4 +1,4 @@
-/** What the tools offer for the chosen nodes. */
+/** Tests which tools are offered for the selected nodes. */
 import { expect, test } from 'vitest'
 import { toolsFor } from '../../client/visualizer/tools.ts'
 import { drawn, pictureOf } from './fixture.ts'
@@ -6,7 +6,7 @@ import { drawn, pictureOf } from './fixture.ts'
 const picture = pictureOf({ nodes: [drawn('ana'), drawn('dov', { state: 'gone' })] })
 const toolOf = (node: string, sign: string) => toolsFor(picture, new Set([node])).ofBoats.find((tool) => tool.sign === sign)
 
-test('a stopped node can be started again, and a running one can crash', () => {
+test('the toolbar offers a restart for a stopped node, and a crash for a running one', () => {
   expect(toolOf('dov', 'open')).toMatchObject({ words: 'Start again', deeds: [{ do: 'open', node: 'dov' }] })
   expect(toolOf('ana', 'crash')!.deeds).toEqual([{ do: 'crash', node: 'ana' }])
   expect([toolOf('dov', 'crash'), toolOf('ana', 'open')]).toEqual([undefined, undefined])

@@ -1,4 +1,4 @@
-/** The texts of the viewer in English. The other languages have the same entries, as in `client/i18n`. */
+/** The visualizer's English dictionary. The other languages have the same keys, as in `client/i18n`. */
 import { ENGLISH } from '../playback/narration-en.ts'
 
 const ENTRY = {
@@ -12,7 +12,7 @@ const NUMBERS = ['', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven']
 const nodes = (n: number): string => `${NUMBERS[n] ?? n} ${n === 1 ? 'node' : 'nodes'}`
 
 export const en = {
-  /** What recordings and scenarios say. */
+  /** Narration of recordings and scenarios. */
   says: ENGLISH,
 
   viewer: {
@@ -35,14 +35,14 @@ export const en = {
     sentences: 'Sentences',
   },
 
-  /** For the real tabs of a list. */
+  /** The live view of a list's real tabs. */
   real: {
     cluster: 'Cluster',
     close: 'Close cluster',
     election: 'Last election',
     beside: 'Beside the list',
     thisTab: 'this tab',
-    /** The same beside a boat, where there is little room. */
+    /** Short form of `thisTab`, for a node's label. */
     you: 'you',
     save: 'Save recording',
     saved: 'Recording of a cluster',
@@ -55,7 +55,7 @@ export const en = {
   },
 
   roles: { follower: 'Follower', candidate: 'Candidate', leader: 'Leader', learner: 'Learner', gone: 'Gone', paused: 'Paused' },
-  /** What is important about a node now. It follows the role. */
+  /** Node status details, shown after the role. */
   standing: {
     after: (role: string, more: string) => `${role}, ${more}`,
     asks: (term: number) => `asks about term ${term}`,
@@ -92,7 +92,7 @@ export const en = {
     log: 'Log',
     commit: 'Commit',
     cut: 'cut',
-    /** What the cells of a log mean. */
+    /** Legend for the log cells. */
     entry: 'entry, with its term',
     open: 'not committed',
     committed: 'committed up to here',
@@ -131,7 +131,7 @@ export const en = {
     other: 'other message',
   },
 
-  /** What was done, on the timeline. */
+  /** Timeline labels for user actions. */
   marks: { cut: 'cut', mend: 'mended', pause: 'paused', crash: 'crash', leave: 'left', open: 'started', slow: 'slow', lose: 'losses' },
 
   guide: {

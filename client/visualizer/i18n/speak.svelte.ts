@@ -1,8 +1,8 @@
-/** The viewer's texts in the language of the page. They are loaded together with the viewer. */
+/** Lazily loads the visualizer's dictionary for the page's language. */
 import { language, live, type Code } from '../../i18n/language.svelte.ts'
 import { en, type LabTexts } from './en.ts'
 
-const LOADS: { readonly [code in Code]: () => Promise<LabTexts> } = {
+const LOADERS: { readonly [code in Code]: () => Promise<LabTexts> } = {
   en: () => Promise.resolve(en),
   de: async () => (await import('./de.ts')).de,
   es: async () => (await import('./es.ts')).es,
@@ -14,18 +14,18 @@ const LOADS: { readonly [code in Code]: () => Promise<LabTexts> } = {
 let code: Code = 'en'
 let texts = $state.raw<LabTexts>(en)
 
-/** Null if the texts are there. */
+/** Switches to the dictionary for `wanted`. Returns null if it is already active. */
 export function speak(wanted: Code): Promise<void> | null {
   return wanted === code ? null : load(wanted)
 }
 
 async function load(wanted: Code): Promise<void> {
-  // Without its file, the viewer stays in the language that it has.
-  const loaded = await LOADS[wanted]().catch(() => null)
+  // If the dictionary fails to load, keep the current language.
+  const loaded = await LOADERS[wanted]().catch(() => null)
   if (loaded !== null && language.code === wanted) [code, texts] = [wanted, loaded]
 }
 
-/** The texts of one part, each in the current language. */
+/** One section of the dictionary. Its entries follow the current language. */
 export function labTexts<Part extends keyof LabTexts>(part: Part): LabTexts[Part] {
   return live(en[part], () => texts[part])
 }

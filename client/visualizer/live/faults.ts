@@ -1,49 +1,49 @@
-/** Causes faults in the real tabs of a practice list. It repeats them for each tab, and sends empty ones at the end. */
+/** Injects faults into the real tabs of a practice list. Faults are resent periodically, and cleared by sending an empty set. */
 import type { TabId } from '../../../shared/host/ports.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import type { UserAction, ClusterFrame } from '../../../shared/trace/types.ts'
 import { encodeFaults, type TabFaults } from '../../../shared/wire/trace-frames.ts'
 import type { OpenList } from '../../tab/open-list.ts'
 
-/** Tabs end a fault that is not repeated within five seconds. */
-const AGAIN: Millis = 2_000
+/** Resend interval. A tab clears a fault that is not repeated within five seconds. */
+const RESEND_MS: Millis = 2_000
 
 export class RealFaults {
   readonly #list: OpenList
   readonly #by: () => string
-  readonly #told = new Set<TabId>()
+  readonly #faultyTabs = new Set<TabId>()
   #cancel = (): void => {}
 
-  /** `ended` is called when the person at a tab has ended its faults, with the nodes hosted there. */
+  /** `ended` is called with a tab's nodes when that tab's user clears its faults. */
   constructor(list: OpenList, by: () => string, ended: (nodes: readonly NodeId[]) => void) {
     this.#list = list
     this.#by = by
-    if (list.faults !== null) list.faults.onEnded = (tab) => this.#told.has(tab) && ended(this.#nodesOf(tab))
+    if (list.faults !== null) list.faults.onEnded = (tab) => this.#faultyTabs.has(tab) && ended(this.#nodesOf(tab))
   }
 
-  /** Takes the current faults from the picture. */
-  set(picture: ClusterFrame): void {
+  /** Sends the frame's faults to the tabs, and keeps resending them. */
+  set(frame: ClusterFrame): void {
     this.#cancel()
     const { client, clock } = this.#list
     const { routes, hosted, options } = client.host
     const tabOf = (node: NodeId): TabId | null => (hosted.some(({ id }) => id === node) ? options.tab : routes.tabOf(node))
-    const faults = faultsIn(picture, tabOf)
-    for (const tab of new Set([...this.#told, ...faults.keys()])) this.#tell(tab, faults.get(tab) ?? NONE)
-    this.#told.clear()
-    for (const tab of faults.keys()) this.#told.add(tab)
-    if (faults.size > 0) this.#cancel = clock.wake(clock.now() + AGAIN, () => this.set(picture))
+    const faults = faultsIn(frame, tabOf)
+    for (const tab of new Set([...this.#faultyTabs, ...faults.keys()])) this.#send(tab, faults.get(tab) ?? NONE)
+    this.#faultyTabs.clear()
+    for (const tab of faults.keys()) this.#faultyTabs.add(tab)
+    if (faults.size > 0) this.#cancel = clock.wake(clock.now() + RESEND_MS, () => this.set(frame))
   }
 
   end(): void {
     this.#cancel()
-    for (const tab of this.#told) this.#tell(tab, NONE)
+    for (const tab of this.#faultyTabs) this.#send(tab, NONE)
   }
 
   #nodesOf(tab: TabId): readonly NodeId[] {
     return this.#list.client.host.routes.peer(tab)?.hello.hosted.map(({ node }) => node) ?? []
   }
 
-  #tell(tab: TabId, faults: TabFaults): void {
+  #send(tab: TabId, faults: TabFaults): void {
     const { client, mesh, faults: own } = this.#list
     const { cluster, options } = client.host
     const by = this.#by()
@@ -54,13 +54,13 @@ export class RealFaults {
 
 const NONE: TabFaults = { cut: [], paused: false, slow: 0, lose: 0 }
 
-/** The deeds that end all faults of these nodes. Partitions and losses also concern other nodes, so they end for all. */
-export function deedsToFree(nodes: readonly NodeId[], picture: ClusterFrame): readonly UserAction[] {
-  const paused = picture.nodes.filter(({ id, state }) => state === 'paused' && nodes.includes(id))
+/** The actions that clear all faults of these nodes. Partitions and message loss involve other nodes, so they are cleared for all. */
+export function deedsToFree(nodes: readonly NodeId[], frame: ClusterFrame): readonly UserAction[] {
+  const paused = frame.nodes.filter(({ id, state }) => state === 'paused' && nodes.includes(id))
   const resumed = paused.map(({ id }): UserAction => ({ do: 'resume', node: id }))
-  const isShared = picture.faults.some((fault) => fault.do === 'lose' || (fault.do === 'cut' && nodes.some((id) => concerns(fault, id))))
+  const isShared = frame.faults.some((fault) => fault.do === 'lose' || (fault.do === 'cut' && nodes.some((id) => concerns(fault, id))))
   if (isShared) return [...resumed, { do: 'mend' }]
-  const slow = nodes.filter((node) => picture.faults.some((fault) => fault.do === 'slow' && fault.node === node))
+  const slow = nodes.filter((node) => frame.faults.some((fault) => fault.do === 'slow' && fault.node === node))
   return [...resumed, ...slow.map((node): UserAction => ({ do: 'slow', node, by: 0 }))]
 }
 
@@ -68,7 +68,7 @@ function concerns({ some, others }: Extract<UserAction, { do: 'cut' }>, node: No
   return some.includes(node) || others.includes(node)
 }
 
-/** The faults of each tab. Tabs without faults are left out. Both sides of a partition have it. */
+/** The faults per tab, omitting tabs that have none. A partition is listed for the tabs on both sides. */
 export function faultsIn({ nodes, faults }: ClusterFrame, tabOf: (node: NodeId) => TabId | null): ReadonlyMap<TabId, TabFaults> {
   const all = new Map<TabId, TabFaults>()
   const add = (node: NodeId, more: (had: TabFaults) => Partial<TabFaults>): void => {

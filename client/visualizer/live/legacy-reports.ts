@@ -1,4 +1,4 @@
-/** Tabs of older builds do not report events. They are drawn from their regular reports: role, term and length of the log. */
+/** Synthesizes events for tabs of older builds, which send no trace. Uses their status reports: role, term and log length. */
 import type { Host } from '../../../shared/host/host.ts'
 import type { PeerTab } from '../../../shared/host/routes.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
@@ -8,20 +8,20 @@ import type { NodeReport } from '../../../shared/wire/report.ts'
 
 export class Reported {
   readonly #host: Pick<Host, 'reports' | 'main'>
-  readonly #drawn = new Map<NodeId, string>()
+  readonly #lastReports = new Map<NodeId, string>()
 
   constructor(host: Pick<Host, 'reports' | 'main'>) {
     this.#host = host
   }
 
-  /** The changes of this tab's nodes, by our clock. */
+  /** Events for this tab's nodes whose reports have changed, timed by the local clock. */
   of({ tab }: PeerTab, at: Millis): readonly Event[] {
     const { main, reports } = this.#host
     const voters = main === null ? [] : configurationOf(main).voters.map(({ node }) => node)
     return reports.of(tab).flatMap((report) => {
-      const said = JSON.stringify([report, voters])
-      if (this.#drawn.get(report.node) === said) return []
-      this.#drawn.set(report.node, said)
+      const serialized = JSON.stringify([report, voters])
+      if (this.#lastReports.get(report.node) === serialized) return []
+      this.#lastReports.set(report.node, serialized)
       return [eventOf(report, voters, at)]
     })
   }

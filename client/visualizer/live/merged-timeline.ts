@@ -1,7 +1,4 @@
-/**
- * One film from the reports of all tabs, each by its own clock: current events and earlier elections. Its times are by the clock of this
- * tab.
- */
+/** Merges all tabs' trace reports, live events and past elections, into one timeline. Converts each tab's times to the local clock. */
 import { shifted } from '../../../shared/host/trace-recorder.ts'
 import type { TabId } from '../../../shared/host/ports.ts'
 import type { PeerTab } from '../../../shared/host/routes.ts'
@@ -15,73 +12,79 @@ import { inOrder } from './causal-order.ts'
 import { isWhole, newsIn, withWholeLogs } from './node-views.ts'
 import { endOf, nodesIn, unseenIn } from './silent-nodes.ts'
 
-/** A tab that has reported nothing for longer is not waited for. */
-const PATIENCE: Millis = 1_500
-/** The last messages of a tab are searched among this many events. */
-const RECENT = 2_000
-/** With more events than this, old heartbeats are dropped. */
-const MANY = 12_000
-/** Clocks are known to a few milliseconds. An event that is late by less is moved to the end of the film. */
-const SKEW: Millis = 5
-/** A clock that proves to be wrong by more is corrected, with everything reported by it. */
-const WRONG: Millis = 10
-/** Clocks of two computers differ in speed by less than this. */
+/** The timeline stops waiting for a tab that has been silent for this long. */
+const REPORT_TIMEOUT_MS: Millis = 1_500
+/** How many recent events are searched for a lost tab's last messages. */
+const RECENT_EVENTS = 2_000
+/** Above this many events, old heartbeats are dropped. */
+const EVENTS_MAX = 12_000
+/** Clock offsets are accurate to a few milliseconds. An event that is late by less than this is appended at the timeline's end. */
+const SKEW_MS: Millis = 5
+/** If a clock offset is wrong by more than this, it is corrected and the tab's events are retimed. */
+const OFFSET_ERROR_MS: Millis = 10
+/** Upper bound on the relative drift between two computers' clocks. */
 const DRIFT = 0.000_1
 
-/** Messages of a lost tab may still reach others for this long. Later ones are from another tab that hosts its node. */
-const ON_THE_WAY: Millis = 50
+/** How long a lost tab's messages may still be in flight. Later messages come from another tab that hosts its node. */
+const IN_FLIGHT_MS: Millis = 50
 
-/** Tabs begin to report at different times. One that is first reported within this time was there from the beginning. */
-const OPENING: Millis = 1_000
-/** Tabs report their last ten elections one by one, four in a second. Until then, a node without a report may have been there. */
-const PAST: Millis = 3_000
+/** Tabs start reporting at different times. A node first reported within this window counts as present from the start. */
+const OPENING_MS: Millis = 1_000
+/**
+ * Time that a tab needs to report its last ten elections, at four per second. Until then, a missing report does not mean that its node was
+ * absent.
+ */
+const HISTORY_WAIT_MS: Millis = 3_000
 
-/** "Ana 2" comes before "Ana 10". */
-const IN_ORDER = new Intl.Collator('en', { numeric: true })
+/** Numeric collation: "Ana 2" sorts before "Ana 10". */
+const NAME_ORDER = new Intl.Collator('en', { numeric: true })
 
-/** An event, and the tab by whose clock it is reported. Null for ours. */
-interface Heard {
+/** An event, and the tab whose clock timed it. `tab` is null for the local clock. */
+interface ReportedEvent {
   readonly tab: TabId | null
   readonly told: Event
 }
 
-interface Teller {
-  /** How far its clock is ahead of ours, from its fastest report. Too low by the latency: events are drawn when this tab could know them. */
+interface Reporter {
+  /**
+   * How far the tab's clock is ahead of the local one, estimated from its fastest report. It is too low by the latency, so events are drawn
+   * when this tab could first know of them.
+   */
   ahead: Millis
   until: Millis
-  /** The periods, by its own clock, in which the tab reported everything. The last one is extended while the tab is connected. */
+  /** The periods, on the tab's own clock, for which its reports are complete. The last one is extended while the tab is connected. */
   readonly live: { readonly from: Millis; to: Millis }[]
   isHere: boolean
   readonly nodes: Set<NodeId>
 }
 
 export class RealFilm {
-  readonly #sailor: (node: NodeId) => Participant
-  readonly #tellers = new Map<TabId, Teller>()
+  readonly #participantOf: (node: NodeId) => Participant
+  readonly #reporters = new Map<TabId, Reporter>()
   /** When each tab was first connected while the panel was open. */
-  readonly #metAt = new Map<TabId, Millis>()
-  readonly #crew = new Map<NodeId, Participant>()
+  readonly #firstConnectedAt = new Map<TabId, Millis>()
+  readonly #participants = new Map<NodeId, Participant>()
   readonly #pasts: Pick<TabEvents, 'tab' | 'events'>[] = []
-  /** What is assumed of tabs that are not connected, until it is final. */
-  readonly #assumed = new Map<TabId, readonly Heard[]>()
-  /** The events since the panel was opened: complete ones, then those that may still be incomplete. */
-  #live: readonly Heard[] = []
-  #fresh: Heard[] = []
-  /** How far each clock is ahead of ours in this film. */
+  /** Provisional `gone` events for disconnected tabs, until they are final. */
+  readonly #provisional = new Map<TabId, readonly ReportedEvent[]>()
+  /** Events since the panel was opened: `#live` is the complete prefix, and `#fresh` may still have gaps. */
+  #live: readonly ReportedEvent[] = []
+  #fresh: ReportedEvent[] = []
+  /** The clock offset of each tab that the current timeline uses. */
   readonly #ahead = new Map<TabId, Millis>()
-  #film = new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] })
-  #isAnew = true
+  #timeline = new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] })
+  #needsRebuild = true
   /** The nodes of connected tabs. */
   #present: Present = { there: new Set(), awaited: new Set() }
   #until: Millis = 0
 
-  constructor(sailor: (node: NodeId) => Participant) {
-    this.#sailor = sailor
+  constructor(participantOf: (node: NodeId) => Participant) {
+    this.#participantOf = participantOf
   }
 
-  /** A new object whenever something earlier becomes known. */
+  /** The merged timeline. It is replaced by a new object whenever an earlier event becomes known. */
   get film(): RecordingTimeline {
-    return this.#film
+    return this.#timeline
   }
 
   /** All connected tabs have reported up to this moment. */
@@ -89,67 +92,67 @@ export class RealFilm {
     return this.#until
   }
 
-  /** A report from a tab. */
+  /** Takes a trace report from a tab. */
   hear(tab: TabId, { of, until, events: told }: SeenEvents, now: Millis): void {
     const events = withWholeLogs(told)
-    // Until now, this tab was drawn from what others know of it.
-    if (!this.#tellers.has(tab)) this.#isAnew = true
-    const teller = this.#tellers.get(tab) ?? { ahead: -Infinity, until: 0, live: [], isHere: false, nodes: new Set<NodeId>() }
-    this.#tellers.set(tab, teller)
+    // Until now, this tab's nodes were inferred from its peers' reports.
+    if (!this.#reporters.has(tab)) this.#needsRebuild = true
+    const reporter = this.#reporters.get(tab) ?? { ahead: -Infinity, until: 0, live: [], isHere: false, nodes: new Set<NodeId>() }
+    this.#reporters.set(tab, reporter)
     if (of === 'past') {
-      // After a lost link, a tab reports its elections again.
+      // A tab resends its past elections after a reconnect, so drop duplicates.
       const known = new Set(this.#pasts.flatMap((past) => (past.tab === tab ? past.events.map((event) => JSON.stringify(event)) : [])))
-      const isLive = ({ at }: Event): boolean => teller.live.some(({ from, to }) => at >= from && at <= to)
-      const untold = events.filter((event) => !isLive(event) && !known.has(JSON.stringify(event)))
-      if (untold.length === 0) return
-      this.#pasts.push({ tab, events: untold })
-      this.#isAnew = true
+      const isLive = ({ at }: Event): boolean => reporter.live.some(({ from, to }) => at >= from && at <= to)
+      const unseen = events.filter((event) => !isLive(event) && !known.has(JSON.stringify(event)))
+      if (unseen.length === 0) return
+      this.#pasts.push({ tab, events: unseen })
+      this.#needsRebuild = true
       return
     }
-    // Reports were lost with its link, so the next ones count only from a whole state on.
-    if (!teller.isHere && !events.some((event) => event.is === 'turn' && isWhole(event.now))) return
-    teller.ahead = Math.max(teller.ahead - DRIFT * (until - teller.until), until - now)
-    teller.until = until
-    const period = teller.isHere ? teller.live.at(-1) : undefined
-    if (period === undefined) teller.live.push({ from: events[0]?.at ?? until, to: until })
+    // Reports were lost while the tab was disconnected, so ignore further ones until a full node view arrives.
+    if (!reporter.isHere && !events.some((event) => event.is === 'turn' && isWhole(event.now))) return
+    reporter.ahead = Math.max(reporter.ahead - DRIFT * (until - reporter.until), until - now)
+    reporter.until = until
+    const period = reporter.isHere ? reporter.live.at(-1) : undefined
+    if (period === undefined) reporter.live.push({ from: events[0]?.at ?? until, to: until })
     else period.to = until
-    teller.isHere = true
-    this.#forget(tab)
-    for (const event of events) if ('node' in event) teller.nodes.add(event.node)
+    reporter.isHere = true
+    this.#dropAssumed(tab)
+    for (const event of events) if ('node' in event) reporter.nodes.add(event.node)
     this.#fresh.push(...events.map((event) => ({ tab, told: event })))
   }
 
-  /** Called regularly, with the connected tabs. What was reported up to now is as complete as it can be. */
+  /** Advances the timeline as far as the connected tabs have reported. Call it periodically. */
   look(now: Millis, peers: readonly PeerTab[]): void {
-    this.#meet(peers, now)
-    this.#setClocks()
+    this.#updatePresence(peers, now)
+    this.#updateOffsets()
     let until = now
-    for (const [tab, teller] of this.#tellers) {
-      const told = teller.until - this.#aheadOf(tab)
-      if (teller.isHere && told > now - PATIENCE) until = Math.min(until, told)
+    for (const [tab, reporter] of this.#reporters) {
+      const told = reporter.until - this.#aheadOf(tab)
+      if (reporter.isHere && told > now - REPORT_TIMEOUT_MS) until = Math.min(until, told)
     }
     this.#completeTo(Math.max(this.#until, until))
   }
 
-  #meet(peers: readonly PeerTab[], now: Millis): void {
+  #updatePresence(peers: readonly PeerTab[], now: Millis): void {
     const nodesOf = (some: readonly PeerTab[]): ReadonlySet<NodeId> =>
       new Set(some.flatMap(({ hello }) => hello.hosted.map(({ node }) => node)))
-    for (const { tab } of peers) if (!this.#metAt.has(tab)) this.#metAt.set(tab, now)
+    for (const { tab } of peers) if (!this.#firstConnectedAt.has(tab)) this.#firstConnectedAt.set(tab, now)
     const before = this.#present
     const there = nodesOf(peers)
-    const awaited = nodesOf(peers.filter(({ tab }) => now < this.#metAt.get(tab)! + PAST))
-    // From now on, their silence means something.
-    if ([...before.there].some((node) => !there.has(node)) || [...before.awaited].some((node) => !awaited.has(node))) this.#isAnew = true
+    const awaited = nodesOf(peers.filter(({ tab }) => now < this.#firstConnectedAt.get(tab)! + HISTORY_WAIT_MS))
+    // A node that left or is no longer awaited may now be inferred to be gone, so rebuild.
+    if ([...before.there].some((node) => !there.has(node)) || [...before.awaited].some((node) => !awaited.has(node))) this.#needsRebuild = true
     this.#present = { there, awaited }
   }
 
-  /** The first report gives only a rough estimate of a clock. Once it is better, the film begins again. */
-  #setClocks(): void {
-    for (const [tab, { ahead }] of this.#tellers) {
+  /** Updates the clock offsets. A first report gives only a rough estimate, so a large correction rebuilds the timeline. */
+  #updateOffsets(): void {
+    for (const [tab, { ahead }] of this.#reporters) {
       const before = this.#ahead.get(tab)
-      if (!Number.isFinite(ahead) || Math.abs(ahead - (before ?? Infinity)) <= WRONG) continue
+      if (!Number.isFinite(ahead) || Math.abs(ahead - (before ?? Infinity)) <= OFFSET_ERROR_MS) continue
       this.#ahead.set(tab, ahead)
-      if (before !== undefined) this.#isAnew = true
+      if (before !== undefined) this.#needsRebuild = true
     }
   }
 
@@ -157,49 +160,48 @@ export class RealFilm {
     return this.#ahead.get(tab) ?? 0
   }
 
-  #timed({ tab, told }: Heard): Event {
+  #timed({ tab, told }: ReportedEvent): Event {
     return tab === null ? told : shifted(told, -this.#aheadOf(tab))
   }
 
-  /** What a person does to the tabs. Everything up to then counts as complete. */
-  do(deeds: readonly UserAction[], at: Millis): void {
-    this.#setClocks()
-    this.#fresh.push(...deeds.map((deed): Heard => ({ tab: null, told: { is: 'deed', at, deed } })))
+  /** Records user actions. The timeline counts as complete up to `at`. */
+  do(actions: readonly UserAction[], at: Millis): void {
+    this.#updateOffsets()
+    this.#fresh.push(...actions.map((deed): ReportedEvent => ({ tab: null, told: { is: 'deed', at, deed } })))
     this.#completeTo(at)
   }
 
-  /** A tab is not connected. What it does now becomes known later, from its logbook. */
+  /** Marks a tab as disconnected. Its events from now on arrive later, from its election history. */
   miss(tab: TabId): void {
-    const teller = this.#tellers.get(tab)
-    if (teller !== undefined) teller.isHere = false
+    const reporter = this.#reporters.get(tab)
+    if (reporter !== undefined) reporter.isHere = false
   }
 
   /**
-   * The tab has not been connected since `missedAt`. Called again with `isFinal` once those who received its last messages have reported
-   * them.
+   * Records that a tab has been disconnected since `missedAt`. Called again with `isFinal` once its peers have reported its last messages.
    */
   lose(tab: TabId, missedAt: Millis, isFinal: boolean): void {
-    const teller = this.#tellers.get(tab)
-    // It never reported, and is now known only from what others heard.
-    if (teller === undefined) this.#isAnew = true
-    if (teller === undefined || teller.isHere) return
-    this.#setClocks()
-    this.#forget(tab)
-    const since = teller.until - this.#aheadOf(tab)
-    const recent = [...this.#live.slice(-RECENT), ...this.#fresh].map((heard) => this.#timed(heard))
-    const heard = [...teller.nodes].map((node): Heard => ({ tab: null, told: lostIn(recent, node, since, missedAt + ON_THE_WAY) }))
+    const reporter = this.#reporters.get(tab)
+    // The tab never reported, so it is known only from the messages that its peers received.
+    if (reporter === undefined) this.#needsRebuild = true
+    if (reporter === undefined || reporter.isHere) return
+    this.#updateOffsets()
+    this.#dropAssumed(tab)
+    const since = reporter.until - this.#aheadOf(tab)
+    const recent = [...this.#live.slice(-RECENT_EVENTS), ...this.#fresh].map((heard) => this.#timed(heard))
+    const heard = [...reporter.nodes].map((node): ReportedEvent => ({ tab: null, told: lostIn(recent, node, since, missedAt + IN_FLIGHT_MS) }))
     this.#fresh.push(...heard)
-    if (!isFinal) this.#assumed.set(tab, heard)
+    if (!isFinal) this.#provisional.set(tab, heard)
   }
 
-  /** Removes what was assumed of a tab. */
-  #forget(tab: TabId): void {
-    const assumed = this.#assumed.get(tab)
+  /** Removes a tab's provisional `gone` events. */
+  #dropAssumed(tab: TabId): void {
+    const assumed = this.#provisional.get(tab)
     if (assumed === undefined) return
-    this.#assumed.delete(tab)
+    this.#provisional.delete(tab)
     this.#live = this.#live.filter((heard) => !assumed.includes(heard))
     this.#fresh = this.#fresh.filter((heard) => !assumed.includes(heard))
-    this.#isAnew = true
+    this.#needsRebuild = true
   }
 
   #completeTo(until: Millis): void {
@@ -207,17 +209,17 @@ export class RealFilm {
     const fresh = this.#fresh.map((heard) => ({ heard, event: this.#timed(heard) }))
     const told = fresh.filter(({ event }) => event.at <= until).toSorted((a, b) => a.event.at - b.event.at)
     this.#fresh = fresh.filter(({ event }) => event.at > until).map(({ heard }) => heard)
-    const { ends } = this.#film
-    // The film only grows at its end. An earlier event requires a new film.
-    if (told.some(({ event }) => event.at < ends - SKEW)) this.#isAnew = true
+    const { ends } = this.#timeline
+    // A timeline is append-only, so an earlier event requires a rebuild.
+    if (told.some(({ event }) => event.at < ends - SKEW_MS)) this.#needsRebuild = true
     this.#live = [...this.#live, ...told.map(({ heard }) => heard)]
-    if (this.#live.length > MANY) {
+    if (this.#live.length > EVENTS_MAX) {
       this.#thinOut(until)
-      this.#isAnew = true
+      this.#needsRebuild = true
     }
     const events = told.map(({ event }) => event)
-    if (this.#isAnew || events.some((event) => 'node' in event && !this.#crew.has(event.node)) || this.#isRenamed) this.#begin()
-    else this.#grow(inOrder(events).map((event) => (event.at < ends ? { ...event, at: ends } : event)))
+    if (this.#needsRebuild || events.some((event) => 'node' in event && !this.#participants.has(event.node)) || this.#isRenamed) this.#rebuild()
+    else this.#append(inOrder(events).map((event) => (event.at < ends ? { ...event, at: ends } : event)))
   }
 
   #thinOut(now: Millis): void {
@@ -227,42 +229,44 @@ export class RealFilm {
   }
 
   get #isRenamed(): boolean {
-    return [...this.#crew.values()].some(({ node, name }) => this.#sailor(node).name !== name)
+    return [...this.#participants.values()].some(({ node, name }) => this.#participantOf(node).name !== name)
   }
 
-  /** A node is new, or something earlier became known. */
-  #begin(): void {
-    this.#isAnew = false
+  /** Rebuilds the timeline after a new node or an earlier event became known. */
+  #rebuild(): void {
+    this.#needsRebuild = false
     const told = this.#pasts.map(({ tab, events }) => ({ tab, events, ahead: this.#aheadOf(tab) }))
     const live = this.#live.map((heard) => this.#timed(heard)).toSorted((a, b) => a.at - b.at)
     const past = electionsOf(told, live, this.#present)
     const known = new Set(past.map((event) => ('node' in event ? event.node : null)))
-    // A node that has been gone since an earlier election must not appear again because nobody hears it.
+    // A node that has been gone since an earlier election must not reappear as an inferred silent node.
     const { there } = this.#present
     const away = unseenIn(live, new Set([...nodesIn(live), ...there]), { later: there, awaited: there }).filter(
       (event) => event.is !== 'turn' || there.has(event.node) || !known.has(event.node),
     )
     const events = inOrder([...past, ...away, ...live].toSorted((a, b) => a.at - b.at))
-    for (const event of events) if ('node' in event) this.#crew.set(event.node, this.#sailor(event.node))
-    // Sorted, so that the tabs have the same places in every panel.
-    const crew = [...this.#crew.values()].toSorted(
-      (one, other) => IN_ORDER.compare(one.name, other.name) || (one.node < other.node ? -1 : 1),
+    for (const event of events) if ('node' in event) this.#participants.set(event.node, this.#participantOf(event.node))
+    // Sorted, so that the nodes have the same positions in every tab's panel.
+    const crew = [...this.#participants.values()].toSorted(
+      (one, other) => NAME_ORDER.compare(one.name, other.name) || (one.node < other.node ? -1 : 1),
     )
-    this.#film = new RecordingTimeline({ crew, from: openingOf(events), events: [] })
-    this.#grow(events)
+    this.#timeline = new RecordingTimeline({ crew, from: openingOf(events), events: [] })
+    this.#append(events)
   }
 
-  #grow(events: readonly Event[]): void {
+  #append(events: readonly Event[]): void {
     for (const event of events) {
-      const isWholeAgain = event.is === 'turn' && isWhole(event.now)
-      const known = isWholeAgain ? this.#film.pictureAt(event.at).nodes.find(({ id }) => id === event.node) : undefined
+      const isFullView = event.is === 'turn' && isWhole(event.now)
+      const known = isFullView ? this.#timeline.pictureAt(event.at).nodes.find(({ id }) => id === event.node) : undefined
       const news = newsIn(event, known)
-      if (news !== null) this.#film.add([news])
+      if (news !== null) this.#timeline.add([news])
     }
   }
 }
 
-/** The end of a node whose tab was lost. Another tab of the same browser may host it by now, and has reported it. */
+/**
+ * The `gone` event for a node whose tab was lost. It precedes any report from another tab of the same browser that has adopted the node.
+ */
 function lostIn(events: readonly Event[], node: NodeId, since: Millis, until: Millis): Event {
   const hostedAgain = events.reduce(
     (first, event) => (isTurnOf(node, event) && event.at > since ? Math.min(first, event.at) : first),
@@ -284,30 +288,30 @@ function openingOf(events: readonly Event[]): ClusterFrame {
   const begins = events[0]?.at ?? 0
   const first = new Map<NodeId, Event>()
   for (const event of events) {
-    if (event.at > begins + OPENING) break
+    if (event.at > begins + OPENING_MS) break
     if (event.is === 'turn' && isWhole(event.now) && !first.has(event.node)) first.set(event.node, event)
   }
   const there = [...first.entries()].toSorted(([one], [other]) => (one < other ? -1 : 1)).map(([, event]) => event)
   return { ...there.reduce(pictureAfter, blankPicture(begins)), at: begins }
 }
 
-// Times without events consist of heartbeats and their answers. Of older ones, only those close to another event are kept.
+// Thinning. Quiet periods consist of heartbeats and their replies. Old heartbeats are dropped unless they are close to another event.
 
-/** All events of this time are kept. */
-const NOW: Millis = 10_000
-const CLOSE: Millis = 300
+/** Events newer than this are never dropped. */
+const KEEP_ALL_MS: Millis = 10_000
+const NEAR_MS: Millis = 300
 
-/** `events` are in the order of time. */
+/** Drops old heartbeats. `events` must be sorted by time. */
 export function thinned(events: readonly Event[], now: Millis): readonly Event[] {
-  const matters = events.filter((event) => !isCalm(event)).map(({ at }) => at)
+  const notableTimes = events.filter((event) => !isHeartbeat(event)).map(({ at }) => at)
   let next = 0
   return events.filter(({ at }) => {
-    while (next < matters.length && matters[next]! < at - CLOSE) next++
-    return at > now - NOW || (next < matters.length && matters[next]! <= at + CLOSE)
+    while (next < notableTimes.length && notableTimes[next]! < at - NEAR_MS) next++
+    return at > now - KEEP_ALL_MS || (next < notableTimes.length && notableTimes[next]! <= at + NEAR_MS)
   })
 }
 
-function isCalm(event: Event): boolean {
+function isHeartbeat(event: Event): boolean {
   if (event.is !== 'turn' || Object.keys(event.now).some((part) => part !== 'deadline')) return false
   return [...event.heard, ...event.said].every(
     ({ type, entries }) => type === 'AppendEntriesReply' || (type === 'AppendEntries' && entries === 0),

@@ -1,21 +1,24 @@
-/** A tab that is asked again reports its whole state. For a known node, that is an event only if something differs. */
+/**
+ * Helpers for full node views, which a tab resends whenever a watch restarts. For a known node, one counts as an event only if something
+ * differs.
+ */
 import type { Cell, DrawnNode, Event, NodeView } from '../../../shared/trace/types.ts'
 
-type Now = Partial<NodeView>
+type PartialView = Partial<NodeView>
 
-/** A whole log is preceded by an event that the old one is gone. Merges the two. */
+/** A full log arrives as two events, one that clears the old log and one with the entries. Merges each such pair. */
 export function withWholeLogs(events: readonly Event[]): readonly Event[] {
   const joined: Event[] = []
   for (const event of events) {
     const last = joined.at(-1)
-    const isRest = last?.is === 'turn' && event.is === 'turn' && last.node === event.node && last.at === event.at && isEmptied(last)
-    if (isRest && event.now.log !== undefined) joined[joined.length - 1] = { ...event, now: { ...last.now, ...event.now } }
+    const followsReset = last?.is === 'turn' && event.is === 'turn' && last.node === event.node && last.at === event.at && isEmptied(last)
+    if (followsReset && event.now.log !== undefined) joined[joined.length - 1] = { ...event, now: { ...last.now, ...event.now } }
     else joined.push(event)
   }
   return joined
 }
 
-/** Null if nothing changed. */
+/** Returns the event, or null if it is a full view that only repeats what is `known`. */
 export function newsIn(event: Event, known: DrawnNode | undefined): Event | null {
   if (event.is !== 'turn' || !isWhole(event.now) || known === undefined || known.state === 'gone') return event
   const { log, ...rest } = event.now
@@ -27,7 +30,7 @@ function isEmptied({ now, heard, said }: Extract<Event, { is: 'turn' }>): boolea
   return now.log?.first === 1 && now.log.cells.length === 0 && heard.length + said.length === 0
 }
 
-export function isWhole(now: Now): now is NodeView {
+export function isWhole(now: PartialView): now is NodeView {
   return now.voters !== undefined && now.role !== undefined && now.log !== undefined
 }
 

@@ -1,4 +1,4 @@
-/** Earlier elections, from the logbooks of all tabs. */
+/** Reconstructs past elections from the election histories of all tabs. */
 import { shifted } from '../../../shared/host/trace-recorder.ts'
 import type { TabId } from '../../../shared/host/ports.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
@@ -6,10 +6,10 @@ import { nameOf } from '../../../shared/trace/message-summary.ts'
 import type { Event } from '../../../shared/trace/types.ts'
 import { nodesIn, takenOverIn, unseenIn } from './silent-nodes.ts'
 
-/** Reports from several tabs whose times differ by less belong to the same election. */
-const APART: Millis = 500
+/** Reports that are less than this far apart belong to the same election. */
+const ELECTION_GAP_MS: Millis = 500
 
-/** A report by a tab's clock, and how far that clock is ahead of ours now. */
+/** A report timed by a tab's clock, and how far that clock is currently ahead of the local one. */
 export interface TabEvents {
   readonly tab: TabId
   readonly ahead: Millis
@@ -19,19 +19,20 @@ export interface TabEvents {
 /** Nodes of connected tabs. */
 export interface Present {
   readonly there: ReadonlySet<NodeId>
-  /** Those whose tabs may still report earlier elections. */
+  /** Nodes whose tabs may still report past elections. */
   readonly awaited: ReadonlySet<NodeId>
 }
 
 /**
- * By our clock, including nodes that sent no report, as far as others heard them. `later`: what has happened since.
+ * The events of past elections on the local clock. Nodes that sent no report are inferred from the messages that others received. `later`:
+ * the events since then.
  */
-export function electionsOf(told: readonly TabEvents[], later: readonly Event[], { there, awaited }: Present): readonly Event[] {
-  const spans = told.map((one) => ({ one, from: edge(one, Math.min), to: edge(one, Math.max) })).toSorted((a, b) => a.from - b.from)
+export function electionsOf(reports: readonly TabEvents[], later: readonly Event[], { there, awaited }: Present): readonly Event[] {
+  const spans = reports.map((one) => ({ one, from: edge(one, Math.min), to: edge(one, Math.max) })).toSorted((a, b) => a.from - b.from)
   const elections: TabEvents[][] = []
   let end = -Infinity
   for (const { one, from, to } of spans) {
-    if (from > end + APART) elections.push([])
+    if (from > end + ELECTION_GAP_MS) elections.push([])
     elections.at(-1)!.push(one)
     end = Math.max(end, to)
   }
@@ -52,8 +53,8 @@ export function electionsOf(told: readonly TabEvents[], later: readonly Event[],
 }
 
 /**
- * Clocks drift, so their differences at that time are computed from the messages with the tab of the new leader: half of what the fastest
- * ones in both directions differ by.
+ * Converts one election's reports to the local clock. Clocks drift, so each offset is re-estimated against the new leader's tab, as half
+ * the difference between the fastest messages in the two directions.
  */
 function aligned(election: readonly TabEvents[]): readonly Event[] {
   const wonAt = ({ events, ahead }: TabEvents): Millis =>
@@ -67,25 +68,25 @@ function aligned(election: readonly TabEvents[]): readonly Event[] {
   })
 }
 
-/** For each pair of tabs, the least time from sending to receiving, each by its own clock. */
+/** The minimum send-to-receive time for each ordered pair of tabs, each end measured by its own clock. */
 function fastestIn(election: readonly TabEvents[]): ReadonlyMap<string, Millis> {
-  const turns = election.flatMap(({ tab, events }) => events.flatMap((event) => (event.is === 'turn' ? [{ tab, ...event }] : [])))
-  const said = new Map(turns.flatMap((turn) => turn.said.map((note) => [nameOf(note), turn] as const)))
+  const steps = election.flatMap(({ tab, events }) => events.flatMap((event) => (event.is === 'turn' ? [{ tab, ...event }] : [])))
+  const said = new Map(steps.flatMap((step) => step.said.map((message) => [nameOf(message), step] as const)))
   const fastest = new Map<string, Millis>()
-  for (const { tab, at, heard } of turns) {
-    for (const from of heard.flatMap((note) => said.get(nameOf(note)) ?? [])) {
-      const way = `${from.tab} ${tab}`
-      fastest.set(way, Math.min(fastest.get(way) ?? Infinity, at - from.at))
+  for (const { tab, at, heard } of steps) {
+    for (const from of heard.flatMap((message) => said.get(nameOf(message)) ?? [])) {
+      const pairKey = `${from.tab} ${tab}`
+      fastest.set(pairKey, Math.min(fastest.get(pairKey) ?? Infinity, at - from.at))
     }
   }
   return fastest
 }
 
-/** A voter may have been away, so the list of voters alone does not show that a node existed. */
+/** Strips the node view: being listed as a voter does not show that a node was running. */
 function withoutVoters(event: Event): Event {
   return event.is === 'turn' ? { ...event, now: {} } : event
 }
 
-function edge({ events, ahead }: TabEvents, least: (a: Millis, b: Millis) => Millis): Millis {
-  return events.reduce((so, { at }) => least(so, at), events[0]!.at) - ahead
+function edge({ events, ahead }: TabEvents, pick: (a: Millis, b: Millis) => Millis): Millis {
+  return events.reduce((result, { at }) => pick(result, at), events[0]!.at) - ahead
 }

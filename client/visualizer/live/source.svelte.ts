@@ -1,4 +1,4 @@
-/** The tabs of an open list as a source: current events and earlier elections. */
+/** A visualizer `Source` for the tabs of an open list: live events and past elections. */
 import type { Clock } from '../../../shared/host/ports.ts'
 import type { Host } from '../../../shared/host/host.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
@@ -10,29 +10,29 @@ import type { Source, FilmStop } from '../source.ts'
 import { Story } from '../story.ts'
 
 export class RealSource implements Source {
-  readonly #tabs: RealTabs
-  #film = $state.raw<RecordingTimeline>()!
+  readonly #collector: RealTabs
+  #timeline = $state.raw<RecordingTimeline>()!
   #story = $state.raw<Story>()!
   #until = $state<Millis>(0)
-  #isBegun = false
+  #isConstructed = false
 
-  /** `changed`: the film has grown. `isAnew`: something earlier changed too, so it is another film. */
-  constructor(host: Host, clock: Clock, sailor: (node: NodeId) => Participant, changed: (isAnew: boolean) => void) {
-    this.#tabs = new RealTabs(host, clock, sailor, ({ film, until }) => {
-      const isAnew = this.#film !== film
-      if (isAnew) {
-        this.#film = film
+  /** `changed` is called when the timeline has grown. `isRebuilt`: an earlier part changed too, so the timeline is a new object. */
+  constructor(host: Host, clock: Clock, participantOf: (node: NodeId) => Participant, changed: (isRebuilt: boolean) => void) {
+    this.#collector = new RealTabs(host, clock, participantOf, ({ film, until }) => {
+      const isRebuilt = this.#timeline !== film
+      if (isRebuilt) {
+        this.#timeline = film
         this.#story = new Story(film, null)
       }
       this.#story.read()
       this.#until = until
-      if (this.#isBegun) changed(isAnew)
+      if (this.#isConstructed) changed(isRebuilt)
     })
-    this.#isBegun = true
+    this.#isConstructed = true
   }
 
   get film(): RecordingTimeline {
-    return this.#film
+    return this.#timeline
   }
 
   get until(): Millis {
@@ -45,20 +45,20 @@ export class RealSource implements Source {
     return this.#read.told
   }
 
-  /** A time without events is one stop, however many heartbeats it has, so that Back leads to the event before it. */
+  /** A quiet period is one stop, however many heartbeats it has, so that Back reaches the event before it. */
   readonly stops = $derived.by((): readonly FilmStop[] =>
     this.#read.stops.filter(({ sentence }, nth, all) => nth === 0 || sentence !== all[nth - 1]!.sentence),
   )
 
-  /** Nothing has to be requested: the film grows by itself. */
+  /** No-op: a live timeline grows without being asked. */
   want(): void {}
 
-  /** What a person does. It happens now. */
-  do(deeds: readonly UserAction[]): void {
-    this.#tabs.do(deeds)
+  /** Applies user actions at the current time. */
+  do(actions: readonly UserAction[]): void {
+    this.#collector.do(actions)
   }
 
   close(): void {
-    this.#tabs.close()
+    this.#collector.close()
   }
 }

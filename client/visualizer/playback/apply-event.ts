@@ -1,25 +1,25 @@
-/** Applies events to a picture. Messages under way are handled in film.ts, because they end later. */
+/** Applies an event to a `ClusterFrame`. Messages in flight are handled in timeline.ts, because they outlast the event. */
 import { doesVoteCount } from './queries.ts'
 import { CELLS_MAX, UNKNOWN_LOG } from '../../../shared/trace/node-view.ts'
 import type { Cell, UserAction, DrawnNode, Edit, Event, TurnEvent, ClusterFrame, NodeView } from '../../../shared/trace/types.ts'
 
-/** How many of the newest edits a picture has. */
+/** A frame holds at most this many of the newest edits. */
 const EDITS_MAX = 50
 
-export function pictureAfter(picture: ClusterFrame, event: Event): ClusterFrame {
+export function pictureAfter(frame: ClusterFrame, event: Event): ClusterFrame {
   const { at } = event
   switch (event.is) {
     case 'turn':
-      return afterTurn(picture, event)
+      return afterStep(frame, event)
     case 'asked': {
       const { edit: id, text, node: askedOf } = event
-      if (picture.edits.some((edit) => edit.id === id)) return { ...picture, at }
-      return { ...picture, at, edits: [...picture.edits, { id, text, askedOf, agreed: false }].slice(-EDITS_MAX) }
+      if (frame.edits.some((edit) => edit.id === id)) return { ...frame, at }
+      return { ...frame, at, edits: [...frame.edits, { id, text, askedOf, agreed: false }].slice(-EDITS_MAX) }
     }
     case 'gone':
-      return { ...picture, at, nodes: withState(picture, event.node, 'gone') }
+      return { ...frame, at, nodes: withState(frame, event.node, 'gone') }
     case 'deed':
-      return afterDeed({ ...picture, at }, event.deed)
+      return afterAction({ ...frame, at }, event.deed)
   }
 }
 
@@ -35,8 +35,8 @@ const UNSEEN: NodeView = {
   voters: [],
 }
 
-function afterTurn(picture: ClusterFrame, { at, node: id, now }: TurnEvent): ClusterFrame {
-  const known = picture.nodes.find((node) => node.id === id)
+function afterStep(frame: ClusterFrame, { at, node: id, now }: TurnEvent): ClusterFrame {
+  const known = frame.nodes.find((node) => node.id === id)
   const before: DrawnNode = known ?? { ...UNSEEN, id, timerSince: at, state: 'up' }
   const { votes, voters } = { ...before, ...now }
   const node: DrawnNode = {
@@ -44,75 +44,75 @@ function afterTurn(picture: ClusterFrame, { at, node: id, now }: TurnEvent): Clu
     ...now,
     // Tabs of older builds report the votes of learners, too.
     votes: votes.filter((voter) => doesVoteCount(voter, { voters })),
-    log: now.log === undefined ? before.log : joined(before.log, now.log),
+    log: now.log === undefined ? before.log : spliceLog(before.log, now.log),
     timerSince: typeof now.deadline === 'number' ? at : before.timerSince,
-    // A node that restarts is recorded in full, which shows that it is up. A paused node may still report earlier turns.
+    // A restarted node is recorded in full, which shows that it is up. A paused node may still report earlier steps.
     state: before.state === 'gone' && now.role !== undefined && now.voters !== undefined ? 'up' : before.state,
   }
-  const nodes = known === undefined ? [...picture.nodes, node] : picture.nodes.map((one) => (one === known ? node : one))
+  const nodes = known === undefined ? [...frame.nodes, node] : frame.nodes.map((one) => (one === known ? node : one))
   const mayAgree = now.commitIndex !== undefined || now.log !== undefined
-  return { ...picture, at, nodes, edits: mayAgree ? agreedAt(picture.edits, node) : picture.edits }
+  return { ...frame, at, nodes, edits: mayAgree ? markAgreed(frame.edits, node) : frame.edits }
 }
 
-/** Replaces the log from `first` on. */
-function joined(before: NodeView['log'], { first, cells }: NodeView['log']): NodeView['log'] {
-  const kept = before.cells.slice(0, Math.max(0, first - before.first))
-  if (kept.length === 0 || before.first + kept.length !== first) return { first, cells }
-  const all: readonly Cell[] = [...kept, ...cells]
+/** Splices an update into a node's log, replacing everything from `first` on. */
+function spliceLog(before: NodeView['log'], { first, cells }: NodeView['log']): NodeView['log'] {
+  const prefix = before.cells.slice(0, Math.max(0, first - before.first))
+  if (prefix.length === 0 || before.first + prefix.length !== first) return { first, cells }
+  const all: readonly Cell[] = [...prefix, ...cells]
   const surplus = Math.max(0, all.length - CELLS_MAX)
   return { first: before.first + surplus, cells: all.slice(surplus) }
 }
 
-/** Commands of one session are committed in order, so a committed one means that all before it are committed too. */
-function agreedAt(edits: readonly Edit[], { id: node, log, commitIndex }: DrawnNode): readonly Edit[] {
+/** Marks the node's edits as agreed. A session's commands commit in order, so a committed one implies all earlier ones. */
+function markAgreed(edits: readonly Edit[], { id: node, log, commitIndex }: DrawnNode): readonly Edit[] {
   if (!edits.some((edit) => !edit.agreed && edit.askedOf === node)) return edits
   const newest = new Map<string, number>()
   const isCommitted = (offset: number): boolean => log.first + offset <= commitIndex
   for (const [offset, { edit }] of log.cells.entries()) {
     if (edit === null || !isCommitted(offset)) continue
-    const { session, seq } = partsOf(edit)
+    const { session, seq } = parseEditId(edit)
     newest.set(session, Math.max(newest.get(session) ?? 0, seq))
   }
   return edits.map((edit) => {
-    const { session, seq } = partsOf(edit.id)
+    const { session, seq } = parseEditId(edit.id)
     return !edit.agreed && edit.askedOf === node && seq <= (newest.get(session) ?? 0) ? { ...edit, agreed: true } : edit
   })
 }
 
-function partsOf(edit: string): { readonly session: string; readonly seq: number } {
+function parseEditId(edit: string): { readonly session: string; readonly seq: number } {
   const dot = edit.lastIndexOf('.')
   return { session: edit.slice(0, dot), seq: Number(edit.slice(dot + 1)) }
 }
 
-function afterDeed(picture: ClusterFrame, deed: UserAction): ClusterFrame {
-  const { faults } = picture
-  switch (deed.do) {
+function afterAction(frame: ClusterFrame, action: UserAction): ClusterFrame {
+  const { faults } = frame
+  switch (action.do) {
     case 'cut':
-      return { ...picture, faults: [...faults, deed] }
+      return { ...frame, faults: [...faults, action] }
     case 'mend':
-      return { ...picture, faults: [] }
+      return { ...frame, faults: [] }
     case 'slow': {
-      const others = faults.filter((fault) => !(fault.do === 'slow' && fault.node === deed.node))
-      return { ...picture, faults: deed.by > 0 ? [...others, deed] : others }
+      const others = faults.filter((fault) => !(fault.do === 'slow' && fault.node === action.node))
+      return { ...frame, faults: action.by > 0 ? [...others, action] : others }
     }
     case 'lose': {
       const others = faults.filter((fault) => fault.do !== 'lose')
-      return { ...picture, faults: deed.share > 0 ? [...others, deed] : others }
+      return { ...frame, faults: action.share > 0 ? [...others, action] : others }
     }
     case 'pause':
-      return { ...picture, nodes: withState(picture, deed.node, 'paused', 'up') }
+      return { ...frame, nodes: withState(frame, action.node, 'paused', 'up') }
     case 'resume':
-      return { ...picture, nodes: withState(picture, deed.node, 'up', 'paused') }
-    // These have events of their own.
+      return { ...frame, nodes: withState(frame, action.node, 'up', 'paused') }
+    // The effects of these actions arrive as separate events.
     case 'crash':
     case 'leave':
     case 'open':
     case 'add':
-      return picture
+      return frame
   }
 }
 
-/** With `only`, nodes in other states are left as they are. */
+/** Sets a node's state. With `only`, does so only if the node is in that state. */
 function withState({ nodes }: ClusterFrame, id: string, state: DrawnNode['state'], only?: DrawnNode['state']): readonly DrawnNode[] {
   return nodes.map((node) => (node.id === id && node.state === (only ?? node.state) ? { ...node, state } : node))
 }

@@ -1,6 +1,6 @@
 /**
- * What recordings say, in English. Each entry is one or more whole sentences. `who` names one node or several (`areMany`), and edits are
- * quoted by `edit`. The viewer has the same entries in other languages.
+ * The English narration of recordings. Each entry is one or more whole sentences. `who` names one node or several (`areMany`), and `edit`
+ * quotes edits. The visualizer's other dictionaries have the same keys.
  */
 import type { Cell } from '../../../shared/trace/types.ts'
 
@@ -9,7 +9,7 @@ export type Why =
   | { readonly is: 'no-leader' | 'never-heard' | 'told' | 'would-win' }
   | { readonly is: 'did-not-win'; readonly term: number; readonly ms: number }
   | { readonly is: 'silence'; readonly ms: number }
-  /** It was told that the leader of this name is gone. */
+  /** The node was notified that the leader with this name is gone. */
   | { readonly is: 'leader-gone'; readonly name: string }
 
 /** Why a node does not vote for another. */
@@ -44,7 +44,7 @@ function whyNot(reason: WhyNot): string {
   }
 }
 
-/** "Ana, Ben and Chi". */
+/** Joins names as in "Ana, Ben and Chi". */
 function listed(words: readonly string[]): string {
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
 }
@@ -58,13 +58,13 @@ const UNTYPED: { readonly [kind in Cell['kind']]: string } = {
 }
 
 export const ENGLISH = {
-  /** Stands between two sentences. */
+  /** Separator between two sentences. */
   space: ' ',
   list: listed,
   node: (nth: number) => `Node ${nth}`,
   somebody: 'Somebody',
   nobody: 'Nobody',
-  /** `text` is the first of so many, or empty if it is not known. */
+  /** Quotes `count` edits. `text` is the first one's text, or empty if unknown. */
   edit: (text: string, count: number) => {
     if (count === 1) return text === '' ? 'an edit' : `“${text}”`
     return text === '' ? `${count} edits` : `“${text}” and ${count - 1} more`
@@ -84,10 +84,10 @@ export const ENGLISH = {
     votesInVain: (who: string, areMany: boolean, candidate: string) =>
       `${who} ${areMany ? 'vote' : 'votes'} for ${candidate}, but ${areMany ? 'votes of learners do' : 'the vote of a learner does'} not count.`,
     refuses: (who: string, candidate: string, reason: WhyNot) => `${who} does not vote for ${candidate}: ${whyNot(reason)}.`,
-    /** `unled`: for how many ms nobody had led. Null if that is not known. */
-    leads: (who: string, votes: number, voters: number, term: number, unled: number | null) =>
-      `${who} has ${votes} of ${voters} votes. It leads term ${term}.${unled === null ? '' : ` Nobody had led for ${unled} ms.`}`,
-    /** `why`: the later term that it heard of, or what else happened. */
+    /** `leaderlessMs`: how long the cluster had no leader, or null if unknown. */
+    leads: (who: string, votes: number, voters: number, term: number, leaderlessMs: number | null) =>
+      `${who} has ${votes} of ${voters} votes. It leads term ${term}.${leaderlessMs === null ? '' : ` Nobody had led for ${leaderlessMs} ms.`}`,
+    /** `why`: the higher term that the leader saw, or another reason. */
     stepsDown: (who: string, why: number | 'unanswered' | 'removed') => {
       const reason = { unanswered: 'was not answered by a majority', removed: 'is no voter any more' }
       return `${who} ${typeof why === 'number' ? `heard of term ${why}` : reason[why]}, and becomes a follower.`
@@ -95,16 +95,16 @@ export const ENGLISH = {
     givesUp: (who: string, term: number) => `${who} heard of term ${term}, and asks for votes no more.`,
     follows: (who: string, areMany: boolean, leader: string, term: number) =>
       `${who} ${areMany ? 'follow' : 'follows'} ${leader}, term ${term}.`,
-    heartbeats: (who: string, deaf: string, later: string) => {
+    heartbeats: (who: string, unreachable: string, later: string) => {
       const ends = [
-        deaf === '' ? '' : ` They do not reach ${deaf}.`,
+        unreachable === '' ? '' : ` They do not reach ${unreachable}.`,
         later === '' ? '' : ` ${later} will refuse them, being in a later term.`,
       ]
       return `${who} sends heartbeats${ends.join('') === '' ? ', so that the others start their timers again.' : `.${ends.join('')}`}`
     },
   },
 
-  /** `edits`: quoted. */
+  /** Sentences about replication. `edits` is already quoted. */
   log: {
     given: (who: string, count: number, edits: string | null) =>
       `${who} is given ${count === 1 ? 'an edit' : `${count} edits`}${edits === null ? '' : `: ${edits}`}.`,
@@ -115,7 +115,7 @@ export const ENGLISH = {
     stored: (who: string, areMany: boolean, edits: string) => `${who} ${areMany ? 'have' : 'has'} stored ${edits}.`,
     commits: (who: string, entries: string, count: number) =>
       `${who} knows that a majority has stored ${entries}. So ${count > 1 ? 'they are committed, and stay' : 'it is committed, and stays'}.`,
-    /** 5.4.2: entries of earlier terms are committed by one of the leader's own term. */
+    /** Raft §5.4.2: entries of earlier terms are committed only through an entry of the leader's own term. */
     commitsEarlier: (who: string, entries: string) =>
       `${who} knows that a majority has stored an entry of its own term. So this one is committed, and all before it: ${entries}.`,
     hearsCommitted: (who: string, areMany: boolean, edits: string, count: number) =>
@@ -219,5 +219,5 @@ export const ENGLISH = {
   },
 }
 
-/** All of it in one language. */
+/** The narration dictionary of one language. */
 export type Says = typeof ENGLISH

@@ -1,4 +1,4 @@
-/** Describes a recording in words, with one sentence for each thing that a person should notice. */
+/** Narrates a recording, with one sentence per notable event. */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { ENGLISH, type Says } from './narration-en.ts'
 import { namesOf } from './node-names.ts'
@@ -9,7 +9,7 @@ import type { Fact } from './notable-events.ts'
 import type { Event, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
 export interface Sentence {
-  /** The picture of this moment shows what the sentence says. */
+  /** The time of the frame that the sentence describes. */
   readonly at: Millis
   readonly text: string
   /** The nodes that the sentence is about. */
@@ -18,60 +18,60 @@ export interface Sentence {
 }
 
 /** The same event at several nodes within this time becomes one sentence. */
-const TOGETHER_MS: Millis = 40
+const MERGE_WINDOW_MS: Millis = 40
 
 /** Describes a recording, which may still grow. */
 export class Narrator {
-  readonly #crew: readonly Participant[]
+  readonly #participants: readonly Participant[]
   readonly #names: NodeNames
-  readonly #says: Says
-  readonly #witness: NotableEvents
+  readonly #texts: Says
+  readonly #notableEvents: NotableEvents
   readonly #sentences: Sentence[] = []
-  #picture: ClusterFrame
-  /** The facts in the last sentence. */
+  #frame: ClusterFrame
+  /** The facts that make up the last sentence. */
   #parts: readonly Fact[] = []
 
-  constructor(crew: readonly Participant[], from: ClusterFrame, says: Says = ENGLISH) {
-    this.#crew = crew
-    this.#says = says
-    this.#names = namesOf(crew, says)
-    this.#witness = new NotableEvents(this.#names, says)
-    this.#picture = from
+  constructor(participants: readonly Participant[], from: ClusterFrame, texts: Says = ENGLISH) {
+    this.#participants = participants
+    this.#texts = texts
+    this.#names = namesOf(participants, texts)
+    this.#notableEvents = new NotableEvents(this.#names, texts)
+    this.#frame = from
   }
 
-  /** Only the last sentence may still change, because the same thing may happen to the next node. */
+  /** The sentences so far. Only the last one can still change, when the same event occurs at another node. */
   get sentences(): readonly Sentence[] {
     return this.#sentences
   }
 
-  /** In the order of time. */
+  /** Takes the next event. Events must arrive in time order. */
   hear(event: Event): void {
-    const before = this.#picture
-    this.#picture = pictureAfter(before, event)
-    for (const fact of this.#witness.see(before, event, this.#picture)) this.#tell(fact, event.at)
+    const before = this.#frame
+    this.#frame = pictureAfter(before, event)
+    for (const fact of this.#notableEvents.see(before, event, this.#frame)) this.#addFact(fact, event.at)
   }
 
-  #tell(fact: Fact, at: Millis): void {
+  #addFact(fact: Fact, at: Millis): void {
     const [before, last] = [this.#sentences.at(-1), this.#parts.at(-1)]
     const isSame = fact.together !== null && fact.together === last?.together
     const isNow = before?.at === at
-    // Facts of the same moment share one sentence, because the picture does not change between them.
-    const goesOn = before !== undefined && (isNow || (isSame && this.#parts.length === 1 && at - before.at <= TOGETHER_MS))
+    // Simultaneous facts share one sentence, because they share one frame.
+    const extendsLast = before !== undefined && (isNow || (isSame && this.#parts.length === 1 && at - before.at <= MERGE_WINDOW_MS))
     if (isNow && fact.kind === 'heartbeat') return
-    if (!goesOn) this.#parts = [fact]
-    else if (isSame) this.#parts = [...this.#parts.slice(0, -1), this.#joined(last, fact)]
+    if (!extendsLast) this.#parts = [fact]
+    else if (isSame) this.#parts = [...this.#parts.slice(0, -1), this.#merge(last, fact)]
     else this.#parts = [...this.#parts, fact]
-    if (goesOn) this.#sentences.pop()
+    if (extendsLast) this.#sentences.pop()
     const text = this.#parts
-      .map(({ nodes, edits, say }) => say(this.#says.list(nodes.map(this.#names)), nodes.length > 1, edits))
-      .join(this.#says.space)
+      .map(({ nodes, edits, say }) => say(this.#texts.list(nodes.map(this.#names)), nodes.length > 1, edits))
+      .join(this.#texts.space)
     const kinds = this.#parts.map((part) => part.kind)
     const kind = kinds.find((one) => one === 'elected') ?? kinds.find((one) => one === 'leader') ?? fact.kind
     this.#sentences.push({ at, text, nodes: [...new Set(this.#parts.flatMap(({ nodes }) => nodes))], kind })
   }
 
-  #joined(one: Fact, other: Fact): Fact {
-    const nodes = this.#crew.flatMap(({ node }) => (one.nodes.includes(node) || other.nodes.includes(node) ? [node] : []))
+  #merge(one: Fact, other: Fact): Fact {
+    const nodes = this.#participants.flatMap(({ node }) => (one.nodes.includes(node) || other.nodes.includes(node) ? [node] : []))
     return { ...other, nodes, edits: [...one.edits, ...other.edits] }
   }
 }

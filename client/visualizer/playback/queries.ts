@@ -1,15 +1,15 @@
-/** Questions about a picture, such as who leads. The texts of scenarios use them. */
+/** Queries on a `ClusterFrame`, such as which node is leader. The practice scenarios use them as conditions. */
 import type { NodeId, Term } from '../../../shared/raft/types.ts'
 import type { DrawnNode, Edit, ClusterFrame } from '../../../shared/trace/types.ts'
 
 /** The running leader with the latest term. Null if there is none. */
-export function leaderIn(now: ClusterFrame): DrawnNode | null {
-  return newest(now, 'leader')
+export function leaderIn(frame: ClusterFrame): DrawnNode | null {
+  return newest(frame, 'leader')
 }
 
 /** The running candidate with the latest term. */
-export function candidateIn(now: ClusterFrame): DrawnNode | null {
-  return newest(now, 'candidate')
+export function candidateIn(frame: ClusterFrame): DrawnNode | null {
+  return newest(frame, 'candidate')
 }
 
 function newest({ nodes }: ClusterFrame, role: DrawnNode['role']): DrawnNode | null {
@@ -26,34 +26,34 @@ export function latestTerm({ nodes }: ClusterFrame): Term {
 }
 
 /** True if all running nodes follow the leader. */
-export function doAllFollow(now: ClusterFrame): boolean {
-  const leader = leaderIn(now)
-  return leader !== null && now.nodes.every((node) => node.state !== 'up' || node.leader === leader.id)
+export function doAllFollow(frame: ClusterFrame): boolean {
+  const leader = leaderIn(frame)
+  return leader !== null && frame.nodes.every((node) => node.state !== 'up' || node.leader === leader.id)
 }
 
-/** True if every running node knows that everything is committed. */
-export function isCalm(now: ClusterFrame): boolean {
+/** True if all running nodes follow the leader and have committed their whole log. */
+export function isCalm(frame: ClusterFrame): boolean {
   const isSettled = ({ state, commitIndex, log }: DrawnNode): boolean => state !== 'up' || commitIndex === log.first + log.cells.length - 1
-  return doAllFollow(now) && now.nodes.every(isSettled)
+  return doAllFollow(frame) && frame.nodes.every(isSettled)
 }
 
-/** Who voted for whom in the latest term. */
-export function votesIn(now: ClusterFrame): ReadonlyMap<NodeId, readonly NodeId[]> {
+/** The votes of the latest term: each candidate with its voters. */
+export function votesIn(frame: ClusterFrame): ReadonlyMap<NodeId, readonly NodeId[]> {
   const votes = new Map<NodeId, readonly NodeId[]>()
-  for (const { id, term, votedFor } of now.nodes) {
-    if (votedFor !== null && term === latestTerm(now)) votes.set(votedFor, [...(votes.get(votedFor) ?? []), id])
+  for (const { id, term, votedFor } of frame.nodes) {
+    if (votedFor !== null && term === latestTerm(frame)) votes.set(votedFor, [...(votes.get(votedFor) ?? []), id])
   }
   return votes
 }
 
-/** E6: votes of learners do not count. Of a node that is known only from a brief report, the voters are not known. */
+/** E6: votes of learners do not count. If `voters` is empty (a node known only from a status report), every vote counts. */
 export function doesVoteCount(voter: NodeId, { voters }: Pick<DrawnNode, 'voters'>): boolean {
   return voters.length === 0 || voters.includes(voter)
 }
 
-/** The edits submitted since then, oldest first. */
-export function editsSince(now: ClusterFrame, began: ClusterFrame): readonly Edit[] {
-  return now.edits.filter(({ id }) => !began.edits.some((edit) => edit.id === id))
+/** The edits submitted since the frame `began`, oldest first. */
+export function editsSince(frame: ClusterFrame, began: ClusterFrame): readonly Edit[] {
+  return frame.edits.filter(({ id }) => !began.edits.some((edit) => edit.id === id))
 }
 
 /** True if the edit is in this node's log. */
@@ -68,11 +68,11 @@ export function termOf({ log }: DrawnNode, { id }: Edit): Term {
 
 /** True if this node knows that the edit is committed. That depends on its `commitIndex`, not on how many nodes have stored it. */
 export function knowsCommitted({ log, commitIndex }: DrawnNode, { id }: Edit): boolean {
-  const place = log.cells.findIndex(({ edit }) => edit === id)
-  return place >= 0 && log.first + place <= commitIndex
+  const offset = log.cells.findIndex(({ edit }) => edit === id)
+  return offset >= 0 && log.first + offset <= commitIndex
 }
 
-/** True if no message passes directly between the two. */
+/** True if the direct link between the two nodes is cut. */
 export function isCut(faults: ClusterFrame['faults'], a: NodeId, b: NodeId): boolean {
   return faults.some(
     (fault) =>
@@ -80,7 +80,7 @@ export function isCut(faults: ClusterFrame['faults'], a: NodeId, b: NodeId): boo
   )
 }
 
-/** All nodes that this node can reach, directly or over others, including itself. */
+/** All nodes that this node can reach, directly or through others, including itself. */
 export function sideOf({ nodes, faults }: ClusterFrame, id: NodeId): readonly NodeId[] {
   const reached = [id]
   // `reached` grows during this loop.
@@ -89,17 +89,17 @@ export function sideOf({ nodes, faults }: ClusterFrame, id: NodeId): readonly No
   return reached
 }
 
-/** True if all of these can reach each other. */
-export function isWhole(now: ClusterFrame, [first, ...rest]: readonly NodeId[]): boolean {
-  return first !== undefined && rest.every((node) => sideOf(now, first).includes(node))
+/** True if the given nodes can all reach each other. */
+export function isWhole(frame: ClusterFrame, [first, ...rest]: readonly NodeId[]): boolean {
+  return first !== undefined && rest.every((node) => sideOf(frame, first).includes(node))
 }
 
-/** True if every log is a prefix of the leader's, in the part that is drawn. */
-export function doLogsAgree(now: ClusterFrame): boolean {
-  const leader = leaderIn(now)
+/** True if every running node's log is a prefix of the leader's, within the part that is drawn. */
+export function doLogsAgree(frame: ClusterFrame): boolean {
+  const leader = leaderIn(frame)
   if (leader === null) return false
   const { first, cells } = leader.log
-  const isAsTheirs = ({ log }: DrawnNode): boolean =>
+  const matchesLeader = ({ log }: DrawnNode): boolean =>
     log.cells.every(({ term }, k) => log.first + k < first || cells[log.first + k - first]?.term === term)
-  return now.nodes.every((node) => node.state !== 'up' || isAsTheirs(node))
+  return frame.nodes.every((node) => node.state !== 'up' || matchesLeader(node))
 }

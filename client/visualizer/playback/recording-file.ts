@@ -1,4 +1,4 @@
-/** Recordings as text, for saving and opening files. A file that is opened may come from anybody, so everything is checked. */
+/** Serializes and parses recordings. An opened file is untrusted, so it is fully validated. */
 import * as v from 'valibot'
 import type { Message } from '../../../shared/raft/messages.ts'
 import { LIMITS } from '../../../shared/limits.ts'
@@ -7,14 +7,14 @@ import type { Recording } from '../../../shared/trace/types.ts'
 
 export type OpenedRecording = { readonly ok: true; readonly recording: Recording } | { readonly ok: false; readonly why: string }
 
-/** JSON, to be saved as it is. */
+/** Serializes a recording as JSON. */
 export function writeRecording(recording: Recording): string {
   return JSON.stringify(recording)
 }
 
 /**
- * Reads any text as a recording. If it is none, returns a sentence for people that says why. Texts in a recording are untrusted: show
- * them only as text.
+ * Parses a recording, or returns a user-facing reason why the text is not one. Strings in a recording are untrusted: render them only as
+ * text.
  */
 export function readRecording(text: string): OpenedRecording {
   if (text.length > LIMITS.recordingText) return { ok: false, why: 'This file is too large for a recording.' }
@@ -27,30 +27,30 @@ export function readRecording(text: string): OpenedRecording {
   if (v.is(NEWER, value)) return { ok: false, why: 'A newer version of Flotilla wrote this recording.' }
   const read = v.safeParse(RECORDING, value, { abortEarly: true })
   if (read.success) return { ok: true, recording: read.output }
-  const place = v.getDotPath(read.issues[0])
-  return { ok: false, why: `This file is no recording${place === null ? '' : `: ${place.slice(0, PLACE_MAX)} is wrong`}.` }
+  const path = v.getDotPath(read.issues[0])
+  return { ok: false, why: `This file is no recording${path === null ? '' : `: ${path.slice(0, PATH_MAX)} is wrong`}.` }
 }
 
-/** Removes everything that people typed: items and names. */
+/** Removes all user-typed content: item texts and names. */
 export function withoutWords(recording: Recording): Recording {
   const people = recording.crew.map(({ person }) => person)
   const crew = recording.crew.map(({ node, person }) => ({ node, person: `${people.indexOf(person)}`, name: '' }))
-  // Everything that people typed is in a field named `text`.
+  // Apart from names, all user-typed content is in fields named `text`.
   const emptied = JSON.stringify({ ...recording, crew }, (key, value: unknown) => (key === 'text' ? '' : value))
   return JSON.parse(emptied) as Recording
 }
 
-const PLACE_MAX = 100
-/** Nodes that came and went in a long simulated run are included. */
+const PATH_MAX = 100
+/** High, because it includes every node that joined and left during a long simulation run. */
 const NODES_MAX = 1_000
 const EVENTS_MAX = 100_000
-/** The most messages received or sent in one turn. */
-const NOTES_MAX = 10_000
+/** The most messages received or sent in one step. */
+const MESSAGES_MAX = 10_000
 
 const NEWER = v.object({ version: v.pipe(v.number(), v.integer(), v.minValue(2)) })
 
 const listOf = <const T extends v.GenericSchema>(item: T, max: number) => v.pipe(v.array(item), v.maxLength(max))
-const words = v.pipe(v.string(), v.maxLength(LIMITS.itemText))
+const itemText = v.pipe(v.string(), v.maxLength(LIMITS.itemText))
 const id = v.pipe(v.string(), v.maxLength(LIMITS.listName))
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 const time = v.pipe(v.number(), v.finite())
@@ -60,10 +60,10 @@ const CELL = v.strictObject({
   term: count,
   kind: v.picklist(['noop', 'configuration', 'command', 'level', 'checksum']),
   edit: v.nullable(id),
-  text: words,
+  text: itemText,
 })
 
-const PORTRAIT = v.strictObject({
+const NODE_VIEW = v.strictObject({
   role: v.picklist(['follower', 'pre-candidate', 'candidate', 'leader']),
   term: count,
   votedFor: v.nullable(id),
@@ -75,7 +75,7 @@ const PORTRAIT = v.strictObject({
   voters: nodes,
 })
 
-const { entries: drawn } = PORTRAIT
+const { entries: drawn } = NODE_VIEW
 const CHANGES = v.strictObject({
   role: v.exactOptional(drawn.role),
   term: v.exactOptional(drawn.term),
@@ -88,8 +88,8 @@ const CHANGES = v.strictObject({
   voters: v.exactOptional(drawn.voters),
 })
 
-/** The type makes sure that no message type is missing. */
-const MESSAGES = {
+/** The `satisfies` clause ensures that no message type is missing. */
+const MESSAGE_TYPES = {
   RequestVote: null,
   RequestVoteReply: null,
   AppendEntries: null,
@@ -104,8 +104,8 @@ const MESSAGES = {
   InstallSnapshotReply: null,
 } as const satisfies Readonly<Record<Message['type'], null>>
 
-const NOTE = v.strictObject({
-  type: v.picklist(Object.keys(MESSAGES) as Message['type'][]),
+const MESSAGE_SUMMARY = v.strictObject({
+  type: v.picklist(Object.keys(MESSAGE_TYPES) as Message['type'][]),
   from: id,
   to: id,
   term: count,
@@ -114,13 +114,13 @@ const NOTE = v.strictObject({
   yes: v.nullable(v.boolean()),
 })
 
-const DEED = v.variant('do', [
+const USER_ACTION = v.variant('do', [
   v.strictObject({ do: v.literal('cut'), some: nodes, others: nodes }),
   v.strictObject({ do: v.literal('mend') }),
   v.strictObject({ do: v.picklist(['pause', 'resume', 'crash', 'leave', 'open']), node: id }),
   v.strictObject({ do: v.literal('slow'), node: id, by: time }),
   v.strictObject({ do: v.literal('lose'), share: time }),
-  v.strictObject({ do: v.literal('add'), node: id, text: words }),
+  v.strictObject({ do: v.literal('add'), node: id, text: itemText }),
 ])
 
 const EVENT = v.variant('is', [
@@ -128,27 +128,27 @@ const EVENT = v.variant('is', [
     at: time,
     is: v.literal('turn'),
     node: id,
-    heard: listOf(NOTE, NOTES_MAX),
-    said: listOf(NOTE, NOTES_MAX),
+    heard: listOf(MESSAGE_SUMMARY, MESSAGES_MAX),
+    said: listOf(MESSAGE_SUMMARY, MESSAGES_MAX),
     now: CHANGES,
   }),
-  v.strictObject({ at: time, is: v.literal('asked'), node: id, edit: id, text: words }),
+  v.strictObject({ at: time, is: v.literal('asked'), node: id, edit: id, text: itemText }),
   v.strictObject({ at: time, is: v.literal('gone'), node: id }),
-  v.strictObject({ at: time, is: v.literal('deed'), deed: DEED }),
+  v.strictObject({ at: time, is: v.literal('deed'), deed: USER_ACTION }),
 ])
 
-const PICTURE = v.strictObject({
+const FRAME = v.strictObject({
   at: time,
-  nodes: listOf(v.strictObject({ ...PORTRAIT.entries, id, timerSince: time, state: v.picklist(['up', 'paused', 'gone']) }), NODES_MAX),
-  flights: listOf(v.strictObject({ ...NOTE.entries, left: time, arrives: v.nullable(time) }), EVENTS_MAX),
-  edits: listOf(v.strictObject({ id, text: words, askedOf: id, agreed: v.boolean() }), EVENTS_MAX),
-  faults: listOf(DEED, EVENTS_MAX),
+  nodes: listOf(v.strictObject({ ...NODE_VIEW.entries, id, timerSince: time, state: v.picklist(['up', 'paused', 'gone']) }), NODES_MAX),
+  flights: listOf(v.strictObject({ ...MESSAGE_SUMMARY.entries, left: time, arrives: v.nullable(time) }), EVENTS_MAX),
+  edits: listOf(v.strictObject({ id, text: itemText, askedOf: id, agreed: v.boolean() }), EVENTS_MAX),
+  faults: listOf(USER_ACTION, EVENTS_MAX),
 })
 
 const RECORDING: v.GenericSchema<unknown, Recording> = v.strictObject({
   version: v.literal(1),
   crew: listOf(v.strictObject({ node: id, person: id, name: id }), NODES_MAX),
-  from: PICTURE,
+  from: FRAME,
   events: v.pipe(
     listOf(EVENT, EVENTS_MAX),
     v.check((events) => events.every(({ at }, k) => k === 0 || at >= events[k - 1]!.at)),

@@ -1,19 +1,19 @@
-/** A growing recording that returns the picture of any of its moments quickly. */
+/** A growing recording with fast random access to the frame at any time. */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { nameOf } from '../../../shared/trace/message-summary.ts'
 import { pictureAfter } from './apply-event.ts'
 import type { Event, Flight, MessageSummary, ClusterFrame, Recording, Participant } from '../../../shared/trace/types.ts'
 
-/** With more events than this, the oldest are merged into the first picture. */
+/** Above this many events, the oldest are folded into the first frame. */
 const EVENTS_MAX = 30_000
-/** One picture is cached for every so many events. */
-const EVERY = 500
+/** Number of events between two cached frames. */
+const KEYFRAME_INTERVAL = 500
 /** How long a lost message is drawn. */
 const LOST_MS: Millis = 20
 /** Clocks of different tabs agree only to this precision. A message may seem to arrive before it was sent. */
 const SKEW_MS: Millis = 20
 
-interface SentNote {
+interface SentMessage {
   readonly note: MessageSummary
   readonly left: Millis
   arrives: Millis | null
@@ -23,29 +23,29 @@ export class RecordingTimeline {
   readonly crew: readonly Participant[]
   #from: ClusterFrame
   #events: Event[] = []
-  /** How many events were merged into the first picture. */
+  /** How many events were folded into the first frame. */
   #folded = 0
-  /** The picture before every 500th event, without messages. */
-  #kept: ClusterFrame[]
-  /** The last picture that was asked for. While a recording plays, the next one follows from it. */
+  /** Keyframes: the frame before every 500th event, without messages. */
+  #keyframes: ClusterFrame[]
+  /** The most recently computed frame. During playback, the next one is derived from it. */
   #last: { readonly count: number; readonly picture: ClusterFrame }
-  /** In the order of sending. */
-  #sent: SentNote[]
-  /** Messages that were not received yet, the newest of each name. */
-  readonly #unheard = new Map<string, SentNote>()
-  /** Messages that were received although no sender has reported them yet. */
-  readonly #unsaid = new Map<string, Millis>()
-  /** The longest time that any message was under way. */
+  /** All messages, in order of sending. */
+  #sent: SentMessage[]
+  /** Sent messages that have not been received yet, the newest per key. */
+  readonly #unreceived = new Map<string, SentMessage>()
+  /** Receive times of messages whose sender has not reported them yet. */
+  readonly #receivedEarly = new Map<string, Millis>()
+  /** The longest time that any message was in flight. */
   #longest: Millis = LOST_MS
 
   constructor({ crew, from, events }: Pick<Recording, 'crew' | 'from' | 'events'>) {
     this.crew = crew
     this.#from = from
-    this.#kept = [{ ...from, flights: [] }]
-    this.#last = { count: 0, picture: this.#kept[0]! }
+    this.#keyframes = [{ ...from, flights: [] }]
+    this.#last = { count: 0, picture: this.#keyframes[0]! }
     this.#sent = from.flights.map(({ left, arrives, ...note }) => ({ note, left, arrives }))
     for (const sent of this.#sent) {
-      if (sent.arrives === null) this.#unheard.set(nameOf(sent.note), sent)
+      if (sent.arrives === null) this.#unreceived.set(nameOf(sent.note), sent)
       else this.#longest = Math.max(this.#longest, sent.arrives - sent.left)
     }
     this.add(events)
@@ -55,17 +55,17 @@ export class RecordingTimeline {
     return this.#events
   }
 
-  /** How many events there have been in all. */
+  /** Total number of events, including folded ones. */
   get count(): number {
     return this.#folded + this.#events.length
   }
 
-  /** All events after the first `count`, unless they were merged. */
+  /** The events after the first `count`, except those that were folded. */
   since(count: number): readonly Event[] {
     return this.#events.slice(Math.max(0, count - this.#folded))
   }
 
-  /** The time of the first picture. */
+  /** The time of the first frame. */
   get begins(): Millis {
     return this.#from.at
   }
@@ -74,95 +74,95 @@ export class RecordingTimeline {
     return this.#events.at(-1)?.at ?? this.#from.at
   }
 
-  /** The recording so far. Events that are added later are not in it. */
+  /** A snapshot of the recording. It does not include events that are added later. */
   get recording(): Recording {
     return { version: 1, crew: this.crew, from: this.#from, events: [...this.#events] }
   }
 
-  /** Adds events. Late ones are inserted by their time. Those from before the first picture are dropped. */
+  /** Adds events. Late ones are inserted in time order, and those from before the first frame are dropped. */
   add(events: readonly Event[]): void {
     for (const event of events) {
       if (event.at < this.#from.at) continue
       if (event.at >= this.ends) this.#events.push(event)
       else this.#insert(event)
       if (event.is !== 'turn') continue
-      for (const note of event.said) this.#say(note, event.at)
-      for (const note of event.heard) this.#hear(note, event.at)
+      for (const note of event.said) this.#addSent(note, event.at)
+      for (const note of event.heard) this.#addReceived(note, event.at)
     }
     if (this.#events.length > EVENTS_MAX) this.foldTo(this.#events[this.#events.length - EVENTS_MAX + EVENTS_MAX / 10]!.at)
   }
 
-  /** See `pictureAt`. */
+  /** The frame at `at`, including events at exactly that time. Before the start it is the first frame. */
   pictureAt(at: Millis): ClusterFrame {
     if (at < this.#from.at) return this.#from
     const count = this.#countUpTo(at)
     return { ...this.#after(count), at, flights: this.#flightsAt(at) }
   }
 
-  /** Drops all events before `at` and keeps the picture of that moment. */
+  /** Drops all events up to `at`, and makes the frame at that time the first one. */
   foldTo(at: Millis): void {
     const from = this.pictureAt(at)
     const folded = this.#countUpTo(at)
     this.#events = this.#events.slice(folded)
     this.#folded += folded
     this.#from = from
-    this.#kept = [{ ...from, flights: [] }]
-    this.#last = { count: 0, picture: this.#kept[0]! }
-    this.#sent = this.#sent.filter((sent) => isIn(sent, at) || sent.left > at)
-    for (const [name, sent] of this.#unheard) if (!this.#sent.includes(sent)) this.#unheard.delete(name)
-    for (const [name, heardAt] of this.#unsaid) if (heardAt < at - SKEW_MS) this.#unsaid.delete(name)
+    this.#keyframes = [{ ...from, flights: [] }]
+    this.#last = { count: 0, picture: this.#keyframes[0]! }
+    this.#sent = this.#sent.filter((sent) => isInFlight(sent, at) || sent.left > at)
+    for (const [name, sent] of this.#unreceived) if (!this.#sent.includes(sent)) this.#unreceived.delete(name)
+    for (const [name, receivedAt] of this.#receivedEarly) if (receivedAt < at - SKEW_MS) this.#receivedEarly.delete(name)
   }
 
   #insert(event: Event): void {
     const place = this.#countUpTo(event.at)
     this.#events.splice(place, 0, event)
-    this.#kept.length = Math.min(this.#kept.length, Math.floor(place / EVERY) + 1)
-    this.#last = { count: 0, picture: this.#kept[0]! }
+    this.#keyframes.length = Math.min(this.#keyframes.length, Math.floor(place / KEYFRAME_INTERVAL) + 1)
+    this.#last = { count: 0, picture: this.#keyframes[0]! }
   }
 
-  #say(note: MessageSummary, left: Millis): void {
+  #addSent(note: MessageSummary, left: Millis): void {
     const name = nameOf(note)
-    const heardAt = this.#unsaid.get(name)
-    const isHeard = heardAt !== undefined && heardAt >= left - SKEW_MS
-    const sent: SentNote = { note, left, arrives: isHeard ? Math.max(heardAt, left) : null }
+    const receivedAt = this.#receivedEarly.get(name)
+    const isReceived = receivedAt !== undefined && receivedAt >= left - SKEW_MS
+    const sent: SentMessage = { note, left, arrives: isReceived ? Math.max(receivedAt, left) : null }
     this.#sent.splice(
       upTo(this.#sent, left, (one) => one.left),
       0,
       sent,
     )
-    if (isHeard) this.#unsaid.delete(name)
-    else this.#unheard.set(name, sent)
+    if (isReceived) this.#receivedEarly.delete(name)
+    else this.#unreceived.set(name, sent)
   }
 
-  #hear(note: MessageSummary, at: Millis): void {
+  #addReceived(note: MessageSummary, at: Millis): void {
     const name = nameOf(note)
-    const sent = this.#unheard.get(name)
-    this.#unheard.delete(name)
-    if (sent === undefined) this.#unsaid.set(name, at)
+    const sent = this.#unreceived.get(name)
+    this.#unreceived.delete(name)
+    if (sent === undefined) this.#receivedEarly.set(name, at)
     else {
       sent.arrives = Math.max(at, sent.left)
       this.#longest = Math.max(this.#longest, sent.arrives - sent.left)
     }
   }
 
-  /** The picture after this many events. */
+  /** The frame after the first `count` events. */
   #after(count: number): ClusterFrame {
-    const nearest = Math.min(Math.floor(count / EVERY), this.#kept.length - 1)
-    let [done, picture] = [nearest * EVERY, this.#kept[nearest]!]
-    if (this.#last.count <= count && this.#last.count > done) [done, picture] = [this.#last.count, this.#last.picture]
+    const nearest = Math.min(Math.floor(count / KEYFRAME_INTERVAL), this.#keyframes.length - 1)
+    let [done, frame] = [nearest * KEYFRAME_INTERVAL, this.#keyframes[nearest]!]
+    if (this.#last.count <= count && this.#last.count > done) [done, frame] = [this.#last.count, this.#last.picture]
     for (; done < count; done++) {
-      if (done === this.#kept.length * EVERY) this.#kept.push(picture)
-      picture = this.#inOrder(pictureAfter(picture, this.#events[done]!), picture)
+      if (done === this.#keyframes.length * KEYFRAME_INTERVAL) this.#keyframes.push(frame)
+      frame = this.#inOrder(pictureAfter(frame, this.#events[done]!), frame)
     }
-    this.#last = { count, picture }
-    return picture
+    this.#last = { count, picture: frame }
+    return frame
   }
 
-  /** Nodes that appear for the first time get the place that the crew gives them. */
-  #inOrder(picture: ClusterFrame, before: ClusterFrame): ClusterFrame {
-    if (picture.nodes.length === before.nodes.length) return picture
+  /** When a node appears for the first time, sorts the nodes into participant order. */
+  #inOrder(frame: ClusterFrame, before: ClusterFrame): ClusterFrame {
+    if (frame.nodes.length === before.nodes.length) return frame
     const placeOf = (id: NodeId): number => this.crew.findIndex(({ node }) => node === id)
-    return { ...picture, nodes: picture.nodes.toSorted((a, b) => placeOf(a.id) - placeOf(b.id)) }
+    return { ...frame, nodes: frame.nodes.toSorted((a, b) => placeOf(a.id) - placeOf(b.id)) }
   }
 
   #countUpTo(at: Millis): number {
@@ -170,18 +170,18 @@ export class RecordingTimeline {
   }
 
   #flightsAt(at: Millis): readonly Flight[] {
-    const timeOf = ({ left }: SentNote): Millis => left
+    const timeOf = ({ left }: SentMessage): Millis => left
     const recent = this.#sent.slice(upTo(this.#sent, at - this.#longest, timeOf), upTo(this.#sent, at, timeOf))
-    return recent.flatMap((sent) => (isIn(sent, at) ? [{ ...sent.note, left: sent.left, arrives: sent.arrives }] : []))
+    return recent.flatMap((sent) => (isInFlight(sent, at) ? [{ ...sent.note, left: sent.left, arrives: sent.arrives }] : []))
   }
 }
 
-/** True if the message is under way at that time. */
-function isIn({ left, arrives }: SentNote, at: Millis): boolean {
+/** True if the message is in flight at that time. */
+function isInFlight({ left, arrives }: SentMessage, at: Millis): boolean {
   return left <= at && at < (arrives ?? left + LOST_MS)
 }
 
-/** How many elements of a sorted array are not later than `at`. */
+/** Binary search: the number of elements of a sorted array that are not later than `at`. */
 function upTo<T>(sorted: readonly T[], at: Millis, timeOf: (one: T) => Millis): number {
   let [low, high] = [0, sorted.length]
   while (low < high) {
@@ -192,21 +192,21 @@ function upTo<T>(sorted: readonly T[], at: Millis, timeOf: (one: T) => Millis): 
   return low
 }
 
-// The picture of a moment as a pure function of recording and time. It is the same however one got to that moment.
+// Cache for `frameAt`. A frame is a pure function of recording and time, regardless of the order of seeks.
 
-const films = new WeakMap<Recording, RecordingTimeline>()
+const timelines = new WeakMap<Recording, RecordingTimeline>()
 
 /**
- * Everything drawn at `at`, including events at that very time. Before the first event it is `from`. Repeated calls are fast in any
- * order, because the work is cached with the recording.
+ * The frame at `at`, including events at exactly that time. Before the first event it is `from`. Repeated calls are fast in any order,
+ * because a timeline is cached per recording.
  */
 export function pictureAt(recording: Recording, at: Millis): ClusterFrame {
-  const film = films.get(recording) ?? new RecordingTimeline(recording)
-  films.set(recording, film)
-  return film.pictureAt(at)
+  const timeline = timelines.get(recording) ?? new RecordingTimeline(recording)
+  timelines.set(recording, timeline)
+  return timeline.pictureAt(at)
 }
 
-/** A picture without any nodes. */
+/** A frame without nodes. */
 export function blankPicture(at: Millis): ClusterFrame {
   return { at, nodes: [], flights: [], edits: [], faults: [] }
 }

@@ -1,4 +1,4 @@
-/** One run of a scenario: what its current text asks for, and how one goes on. */
+/** One run of a scenario: its current step, the actions that the step asks for, and what Next does. */
 import type { Millis } from '../../../shared/raft/types.ts'
 import type { RecordingTimeline } from '../playback/timeline.ts'
 import type { Stage } from './scenario-progress.ts'
@@ -10,59 +10,59 @@ import { PracticeSource } from './source.svelte.ts'
 export class Run {
   readonly source: PracticeSource
   readonly playhead: Playhead
-  readonly #leaps: () => boolean
-  /** It was playing when something was done, and goes on so. */
-  #played = false
-  /** What was done last, and when. A phone takes a moment to fall asleep, and the film has the deed only then. */
+  readonly #jumps: () => boolean
+  /** Playback was running when the user acted, so it resumes afterwards. */
+  #wasPlaying = false
+  /** The last user actions and their time. A phone takes a moment to fall asleep, and the action is recorded only then. */
   #last = $state.raw<{ readonly at: Millis; readonly deeds: readonly UserAction[] } | null>(null)
 
-  /** `leaps`: whether Next jumps to the next sentence, without motion. */
-  constructor(scenario: Scenario, rules: 'paper' | 'ours', leaps: () => boolean) {
-    this.#leaps = leaps
+  /** `jumps`: whether Next jumps to the next sentence without animation. */
+  constructor(scenario: Scenario, rules: 'paper' | 'ours', jumps: () => boolean) {
+    this.#jumps = jumps
     this.source = new PracticeSource(scenario, rules, (after) => {
       if (after === 'beginning') this.playhead.first()
-      else if (this.#played) this.playhead.play()
-      else this.playhead.next(this.#leaps())
+      else if (this.#wasPlaying) this.playhead.play()
+      else this.playhead.next(this.#jumps())
     })
     this.playhead = new Playhead(this.source)
   }
 
-  /** The current text of the scenario. */
+  /** The scenario's current step. */
   readonly chapter = $derived.by((): Stage => this.source.chapterAt(this.playhead.stop))
 
   readonly offers = $derived.by((): readonly (LessonButton & { readonly done: boolean })[] =>
     this.chapter.offers.map((offer) => ({
       ...offer,
-      done: this.#isUnderWay(offer) || wasDone(this.source.film, offer.deeds, this.chapter.since, this.playhead.at),
+      done: this.#isPending(offer) || wasDone(this.source.film, offer.deeds, this.chapter.since, this.playhead.at),
     })),
   )
 
-  /** What the text waits for. Empty if it was done, perhaps later than the moment that is shown, or if something else happens first. */
+  /** The actions that the current step waits for. Empty if they were done, possibly after the playhead, or if another event comes first. */
   get due(): readonly UserAction[] {
     const { newest, stops, told } = this.source
-    const isCalm = stops.slice(this.playhead.stop + 1).every(({ sentence }) => told[sentence]?.kind === 'heartbeat')
-    return isCalm && this.chapter === newest ? (this.offers.find(({ done }) => !done)?.deeds ?? []) : []
+    const hasOnlyHeartbeats = stops.slice(this.playhead.stop + 1).every(({ sentence }) => told[sentence]?.kind === 'heartbeat')
+    return hasOnlyHeartbeats && this.chapter === newest ? (this.offers.find(({ done }) => !done)?.deeds ?? []) : []
   }
 
-  /** Does what the text waits for. Otherwise plays to the next sentence. */
+  /** Performs the actions that the step waits for, or else plays to the next sentence. */
   next(): void {
     const { due } = this
     if (due.length > 0) this.do(due)
-    else this.playhead.next(this.#leaps())
+    else this.playhead.next(this.#jumps())
   }
 
-  do(deeds: readonly UserAction[]): void {
-    this.#played = this.playhead.isPlaying
+  do(actions: readonly UserAction[]): void {
+    this.#wasPlaying = this.playhead.isPlaying
     this.playhead.pause()
     this.playhead.forget()
-    this.#last = { at: this.playhead.at, deeds }
-    this.source.do(this.playhead.at, deeds)
+    this.#last = { at: this.playhead.at, deeds: actions }
+    this.source.do(this.playhead.at, actions)
   }
 
-  #isUnderWay({ deeds }: LessonButton): boolean {
+  #isPending({ deeds: actions }: LessonButton): boolean {
     const last = this.#last
     if (last === null || last.at < this.chapter.since || last.at >= this.playhead.at) return false
-    return JSON.stringify(last.deeds) === JSON.stringify(deeds)
+    return JSON.stringify(last.deeds) === JSON.stringify(actions)
   }
 
   close(): void {
@@ -71,10 +71,10 @@ export class Run {
   }
 }
 
-/** True if exactly this was done between two moments. */
-function wasDone(film: RecordingTimeline, deeds: readonly UserAction[], from: Millis, to: Millis): boolean {
+/** True if all of these actions were recorded between `from` and `to`. */
+function wasDone(film: RecordingTimeline, actions: readonly UserAction[], from: Millis, to: Millis): boolean {
   const done = film.events.flatMap((event) =>
     event.is === 'deed' && event.at >= from && event.at <= to ? [JSON.stringify(event.deed)] : [],
   )
-  return deeds.every((deed) => done.includes(JSON.stringify(deed)))
+  return actions.every((action) => done.includes(JSON.stringify(action)))
 }

@@ -7,72 +7,72 @@ import { pictureAfter } from '../playback/apply-event.ts'
 import type { LessonButton, Scenario, Scene, ScenarioStep } from './scenario-steps.ts'
 import type { UserAction, Event, ClusterFrame, Recording } from '../../../shared/trace/types.ts'
 
-/** A text that has been reached, and its moment. */
+/** A scenario step that has been reached, and when. */
 export interface Stage {
   readonly since: Millis
   /** The index of this step in the scenario, from 0. */
   readonly nth: number
   readonly text: string
   readonly offers: readonly LessonButton[]
-  /** No text follows. */
+  /** This is the scenario's last step. */
   readonly isLast: boolean
 }
 
-/** Follows the events. When the condition of a text holds, the next text begins. */
+/** Advances through a scenario's steps as events arrive. When a step's condition holds, the next step begins. */
 export class Lesson {
   readonly #steps: readonly ScenarioStep[]
   readonly #name: NodeNames
-  readonly #says: Says
+  readonly #texts: Says
   readonly #began: ClusterFrame
   readonly #stages: Stage[] = []
-  #deeds: readonly UserAction[] = []
-  #picture: ClusterFrame
+  #actions: readonly UserAction[] = []
+  #frame: ClusterFrame
 
-  constructor(steps: readonly ScenarioStep[], name: NodeNames, began: ClusterFrame, says: Says = ENGLISH) {
+  constructor(steps: readonly ScenarioStep[], name: NodeNames, began: ClusterFrame, texts: Says = ENGLISH) {
     this.#steps = steps
-    this.#says = says
+    this.#texts = texts
     this.#name = name
     this.#began = began
-    this.#picture = began
+    this.#frame = began
     this.#enter(0)
-    this.#turnPages()
+    this.#advance()
   }
 
-  /** The first one begins at once. Several may have the same moment. */
+  /** The steps reached so far. The first begins immediately, and several may have the same time. */
   get stages(): readonly Stage[] {
     return this.#stages
   }
 
-  /** In the order of time. */
+  /** Takes the next event. Events must arrive in time order. */
   hear(event: Event): void {
-    this.#picture = pictureAfter(this.#picture, event)
-    if (event.is === 'deed') this.#deeds = [...this.#deeds, event.deed]
-    this.#turnPages()
+    this.#frame = pictureAfter(this.#frame, event)
+    if (event.is === 'deed') this.#actions = [...this.#actions, event.deed]
+    this.#advance()
   }
 
-  #turnPages(): void {
+  #advance(): void {
     const last = this.#stages.at(-1)!.nth
     let nth = last
-    while (this.#steps[nth]?.until?.(this.#scene()) === true) nth++
+    while (this.#steps[nth]?.until?.(this.#context()) === true) nth++
     if (nth > last) this.#enter(nth)
   }
 
   #enter(nth: number): void {
     const step = this.#steps[nth]
-    const scene = this.#scene()
-    const [text, offers] = [step?.text(scene) ?? '', step?.offers?.(scene) ?? []]
-    this.#stages.push({ since: this.#picture.at, nth, text, offers, isLast: step?.until === undefined })
+    const context = this.#context()
+    const [text, offers] = [step?.text(context) ?? '', step?.offers?.(context) ?? []]
+    this.#stages.push({ since: this.#frame.at, nth, text, offers, isLast: step?.until === undefined })
   }
 
-  #scene(): Scene {
-    return { now: this.#picture, began: this.#began, deeds: this.#deeds, name: this.#name, says: this.#says }
+  #context(): Scene {
+    return { now: this.#frame, began: this.#began, deeds: this.#actions, name: this.#name, says: this.#texts }
   }
 }
 
-/** The texts reached in this recording by a scenario that began at `began`. */
+/** The steps that a scenario starting at `began` reaches in this recording. */
 export function stagesOf({ steps }: Scenario, recording: Recording, began: Millis): readonly Stage[] {
-  const film = new RecordingTimeline(recording)
-  const lesson = new Lesson(steps, namesOf(recording.crew), film.pictureAt(began))
-  for (const event of film.events) if (event.at > began) lesson.hear(event)
-  return lesson.stages
+  const timeline = new RecordingTimeline(recording)
+  const progress = new Lesson(steps, namesOf(recording.crew), timeline.pictureAt(began))
+  for (const event of timeline.events) if (event.at > began) progress.hear(event)
+  return progress.stages
 }

@@ -1,47 +1,50 @@
-/** The parts of scenarios: texts that wait for something, and conditions that several of them use. */
+/** The types of scenarios and their steps, and the conditions and buttons that several scenarios share. */
 import type { NodeId } from '../../../shared/raft/types.ts'
 import { candidateIn, editsSince, leaderIn, nodeIn, sideOf } from '../playback/queries.ts'
 import type { Says } from '../playback/narration-en.ts'
 import type { NodeNames } from '../playback/node-names.ts'
 import type { UserAction, DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
-/** What conditions and texts can look at. */
+/** The input of a step's condition and text. */
 export interface Scene {
   readonly now: ClusterFrame
-  /** The picture when the scenario began. */
+  /** The frame at the start of the scenario. */
   readonly began: ClusterFrame
-  /** What people have done since. */
+  /** The user's actions since the start. */
   readonly deeds: readonly UserAction[]
   readonly name: NodeNames
   readonly says: Says
 }
 
-/** A button that does what the text asks for. The condition also counts if it is met in another way. */
+/** A button that does what the step asks for. The step also advances if its condition is met in another way. */
 export interface LessonButton {
   readonly label: string
   readonly deeds: readonly UserAction[]
 }
 
 export interface ScenarioStep {
-  readonly text: (scene: Scene) => string
-  readonly offers?: (scene: Scene) => readonly LessonButton[]
-  /** When this holds, the next text begins. The last step has none. A text whose condition already holds is skipped. */
-  readonly until?: (scene: Scene) => boolean
+  readonly text: (context: Scene) => string
+  readonly offers?: (context: Scene) => readonly LessonButton[]
+  /** When this holds, the next step begins. The last step has none. A step whose condition already holds is skipped. */
+  readonly until?: (context: Scene) => boolean
 }
 
 export interface Scenario {
   readonly id: 'election' | 'one-edit' | 'leader-gone' | 'split-vote' | 'cut-in-two' | 'kept-list'
   readonly nodes: 4 | 5
-  /** One of the nodes: a server that keeps the list. The others are phones. */
+  /** Makes one node a keeper. The others are then phones. */
   readonly keeper?: Participant
-  /** Whether it begins without a leader, or once every node follows one. */
+  /** Whether the scenario starts without a leader, or once every node follows one. */
   readonly begins: 'with nobody' | 'with a leader'
   readonly steps: readonly ScenarioStep[]
-  /** For scenarios that run by themselves: whether the texts can still come true, judged from the first picture. */
+  /** Early filter for the seed search: whether the scenario can still happen, judged from the first frame. */
   readonly mayCome?: (beginning: ClusterFrame) => boolean
-  /** Whether they did come true. Where it begins with a leader: some time after the first offer was taken. */
+  /**
+   * Whether a seed gave the intended outcome. If the scenario starts with a leader, this is checked some time after its first button is
+   * pressed.
+   */
   readonly isLucky?: (end: ClusterFrame) => boolean
-  /** Hardly ever happens with pre-vote. */
+  /** The scenario needs the Raft paper's rules, because it hardly ever happens with pre-vote. */
   readonly isOnlyOnPaper?: boolean
 }
 
@@ -50,12 +53,12 @@ export function oldLeader({ now, began }: Scene): DrawnNode | null {
   return nodeIn(now, leaderIn(began)?.id ?? null)
 }
 
-/** True if another leader has a later term than the first one had. */
+/** True if there is a leader with a later term than the initial leader's. */
 export function hasSuccessor({ now, began }: Scene): boolean {
   return isLater(leaderIn(now), leaderIn(began))
 }
 
-/** True if a candidate has a later term than the first leader had. */
+/** True if there is a candidate with a later term than the initial leader's. */
 export function hasChallenger({ now, began }: Scene): boolean {
   return isLater(candidateIn(now), leaderIn(began))
 }
@@ -64,20 +67,20 @@ function isLater(one: DrawnNode | null, other: DrawnNode | null): boolean {
   return one !== null && one.term > (other?.term ?? 0)
 }
 
-/** True if no other leader has followed the first. */
-export function doesOldLead(scene: Scene): boolean {
-  const leader = leaderIn(scene.now)
-  return leader !== null && leader.id === oldLeader(scene)?.id
+/** True if the initial leader is the current leader. */
+export function doesOldLead(context: Scene): boolean {
+  const leader = leaderIn(context.now)
+  return leader !== null && leader.id === oldLeader(context)?.id
 }
 
-/** True if the first leader is not running, or no majority can hear it. */
-export function isOldAway(scene: Scene): boolean {
-  const old = oldLeader(scene)
-  return old?.state !== 'up' || !isMajority(scene.now, sideOf(scene.now, old.id))
+/** True if the initial leader is not running, or cannot reach a majority. */
+export function isOldAway(context: Scene): boolean {
+  const old = oldLeader(context)
+  return old?.state !== 'up' || !isMajority(context.now, sideOf(context.now, old.id))
 }
 
-export function isOldFollowing(scene: Scene): boolean {
-  const [leader, old] = [leaderIn(scene.now), oldLeader(scene)]
+export function isOldFollowing(context: Scene): boolean {
+  const [leader, old] = [leaderIn(context.now), oldLeader(context)]
   return leader !== null && old?.state === 'up' && old.id !== leader.id && old.leader === leader.id
 }
 
@@ -85,7 +88,7 @@ export function isMajority({ nodes }: ClusterFrame, some: readonly NodeId[]): bo
   return 2 * some.length > nodes.length
 }
 
-/** True if it happened to any edit submitted since the scenario began. */
+/** True if `has` holds for any edit submitted since the scenario began. */
 export function isSeen({ now, began }: Scene, has: (edit: Edit) => boolean): boolean {
   return editsSince(now, began).some(has)
 }
@@ -98,7 +101,7 @@ export function add({ says }: Scene, text: string, node: DrawnNode | null | unde
   return { label: says.offers.add(text), deeds: node ? [{ do: 'add', node: node.id, text }] : [] }
 }
 
-/** Buttons that end whatever keeps the node away. */
+/** The button that makes the node reachable again: mend, resume or restart. */
 export function bringBack({ says, name }: Scene, node: DrawnNode | null): readonly LessonButton[] {
   if (node === null) return []
   if (node.state === 'up') return [{ label: says.offers.mend, deeds: [{ do: 'mend' }] }]

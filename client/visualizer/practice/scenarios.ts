@@ -1,4 +1,4 @@
-/** Lessons about Raft: texts that each wait for something to happen, whatever makes it happen. */
+/** The practice scenarios. Each step shows a text until its condition holds, however that comes about. */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import {
   candidateIn,
@@ -48,7 +48,7 @@ const ELECTION: Scenario = {
       until: ({ now }) => candidateIn(now) !== null,
     },
     {
-      text: (scene) => scene.says.election.candidate(called(scene, candidateIn(scene.now)), latestTerm(scene.now)),
+      text: (context) => context.says.election.candidate(called(context, candidateIn(context.now)), latestTerm(context.now)),
       until: ({ now }) => [...votesIn(now).values()].some((voters) => voters.length > 1),
     },
     {
@@ -56,7 +56,7 @@ const ELECTION: Scenario = {
       until: ({ now }) => leaderIn(now) !== null,
     },
     {
-      text: (scene) => scene.says.election.leader(called(scene, leaderIn(scene.now))),
+      text: (context) => context.says.election.leader(called(context, leaderIn(context.now))),
       until: ({ now }) => doAllFollow(now),
     },
     { text: ({ says }) => says.election.heartbeats },
@@ -70,36 +70,36 @@ const ONE_EDIT: Scenario = {
   steps: [
     {
       text: ({ says }) => says.oneEdit.add,
-      offers: (scene) => [
+      offers: (context) => [
         add(
-          scene,
+          context,
           'Rope',
-          scene.now.nodes.find(({ role, state }) => role === 'follower' && state === 'up'),
+          context.now.nodes.find(({ role, state }) => role === 'follower' && state === 'up'),
         ),
       ],
       // The leader's own edits need no message.
-      until: (scene) => isSeen(scene, (edit) => isAtLeader(scene.now, edit, (leader) => edit.askedOf !== leader.id || holds(leader, edit))),
+      until: (context) => isSeen(context, (edit) => isAtLeader(context.now, edit, (leader) => edit.askedOf !== leader.id || holds(leader, edit))),
     },
     {
-      text: (scene) => {
-        const leader = leaderIn(scene.now)
-        const sent = editsSince(scene.now, scene.began).find(({ askedOf }) => askedOf !== leader?.id)
-        return scene.says.oneEdit.sends(called(scene, nodeIn(scene.now, sent?.askedOf ?? null)), called(scene, leader))
+      text: (context) => {
+        const leader = leaderIn(context.now)
+        const sent = editsSince(context.now, context.began).find(({ askedOf }) => askedOf !== leader?.id)
+        return context.says.oneEdit.sends(called(context, nodeIn(context.now, sent?.askedOf ?? null)), called(context, leader))
       },
-      until: (scene) => isSeen(scene, (edit) => isAtLeader(scene.now, edit, holds)),
+      until: (context) => isSeen(context, (edit) => isAtLeader(context.now, edit, holds)),
     },
     {
-      text: (scene) => scene.says.oneEdit.written(called(scene, leaderIn(scene.now))),
-      until: (scene) => isSeen(scene, (edit) => isAtLeader(scene.now, edit, knowsCommitted)),
+      text: (context) => context.says.oneEdit.written(called(context, leaderIn(context.now))),
+      until: (context) => isSeen(context, (edit) => isAtLeader(context.now, edit, knowsCommitted)),
     },
     {
-      text: (scene) => {
-        const [leader, { oneEdit, log, edit }] = [leaderIn(scene.now), scene.says]
-        const who = called(scene, leader)
-        const earlier = editsSince(scene.now, scene.began).find((one) => leader !== null && termOf(leader, one) < leader.term)
+      text: (context) => {
+        const [leader, { oneEdit, log, edit }] = [leaderIn(context.now), context.says]
+        const who = called(context, leader)
+        const earlier = editsSince(context.now, context.began).find((one) => leader !== null && termOf(leader, one) < leader.term)
         return earlier === undefined ? oneEdit.committed(who) : log.commitsEarlier(who, edit(earlier.text, 1))
       },
-      until: (scene) => isSeen(scene, (edit) => scene.now.nodes.every((node) => node.state !== 'up' || knowsCommitted(node, edit))),
+      until: (context) => isSeen(context, (edit) => context.now.nodes.every((node) => node.state !== 'up' || knowsCommitted(node, edit))),
     },
     { text: ({ says }) => says.oneEdit.known },
   ],
@@ -112,31 +112,31 @@ const LEADER_GONE: Scenario = {
   isLucky: isSecondElectionClean,
   steps: [
     {
-      text: (scene) => scene.says.leaderGone.stop(called(scene, leaderIn(scene.began))),
+      text: (context) => context.says.leaderGone.stop(called(context, leaderIn(context.began))),
       offers: ({ began, name, says }) => {
         const old = leaderIn(began)
         return old === null ? [] : [{ label: says.offers.crash(name(old.id)), deeds: [{ do: 'crash', node: old.id }] }]
       },
-      until: (scene) => isOldAway(scene) || hasChallenger(scene) || hasSuccessor(scene),
+      until: (context) => isOldAway(context) || hasChallenger(context) || hasSuccessor(context),
     },
     {
-      text: (scene) => (hasLeft(scene) ? scene.says.leaderGone.farewell(called(scene, oldLeader(scene))) : scene.says.leaderGone.silence),
-      until: (scene) => hasChallenger(scene) || hasSuccessor(scene) || isOldBack(scene),
+      text: (context) => (hasLeft(context) ? context.says.leaderGone.farewell(called(context, oldLeader(context))) : context.says.leaderGone.silence),
+      until: (context) => hasChallenger(context) || hasSuccessor(context) || isOldBack(context),
     },
     {
-      text: (scene) => scene.says.leaderGone.asks(called(scene, candidateIn(scene.now)), latestTerm(scene.now)),
-      until: (scene) => hasSuccessor(scene) || isOldBack(scene),
+      text: (context) => context.says.leaderGone.asks(called(context, candidateIn(context.now)), latestTerm(context.now)),
+      until: (context) => hasSuccessor(context) || isOldBack(context),
     },
     {
-      text: (scene) =>
-        scene.says.leaderGone.bringBack(called(scene, leaderIn(scene.now)), latestTerm(scene.now), called(scene, leaderIn(scene.began))),
-      offers: (scene) => bringBack(scene, oldLeader(scene)),
+      text: (context) =>
+        context.says.leaderGone.bringBack(called(context, leaderIn(context.now)), latestTerm(context.now), called(context, leaderIn(context.began))),
+      offers: (context) => bringBack(context, oldLeader(context)),
       until: isOldBack,
     },
     {
-      text: (scene) => {
-        const old = called(scene, oldLeader(scene))
-        return doesOldLead(scene) ? scene.says.leaderGone.leadsStill(old, latestTerm(scene.now)) : scene.says.leaderGone.follows(old)
+      text: (context) => {
+        const old = called(context, oldLeader(context))
+        return doesOldLead(context) ? context.says.leaderGone.leadsStill(old, latestTerm(context.now)) : context.says.leaderGone.follows(old)
       },
     },
   ],
@@ -149,7 +149,7 @@ const SPLIT_VOTE: Scenario = {
   id: 'split-vote',
   nodes: 4,
   begins: 'with nobody',
-  // The second time one of them is alone, so that it is clear why it wins.
+  // In the second term there is a single candidate, so that it is clear why it wins.
   isLucky: (end) => latestTerm(end) === 2 && votesIn(end).size === 1,
   isOnlyOnPaper: true,
   mayCome: ({ nodes }) => {
@@ -171,10 +171,10 @@ const SPLIT_VOTE: Scenario = {
       until: ({ now }) => leaderIn(now) !== null,
     },
     {
-      text: (scene) => {
-        const { now, began, says } = scene
+      text: (context) => {
+        const { now, began, says } = context
         const say = latestTerm(now) === latestTerm(began) + 1 ? says.splitVote.notSplit : says.splitVote.won
-        return say(called(scene, leaderIn(now)), latestTerm(now))
+        return say(called(context, leaderIn(now)), latestTerm(now))
       },
     },
   ],
@@ -188,51 +188,51 @@ const CUT_IN_TWO: Scenario = {
   steps: [
     {
       text: ({ says }) => says.cutInTwo.cut,
-      offers: cutAround,
-      until: (scene) => {
-        const [here, there] = sidesOf(scene)
-        return !isMajority(scene.now, here) && isMajority(scene.now, there) && isWhole(scene.now, there)
+      offers: partitionButtons,
+      until: (context) => {
+        const [here, there] = sidesOf(context)
+        return !isMajority(context.now, here) && isMajority(context.now, there) && isWhole(context.now, there)
       },
     },
     {
-      text: (scene) => scene.says.cutInTwo.silence(scene.says.list(sidesOf(scene)[1].map(scene.name)), called(scene, oldLeader(scene))),
-      until: (scene) => (oldLeader(scene)?.role === 'leader' && hasSuccessor(scene)) || isMended(scene),
+      text: (context) => context.says.cutInTwo.silence(context.says.list(sidesOf(context)[1].map(context.name)), called(context, oldLeader(context))),
+      until: (context) => (oldLeader(context)?.role === 'leader' && hasSuccessor(context)) || isHealed(context),
     },
     {
       text: ({ says }) => says.cutInTwo.twoLeaders,
-      offers: (scene) => [
+      offers: (context) => [
         {
-          label: scene.says.offers.addBoth('Rope', 'Kite'),
-          deeds: [...add(scene, 'Rope', leaderIn(scene.now)).deeds, ...add(scene, 'Kite', oldLeader(scene)).deeds],
+          label: context.says.offers.addBoth('Rope', 'Kite'),
+          deeds: [...add(context, 'Rope', leaderIn(context.now)).deeds, ...add(context, 'Kite', oldLeader(context)).deeds],
         },
       ],
-      until: (scene) => (ropeIn(scene) !== undefined && kiteIn(scene) !== undefined) || isMended(scene),
+      until: (context) => (agreedEdit(context) !== undefined && pendingEdit(context) !== undefined) || isHealed(context),
     },
     {
-      text: (scene) => scene.says.cutInTwo.onlyOne(ropeIn(scene)?.text ?? '', kiteIn(scene)?.text ?? '', sidesOf(scene)[0].length),
+      text: (context) => context.says.cutInTwo.onlyOne(agreedEdit(context)?.text ?? '', pendingEdit(context)?.text ?? '', sidesOf(context)[0].length),
       offers: ({ says }) => [{ label: says.offers.mend, deeds: [{ do: 'mend' }] }],
-      until: (scene) => isOldFollowing(scene) || isMended(scene),
+      until: (context) => isOldFollowing(context) || isHealed(context),
     },
     {
-      text: (scene) => scene.says.cutInTwo.laterTerm(called(scene, leaderIn(scene.began))),
-      until: (scene) => doLogsAgree(scene.now) || doesOldLead(scene),
+      text: (context) => context.says.cutInTwo.laterTerm(called(context, leaderIn(context.began))),
+      until: (context) => doLogsAgree(context.now) || doesOldLead(context),
     },
     {
       text: ({ now, began, says }) => says.cutInTwo.rolledBack(editsSince(now, began).find(({ agreed }) => !agreed)?.text ?? ''),
-      until: (scene) => editsSince(scene.now, scene.began).every(({ agreed }) => agreed) || doesOldLead(scene),
+      until: (context) => editsSince(context.now, context.began).every(({ agreed }) => agreed) || doesOldLead(context),
     },
     {
-      text: (scene) => {
-        const { cutInTwo } = scene.says
-        if (doesOldLead(scene)) return cutInTwo.leadsStill(called(scene, oldLeader(scene)))
-        const count = editsSince(scene.now, scene.began).length
+      text: (context) => {
+        const { cutInTwo } = context.says
+        if (doesOldLead(context)) return cutInTwo.leadsStill(called(context, oldLeader(context)))
+        const count = editsSince(context.now, context.began).length
         return count < 2 ? cutInTwo.same : cutInTwo.onEveryList(count)
       },
     },
   ],
 }
 
-/** One candidate alone, and all votes for it: split votes have a scenario of their own. */
+/** True if term 2 had one candidate that got every vote. Split votes have their own scenario. */
 function isSecondElectionClean(end: ClusterFrame): boolean {
   return leaderIn(end)?.term === 2 && latestTerm(end) === 2 && votesIn(end).size === 1
 }
@@ -242,18 +242,18 @@ function isAtLeader(now: ClusterFrame, edit: Edit, has: (node: DrawnNode, edit: 
   return leader !== null && has(leader, edit)
 }
 
-function hasLeft(scene: Scene): boolean {
-  const old = oldLeader(scene)
-  return scene.deeds.some((deed) => deed.do === 'leave' && deed.node === old?.id)
+function hasLeft(context: Scene): boolean {
+  const old = oldLeader(context)
+  return context.deeds.some((action) => action.do === 'leave' && action.node === old?.id)
 }
 
-/** The first leader reaches a majority again, and leads or follows a leader. */
-function isOldBack(scene: Scene): boolean {
-  return !isOldAway(scene) && (isOldFollowing(scene) || (doesOldLead(scene) && doAllFollow(scene.now)))
+/** True if the initial leader reaches a majority again, and either leads or follows a leader. */
+function isOldBack(context: Scene): boolean {
+  return !isOldAway(context) && (isOldFollowing(context) || (doesOldLead(context) && doAllFollow(context.now)))
 }
 
 /** All nodes reach each other and follow one leader. */
-function isMended({ now }: Scene): boolean {
+function isHealed({ now }: Scene): boolean {
   return (
     isWhole(
       now,
@@ -269,22 +269,22 @@ function sidesOf({ now, began }: Scene): readonly [here: readonly NodeId[], ther
   return [here, now.nodes.flatMap(({ id }) => (here.includes(id) ? [] : [id]))]
 }
 
-/** An edit that was agreed on the other side of the partition. */
-function ropeIn(scene: Scene): Edit | undefined {
-  const [, there] = sidesOf(scene)
-  return editsSince(scene.now, scene.began).findLast(({ agreed, askedOf }) => agreed && there.includes(askedOf))
+/** The latest edit that was agreed on the side of the partition opposite the old leader. */
+function agreedEdit(context: Scene): Edit | undefined {
+  const [, there] = sidesOf(context)
+  return editsSince(context.now, context.began).findLast(({ agreed, askedOf }) => agreed && there.includes(askedOf))
 }
 
 /** An edit that is in the old leader's log but not agreed. */
-function kiteIn(scene: Scene): Edit | undefined {
-  const [here] = sidesOf(scene)
-  const old = oldLeader(scene)
-  return editsSince(scene.now, scene.began).findLast(
+function pendingEdit(context: Scene): Edit | undefined {
+  const [here] = sidesOf(context)
+  const old = oldLeader(context)
+  return editsSince(context.now, context.began).findLast(
     (edit) => !edit.agreed && here.includes(edit.askedOf) && old !== null && holds(old, edit),
   )
 }
 
-function cutAround({ now, began, says }: Scene): readonly LessonButton[] {
+function partitionButtons({ now, began, says }: Scene): readonly LessonButton[] {
   const old = leaderIn(began)
   const companion = now.nodes.find(({ id }) => id !== old?.id)
   if (old === null || companion === undefined) return []
@@ -292,9 +292,9 @@ function cutAround({ now, began, says }: Scene): readonly LessonButton[] {
   return [{ label: says.offers.cut, deeds: [{ do: 'cut', some, others: now.nodes.flatMap(({ id }) => (some.includes(id) ? [] : [id])) }] }]
 }
 
-// The scenario of a list that a server keeps (A17): the server leads, and nobody waits for a phone that sleeps.
+// The keeper scenario (A17): the keeper leads, and commits do not wait for sleeping phones.
 
-/** The first lighthouse. */
+/** The keeper, which is drawn as a lighthouse. */
 const PHAROS: Participant = { node: 'pharos', person: 'pharos', name: 'Pharos' }
 
 export const KEPT_LIST: Scenario = {
@@ -305,24 +305,24 @@ export const KEPT_LIST: Scenario = {
   isLucky: (end) => leaderIn(end)?.id === PHAROS.node && latestTerm(end) === 1,
   steps: [
     {
-      text: (scene) => scene.says.keptList.leads(PHAROS.name, called(scene, awake(scene.now))),
-      offers: sleep,
+      text: (context) => context.says.keptList.leads(PHAROS.name, called(context, awake(context.now))),
+      offers: sleepButtons,
       until: ({ now }) => asleep(now).length > 0,
     },
     {
-      text: (scene) => scene.says.keptList.noVote(called(scene, asleep(scene.now)[0] ?? null), called(scene, awake(scene.now))),
-      offers: sleep,
+      text: (context) => context.says.keptList.noVote(called(context, asleep(context.now)[0] ?? null), called(context, awake(context.now))),
+      offers: sleepButtons,
       until: ({ now }) => asleep(now).length > 1,
     },
     {
-      text: (scene) => scene.says.keptList.add(called(scene, awake(scene.now))),
-      offers: (scene) => [add(scene, 'Rope', awake(scene.now))],
-      until: (scene) => isSeen(scene, ({ agreed }) => agreed),
+      text: (context) => context.says.keptList.add(called(context, awake(context.now))),
+      offers: (context) => [add(context, 'Rope', awake(context.now))],
+      until: (context) => isSeen(context, ({ agreed }) => agreed),
     },
     {
       text: ({ now, began, says }) => says.keptList.agreed(editsSince(now, began).find(({ agreed }) => agreed)?.text ?? ''),
-      offers: wake,
-      until: (scene) => isSeen(scene, (edit) => scene.now.nodes.every((node) => node.state === 'up' && knowsCommitted(node, edit))),
+      offers: wakeButtons,
+      until: (context) => isSeen(context, (edit) => context.now.nodes.every((node) => node.state === 'up' && knowsCommitted(node, edit))),
     },
     { text: ({ says }) => says.keptList.woken },
   ],
@@ -333,23 +333,23 @@ function awake({ nodes }: ClusterFrame): DrawnNode | null {
   return nodes.find(({ id, state }) => id !== PHAROS.node && state === 'up') ?? null
 }
 
-/** The phones that sleep and have no vote. None while the leader waits for a majority to agree on that. */
+/** The sleeping phones that have lost their vote. Empty while that configuration change is uncommitted. */
 function asleep(now: ClusterFrame): readonly DrawnNode[] {
   const leader = leaderIn(now)
   if (leader === null || leader.commitIndex < leader.log.first + leader.log.cells.length - 1) return []
   return now.nodes.filter(({ id, state }) => state !== 'up' && !leader.voters.includes(id))
 }
 
-function sleep({ now, says, name }: Scene): readonly LessonButton[] {
+function sleepButtons({ now, says, name }: Scene): readonly LessonButton[] {
   const next = awake(now)
   return next === null ? [] : [{ label: says.offers.pause(name(next.id)), deeds: [{ do: 'pause', node: next.id }] }]
 }
 
-function wake({ now, says, name }: Scene): readonly LessonButton[] {
+function wakeButtons({ now, says, name }: Scene): readonly LessonButton[] {
   const away = now.nodes.filter(({ state }) => state !== 'up')
   const label = says.offers.resume(says.list(away.map(({ id }) => name(id))))
   return [{ label, deeds: away.map(({ id, state }) => ({ do: state === 'paused' ? 'resume' : 'open', node: id })) }]
 }
 
-/** In the recommended order. */
+/** All scenarios, in the recommended order. */
 export const SCENARIOS: readonly Scenario[] = [ELECTION, ONE_EDIT, LEADER_GONE, SPLIT_VOTE, CUT_IN_TWO, KEPT_LIST]

@@ -1,4 +1,6 @@
-/** Practice: a small cluster of whole tabs in virtual time. A seed and a person's actions decide everything that happens. */
+/**
+ * The simulation behind practice: a small cluster of full-stack tabs in virtual time, fully determined by a seed and the user's actions.
+ */
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
 import { atClock, Recorder, shifted } from '../../../shared/host/trace-recorder.ts'
 import { wordsOf } from '../../../shared/list-client/command-labels.ts'
@@ -20,39 +22,39 @@ import { SETTINGS } from '../../../shared/host/settings.ts'
 import { ORDINARY, type Profile } from '../../../shared/sim/parameters.ts'
 import { FIRST_NAME } from '../../../shared/sim/client-history.ts'
 
-/** Everything that decides what happens. */
+/** All inputs of a practice run. */
 export interface Practice {
   readonly seed: number
   readonly nodes: 4 | 5
-  /** `paper`: no pre-vote, and a leader leads until it hears of a later term. `ours`: as in real tabs. */
+  /** `paper`: no pre-vote and no check-quorum, as in the Raft paper. `ours`: the settings of real tabs. */
   readonly rules: 'paper' | 'ours'
-  /** The first node. It is a server that keeps the list, and the others are phones. */
+  /** If set, the first node is this keeper, and the others are phones. */
   readonly keeper?: Participant
-  /** In the order of time. */
+  /** The user's actions, in time order. */
   readonly deeds: readonly { readonly at: Millis; readonly deed: UserAction }[]
 }
 
-/** The people who take part. A practice of four has the first four. */
+/** The simulated participants. A four-node practice uses the first four. */
 export const CREW: readonly Participant[] = ['Ana', 'Ben', 'Chi', 'Dov', 'Eve'].map((name) => {
   const id = name.toLowerCase()
   return { node: id, person: id, name }
 })
 
-/** The tabs open before the recording begins, which shows their election timers almost from the start. */
+/** The tabs open this long before the recording begins, so their election timers are shown almost from the start. */
 const OPENING_MS: Millis = 5
-/** The world is simulated at least this far ahead, so that it is known which messages arrive. */
+/** The simulation runs at least this far ahead of playback, to know which messages will arrive. */
 const AHEAD_MS: Millis = 100
-/** A deed happens after all other events of its moment. */
+/** A user action is delayed by this much, so that it follows all other events of its time. */
 const AFTERWARDS_MS: Millis = 0.001
 const STEPS_MAX = 1_000_000
-/** A17: of three phones in use, two vote. */
-const BESIDE_KEEPER = 2
-/** A phone answers for this long after it was put away. That is enough for the keeper to take its vote. */
-const DROWSY_MS: Millis = 200
+/** A17: the number of phones that vote beside the keeper, out of three in use. */
+const VOTING_PHONES = 2
+/** A phone keeps answering for this long after it is hidden, which is enough for the keeper to demote it. */
+const SLEEP_DELAY_MS: Millis = 200
 
 /**
- * Records what happens until `until`, and a little longer, so that messages under way are seen to arrive. The same practice always gives
- * the same recording.
+ * Records a practice up to `until` and a little beyond, so that messages in flight are seen to arrive. Deterministic for a given
+ * `practice`.
  */
 export async function recordPractice(practice: Practice, until: Millis): Promise<Recording> {
   const simulation = await PracticeSimulation.begin(practice)
@@ -61,11 +63,11 @@ export async function recordPractice(practice: Practice, until: Millis): Promise
 }
 
 /**
- * The same practice with these deeds added at the moment that a person looks at. Everything later is dropped, including deeds of that
- * very moment: those show a microsecond later, so the person has not seen them yet.
+ * Returns the practice with `actions` added at the displayed time `at`. Drops all later actions and those at exactly `at`: they take effect
+ * a microsecond later, so the user has not seen them yet.
  */
-export function withDeeds(practice: Practice, at: Millis, deeds: readonly UserAction[]): Practice {
-  return { ...practice, deeds: [...practice.deeds.filter((before) => before.at < at), ...deeds.map((deed) => ({ at, deed }))] }
+export function withDeeds(practice: Practice, at: Millis, actions: readonly UserAction[]): Practice {
+  return { ...practice, deeds: [...practice.deeds.filter((before) => before.at < at), ...actions.map((action) => ({ at, deed: action }))] }
 }
 
 interface Fault {
@@ -73,10 +75,10 @@ interface Fault {
   readonly barrier: Barrier
 }
 
-/** A running practice that can be continued. Its clock shows 0 when all tabs are open. */
+/** A practice run that can be advanced incrementally. Its clock reads 0 when all tabs are open. */
 export class PracticeSimulation {
   readonly practice: Practice
-  /** Grows with every run. */
+  /** Grows with every call of `runTo`. */
   readonly film: RecordingTimeline
   readonly #simulation: Simulation
   readonly #cluster: Cluster
@@ -86,7 +88,7 @@ export class PracticeSimulation {
   #faults: readonly Fault[] = []
 
   private constructor(practice: Practice) {
-    const { seed, nodes, rules, deeds, keeper } = practice
+    const { seed, nodes, rules, deeds: actions, keeper } = practice
     this.practice = practice
     this.film = new RecordingTimeline({
       crew: [...(keeper ? [keeper] : []), ...CREW].slice(0, nodes),
@@ -99,7 +101,7 @@ export class PracticeSimulation {
       this.#record(this.#recorder.hear(transition, clock), now - clock - OPENING_MS)
     })
     this.#openAll(this.film.crew)
-    for (const { at, deed } of deeds) this.#simulation.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(deed))
+    for (const { at, deed: action } of actions) this.#simulation.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(action))
   }
 
   static async begin(practice: Practice): Promise<PracticeSimulation> {
@@ -109,53 +111,53 @@ export class PracticeSimulation {
     return begun
   }
 
-  /** The broken law, if one was broken. That is a bug. The practice then stops. */
+  /** The violated invariant, if any. A violation is a bug, and stops the simulation. */
   get violation(): Violation | null {
     return this.#simulation.violation
   }
 
-  /** The final state of each node, read from the node itself, to check the film. */
+  /** Each node's current state, read directly from the node, to check the timeline against. */
   get portraits(): ReadonlyMap<NodeId, NodeView> {
     const { pages } = this.#cluster
     const by = (page: SimPage): Millis => this.#simulation.now - page.clock.now() - OPENING_MS
-    const portrait = (page: SimPage, node: RaftNode): NodeView => withoutGiven(atClock(portraitOf(node, wordsOf), by(page)))
-    return new Map(pages.flatMap((page) => page.nodes.map((node) => [node.id, portrait(page, node)] as const)))
+    const view = (page: SimPage, node: RaftNode): NodeView => withoutBootstrap(atClock(portraitOf(node, wordsOf), by(page)))
+    return new Map(pages.flatMap((page) => page.nodes.map((node) => [node.id, view(page, node)] as const)))
   }
 
-  /** Simulates everything up to `at` and a little more. Going back is handled by the film. */
+  /** Simulates up to `at` and a little beyond. Seeking backwards is handled by the timeline. */
   async runTo(at: Millis): Promise<void> {
-    const slowness = this.practice.deeds.reduce((sum, { deed }) => sum + (deed.do === 'slow' ? deed.by : 0), 0)
+    const slowness = this.practice.deeds.reduce((sum, { deed: action }) => sum + (action.do === 'slow' ? action.by : 0), 0)
     const end = at + AHEAD_MS + slowness + OPENING_MS
     if (end > this.#simulation.now) await this.#simulation.run(end)
   }
 
   #record(events: readonly Event[], by: Millis): void {
-    const seen = events.map((event) => (event.is === 'turn' ? { ...event, now: withoutGiven(event.now) } : event))
+    const seen = events.map((event) => (event.is === 'turn' ? { ...event, now: withoutBootstrap(event.now) } : event))
     this.film.add(seen.map((event) => shifted(event, by)))
   }
 
-  /** The cluster exists already: five journals with a common configuration, and tabs that remember their nodes. */
-  #openAll(crew: readonly Participant[]): void {
-    const machines = crew.map(() => this.#cluster.newMachine())
-    const members = crew.map(({ node }, k): Member => ({ node, machine: machines[k]!.id, levels: LEVELS, votes: true }))
+  /** Starts from an existing cluster: journals with a common configuration, and tabs that remember their nodes. */
+  #openAll(participants: readonly Participant[]): void {
+    const machines = participants.map(() => this.#cluster.newMachine())
+    const members = participants.map(({ node }, k): Member => ({ node, machine: machines[k]!.id, levels: LEVELS, votes: true }))
     const { keeper } = this.practice
-    if (keeper !== undefined) for (const [k, { node }] of crew.entries()) machines[k]!.isKeeper = node === keeper.node
-    const voters = keeper === undefined ? members.length : BESIDE_KEEPER + 1
-    const entries = givenEntries({ voters: members.slice(0, voters), learners: members.slice(voters) })
-    for (const [k, { node }] of crew.entries()) {
+    if (keeper !== undefined) for (const [k, { node }] of participants.entries()) machines[k]!.isKeeper = node === keeper.node
+    const voters = keeper === undefined ? members.length : VOTING_PHONES + 1
+    const entries = bootstrapEntries({ voters: members.slice(0, voters), learners: members.slice(voters) })
+    for (const [k, { node }] of participants.entries()) {
       const machine = machines[k]!
       this.#machines.set(node, machine)
       this.#store(machine, node, entries, k === 0)
-      const seat = machine.newTab(node)
-      this.#simulation.at(0, () => this.#cluster.open(machine, seat))
+      const tab = machine.newTab(node)
+      this.#simulation.at(0, () => this.#cluster.open(machine, tab))
     }
   }
 
-  /** For the laws, a birth with entries means a new list. There is only one. */
-  #store({ id, storage }: SimMachine, node: NodeId, entries: readonly Entry[], isFounder: boolean): void {
+  /** Writes a node's journal. The safety checker takes a `birth` record with entries as a new cluster, so only the first node gets one. */
+  #store({ id, storage }: SimMachine, node: NodeId, entries: readonly Entry[], isCreator: boolean): void {
     const state = { term: 0, votedFor: null, commitIndex: entries.length } as const
     const identity = { node, machine: id, cluster: '0'.repeat(32), nonce: this.#simulation.randomId(), createdAt: 0 }
-    const records = isFounder
+    const records = isCreator
       ? [encodeRecord(1, { kind: 'birth', incarnation: 1, ...identity, ...state, entries })]
       : [
           encodeRecord(1, { kind: 'birth', incarnation: 1, ...identity, ...state, commitIndex: 0, entries: [] }),
@@ -166,80 +168,80 @@ export class PracticeSimulation {
     for (const [k, record] of records.entries()) this.#cluster.landed(node, k + 1, record, k === 0)
   }
 
-  #do(deed: UserAction): void {
-    const isKept = this.practice.keeper !== undefined
-    if (isKept && (deed.do === 'pause' || deed.do === 'resume' || deed.do === 'open')) this.#see(deed, deed.node)
-    else this.#act(deed)
+  #do(action: UserAction): void {
+    const hasKeeper = this.practice.keeper !== undefined
+    if (hasKeeper && (action.do === 'pause' || action.do === 'resume' || action.do === 'open')) this.#changeVisibility(action, action.node)
+    else this.#act(action)
   }
 
-  #act(deed: UserAction): void {
-    this.#record([{ is: 'deed', deed, at: this.#simulation.now }], -OPENING_MS)
+  #act(action: UserAction): void {
+    this.#record([{ is: 'deed', deed: action, at: this.#simulation.now }], -OPENING_MS)
     const { network } = this.#cluster
-    switch (deed.do) {
+    switch (action.do) {
       case 'cut': {
-        const [some, others] = [this.#stations(deed.some), this.#stations(deed.others)]
-        return network.block(this.#begin(null, (from, to) => (some(from) && others(to)) || (others(from) && some(to))))
+        const [some, others] = [this.#stations(action.some), this.#stations(action.others)]
+        return network.block(this.#addFault(null, (from, to) => (some(from) && others(to)) || (others(from) && some(to))))
       }
       case 'mend':
         this.#lose(0)
-        return this.#end(() => true)
+        return this.#endFaults(() => true)
       case 'slow': {
-        const isSlow = this.#stations([deed.node])
-        this.#end(({ slow }) => slow === deed.node)
-        const barrier = this.#begin(deed.node, (from, to) => isSlow(from) || isSlow(to))
-        return network.clog(barrier, deed.by)
+        const isSlow = this.#stations([action.node])
+        this.#endFaults(({ slow }) => slow === action.node)
+        const barrier = this.#addFault(action.node, (from, to) => isSlow(from) || isSlow(to))
+        return network.clog(barrier, action.by)
       }
       case 'lose':
-        return this.#lose(deed.share)
+        return this.#lose(action.share)
       case 'add':
-        return this.#add(deed.node, deed.text)
+        return this.#add(action.node, action.text)
       case 'pause':
       case 'resume':
       case 'crash':
       case 'leave':
       case 'open':
-        return this.#doToTab(deed.do, deed.node)
+        return this.#doToTab(action.do, action.node)
     }
   }
 
-  /** `slow` is the node that is slowed down. Null for a partition. */
-  #begin(slow: NodeId | null, barrier: Barrier): Barrier {
+  /** Registers a network fault. `slow` is the slowed node, or null for a partition. */
+  #addFault(slow: NodeId | null, barrier: Barrier): Barrier {
     this.#faults = [...this.#faults, { slow, barrier }]
     return barrier
   }
 
-  #end(isOver: (fault: Fault) => boolean): void {
+  #endFaults(isOver: (fault: Fault) => boolean): void {
     for (const fault of this.#faults.filter(isOver)) this.#cluster.network.free(fault.barrier)
     this.#faults = this.#faults.filter((fault) => !isOver(fault))
   }
 
   #doToTab(what: 'pause' | 'resume' | 'crash' | 'leave' | 'open', node: NodeId): void {
     const machine = this.#machines.get(node)
-    const seat = machine?.tabs[0]
-    if (machine === undefined || seat === undefined) return
-    if (what === 'open' && seat.page === null) this.#cluster.open(machine, seat)
-    else if (what === 'pause') seat.page?.freeze()
-    else if (what === 'resume') seat.page?.thaw()
+    const tab = machine?.tabs[0]
+    if (machine === undefined || tab === undefined) return
+    if (what === 'open' && tab.page === null) this.#cluster.open(machine, tab)
+    else if (what === 'pause') tab.page?.freeze()
+    else if (what === 'resume') tab.page?.thaw()
     else if (what === 'leave' || what === 'crash') {
-      if (what === 'leave') seat.page?.leave()
-      else seat.page?.crash()
+      if (what === 'leave') tab.page?.leave()
+      else tab.page?.crash()
       // A crashed node does not report its own end.
       this.#record([{ is: 'gone', node, at: this.#simulation.now }], -OPENING_MS)
     }
   }
 
-  /** Beside a keeper, a phone says that nobody sees it, and then falls asleep. When it is in use again, it says that, too. */
-  #see(deed: UserAction, node: NodeId): void {
-    const seat = this.#machines.get(node)?.tabs[0]
-    if (seat === undefined) return
-    seat.isHidden = deed.do === 'pause'
-    if (deed.do !== 'pause') this.#act(deed)
-    else this.#simulation.after(DROWSY_MS, () => seat.isHidden === true && seat.page?.isFrozen === false && this.#act(deed))
-    const { page } = seat
+  /** With a keeper, a phone announces that it is hidden before it falls asleep, and announces itself again when it wakes. */
+  #changeVisibility(action: UserAction, node: NodeId): void {
+    const tab = this.#machines.get(node)?.tabs[0]
+    if (tab === undefined) return
+    tab.isHidden = action.do === 'pause'
+    if (action.do !== 'pause') this.#act(action)
+    else this.#simulation.after(SLEEP_DELAY_MS, () => tab.isHidden === true && tab.page?.isFrozen === false && this.#act(action))
+    const { page } = tab
     page?.deliver(() => page.client?.host.announce())
   }
 
-  /** Nobody can type in a tab that is not running. */
+  /** Adds an item, unless the tab is closed or frozen. */
   #add(node: NodeId, text: string): void {
     const page = this.#machines.get(node)?.pages[0]
     const proposals = page?.client?.proposals
@@ -263,7 +265,7 @@ export class PracticeSimulation {
 
 // The network, disks and timing of a practice.
 
-/** No random faults, and a latency of about ten milliseconds. */
+/** A simulation profile with no random faults and a latency of about ten milliseconds. */
 function profileOf(rules: 'paper' | 'ours'): Profile {
   const isPaper = rules === 'paper'
   return {
@@ -271,7 +273,7 @@ function profileOf(rules: 'paper' | 'ours'): Profile {
     network: {
       delayMin: 7,
       delayMax: 10,
-      // With these hints, the others would campaign before any timeout expires.
+      // With hints about closed tabs, nodes would campaign before any timeout expires.
       tellsWhoLeft: !isPaper,
       handshake: [0.1, 0.2],
       loss: 0,
@@ -297,10 +299,10 @@ function profileOf(rules: 'paper' | 'ours'): Profile {
   }
 }
 
-// The entries with which every practice begins. Nobody who watches did them, so practice shows its logs without them: empty at first.
+// The bootstrap entries of every practice. The user did not cause them, so they are hidden and the logs appear empty at first.
 
-/** In term 0, so that the first election has term 1. */
-function givenEntries(configuration: Configuration): readonly Entry[] {
+/** The entries have term 0, so that the first election has term 1. */
+function bootstrapEntries(configuration: Configuration): readonly Entry[] {
   const naming = {
     header: { session: 'list', seq: 1, settled: 0 },
     bytes: packCommand({ type: 'rename', name: FIRST_NAME }),
@@ -313,15 +315,15 @@ function givenEntries(configuration: Configuration): readonly Entry[] {
   return bodies.map((body, offset) => ({ index: offset + 1, term: 0, time: 0, body }))
 }
 
-const GIVEN = givenEntries({ voters: [], learners: [] }).length
+const BOOTSTRAP_COUNT = bootstrapEntries({ voters: [], learners: [] }).length
 
-/** The first entry after the given ones has index 1. */
-function withoutGiven<T extends Partial<NodeView>>(portrait: T): T {
-  const { log, commitIndex } = portrait
-  const rest = log && { first: Math.max(1, log.first - GIVEN), cells: log.cells.slice(Math.max(0, GIVEN + 1 - log.first)) }
+/** Hides the bootstrap entries from a node view, so that the first entry after them has index 1. */
+function withoutBootstrap<T extends Partial<NodeView>>(view: T): T {
+  const { log, commitIndex } = view
+  const rest = log && { first: Math.max(1, log.first - BOOTSTRAP_COUNT), cells: log.cells.slice(Math.max(0, BOOTSTRAP_COUNT + 1 - log.first)) }
   return {
-    ...portrait,
+    ...view,
     ...(rest === undefined ? {} : { log: rest }),
-    ...(commitIndex === undefined ? {} : { commitIndex: Math.max(0, commitIndex - GIVEN) }),
+    ...(commitIndex === undefined ? {} : { commitIndex: Math.max(0, commitIndex - BOOTSTRAP_COUNT) }),
   }
 }

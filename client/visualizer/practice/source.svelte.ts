@@ -1,4 +1,4 @@
-/** Practice as a source: the recording from the Worker, with the texts of a scenario. Nothing is stored or sent. */
+/** A visualizer `Source` for practice: the Worker's recording plus a scenario's texts. Nothing is stored or sent over the network. */
 import type { Millis } from '../../../shared/raft/types.ts'
 import { RecordingTimeline, blankPicture } from '../playback/timeline.ts'
 import type { Stage } from './scenario-progress.ts'
@@ -9,34 +9,34 @@ import type { Answered, WorkerRequest } from './worker.ts'
 import type { Source, FilmStop } from '../source.ts'
 import { Story } from '../story.ts'
 
-/** The film is at least this much ahead of the moment shown, and grows by this much at a time. */
+/** The timeline stays at least `AHEAD_MS` ahead of the playhead, and grows by `MORE_MS` at a time. */
 const AHEAD_MS: Millis = 300
 const MORE_MS: Millis = 600
 
 export class PracticeSource implements Source {
   readonly #scenario: Scenario
   readonly #worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
-  readonly #onfilm: (after: 'beginning' | 'deeds') => void
-  #film = $state.raw(new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] }))
-  #story = $state.raw(new Story(this.#film, null))
+  readonly #onreplaced: (after: 'beginning' | 'deeds') => void
+  #timeline = $state.raw(new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] }))
+  #story = $state.raw(new Story(this.#timeline, null))
   #until = $state<Millis>(0)
   #isReady = $state(false)
-  #asked: Millis = 0
-  /** New beginnings and deeds that the Worker has not confirmed yet. Until then its events are outdated. */
-  #changes = 0
-  /** The deeds among them. Others at the same moment are added to them. */
-  #doing: Extract<WorkerRequest, { is: 'deeds' }> | null = null
+  #requestedUntil: Millis = 0
+  /** Number of `begin` and action requests that the Worker has not answered yet. Until then its events are stale. */
+  #pendingChanges = 0
+  /** The pending action request. Further actions at the same time are appended to it. */
+  #pendingActions: Extract<WorkerRequest, { is: 'deeds' }> | null = null
 
-  /** `onfilm` is called when there is another film. After deeds it is the same up to their moment. */
-  constructor(scenario: Scenario, rules: 'paper' | 'ours', onfilm: (after: 'beginning' | 'deeds') => void) {
+  /** `onreplaced` is called when the timeline is replaced. After user actions, the new one is identical up to their time. */
+  constructor(scenario: Scenario, rules: 'paper' | 'ours', onreplaced: (after: 'beginning' | 'deeds') => void) {
     this.#scenario = scenario
-    this.#onfilm = onfilm
-    this.#worker.addEventListener('message', ({ data }: MessageEvent<Answered>) => this.#hear(data))
+    this.#onreplaced = onreplaced
+    this.#worker.addEventListener('message', ({ data }: MessageEvent<Answered>) => this.#handleResponse(data))
     this.#change({ is: 'begin', scenario: scenario.id, rules })
   }
 
   get film(): RecordingTimeline {
-    return this.#film
+    return this.#timeline
   }
 
   get until(): Millis {
@@ -58,56 +58,56 @@ export class PracticeSource implements Source {
     return this.#read.stops
   }
 
-  /** The text of the scenario at a stop. */
+  /** The scenario step that is current at a stop. */
   chapterAt(stop: number): Stage {
     return this.#story.chapters[this.stops[stop]?.chapter ?? 0]!
   }
 
-  /** The last text that is known to be reached. */
+  /** The last scenario step that is known to be reached. */
   get newest(): Stage {
     return this.#story.chapters.at(-1)!
   }
 
   want(at: Millis): void {
-    if (this.#changes > 0 || at + AHEAD_MS <= this.#asked) return
-    this.#asked = at + MORE_MS
-    this.#ask({ is: 'more', until: this.#asked })
+    if (this.#pendingChanges > 0 || at + AHEAD_MS <= this.#requestedUntil) return
+    this.#requestedUntil = at + MORE_MS
+    this.#post({ is: 'more', until: this.#requestedUntil })
   }
 
-  /** Drops everything after `at` and continues with these deeds. A button that is pressed twice does them once. */
-  do(at: Millis, deeds: readonly UserAction[]): void {
-    const before = this.#doing?.at === at ? this.#doing.deeds : []
-    if (JSON.stringify(before.slice(-deeds.length)) === JSON.stringify(deeds)) return
-    this.#doing = { is: 'deeds', at, deeds: [...before, ...deeds] }
-    this.#change(this.#doing)
+  /** Drops everything after `at` and continues with these actions. A double click applies them once. */
+  do(at: Millis, actions: readonly UserAction[]): void {
+    const before = this.#pendingActions?.at === at ? this.#pendingActions.deeds : []
+    if (JSON.stringify(before.slice(-actions.length)) === JSON.stringify(actions)) return
+    this.#pendingActions = { is: 'deeds', at, deeds: [...before, ...actions] }
+    this.#change(this.#pendingActions)
   }
 
   close(): void {
     this.#worker.terminate()
   }
 
-  #change(asked: Exclude<WorkerRequest, { is: 'more' }>): void {
-    this.#changes++
-    this.#ask(asked)
+  #change(request: Exclude<WorkerRequest, { is: 'more' }>): void {
+    this.#pendingChanges++
+    this.#post(request)
   }
 
-  #ask(asked: WorkerRequest): void {
-    this.#worker.postMessage(asked, [])
+  #post(request: WorkerRequest): void {
+    this.#worker.postMessage(request, [])
   }
 
-  #hear({ begun, events, until, broken }: Answered): void {
+  #handleResponse({ begun, events, until, broken }: Answered): void {
     if (broken !== null) reportError(new Error(`Practice broke a rule: ${broken}`))
-    if (begun !== null) this.#changes--
-    if (this.#changes > 0) return
-    this.#doing = null
+    if (begun !== null) this.#pendingChanges--
+    if (this.#pendingChanges > 0) return
+    this.#pendingActions = null
     if (begun !== null) {
-      this.#film = new RecordingTimeline({ ...begun, events })
-      this.#story = new Story(this.#film, this.#scenario)
-      this.#asked = until
-    } else this.#film.add(events)
+      this.#timeline = new RecordingTimeline({ ...begun, events })
+      this.#story = new Story(this.#timeline, this.#scenario)
+      this.#requestedUntil = until
+    } else this.#timeline.add(events)
     this.#story.read()
     this.#until = until
-    if (begun !== null) this.#onfilm(this.#isReady ? 'deeds' : 'beginning')
+    if (begun !== null) this.#onreplaced(this.#isReady ? 'deeds' : 'beginning')
     this.#isReady = true
   }
 }

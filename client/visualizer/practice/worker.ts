@@ -1,4 +1,4 @@
-/** Runs the simulation of a practice in a Worker. The page asks for events up to a moment, and receives the new ones. */
+/** Runs the practice simulation in a Worker. The page requests events up to a time, and receives those that are new. */
 import type { Millis } from '../../../shared/raft/types.ts'
 import { SCENARIOS } from './scenarios.ts'
 import type { Scenario } from './scenario-steps.ts'
@@ -8,20 +8,20 @@ import { PracticeSimulation, withDeeds, type Practice } from './simulation.ts'
 
 export type WorkerRequest =
   | { readonly is: 'begin'; readonly scenario: Scenario['id']; readonly rules: Practice['rules'] }
-  /** Drops everything after `at` and continues with these deeds. */
+  /** Drops everything after `at` and continues with these user actions. */
   | { readonly is: 'deeds'; readonly at: Millis; readonly deeds: readonly UserAction[] }
   | { readonly is: 'more'; readonly until: Millis }
 
 export interface Answered {
-  /** Sent with a new beginning or a changed past: the first picture, with which the events start. */
+  /** The participants and the first frame. Sent only when the run starts or its past has changed. */
   readonly begun: Pick<Recording, 'crew' | 'from'> | null
   readonly events: readonly Event[]
   readonly until: Millis
-  /** A broken law of Raft, which is a bug. Null if there is none. */
+  /** The violated Raft invariant, which indicates a bug. Null if there is none. */
   readonly broken: string | null
 }
 
-/** How far ahead of the requested moment events are sent. */
+/** How far beyond the requested time events are sent. */
 const MORE_MS: Millis = 500
 
 interface Running {
@@ -35,29 +35,29 @@ let running: Running | null = null
 let queue = Promise.resolve()
 
 addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
-  queue = queue.then(() => answer(data))
+  queue = queue.then(() => handleRequest(data))
 })
 
-async function answer(asked: WorkerRequest): Promise<void> {
+async function handleRequest(request: WorkerRequest): Promise<void> {
   const before = running
-  if (asked.is === 'begin') running = await start(await chosen(asked.scenario, asked.rules))
+  if (request.is === 'begin') running = await start(await findStart(request.scenario, request.rules))
   if (running === null) return
-  if (asked.is === 'deeds') {
+  if (request.is === 'deeds') {
     const { practice, at } = running.beginning
-    running = await start({ practice: withDeeds(practice, asked.at, asked.deeds), at })
+    running = await start({ practice: withDeeds(practice, request.at, request.deeds), at })
   }
   const { beginning, simulation, sent } = running
-  const until = asked.is === 'begin' ? beginning.at + MORE_MS : asked.is === 'deeds' ? asked.at + MORE_MS : asked.until
+  const until = request.is === 'begin' ? beginning.at + MORE_MS : request.is === 'deeds' ? request.at + MORE_MS : request.until
   await simulation.runTo(until)
   const { crew, from } = simulation.film.recording
   const events = simulation.film.since(sent)
   running.sent = simulation.film.count
   const begun = running === before ? null : { crew, from }
-  const answered: Answered = { begun, events, until, broken: simulation.violation?.invariant ?? null }
-  postMessage(answered)
+  const response: Answered = { begun, events, until, broken: simulation.violation?.invariant ?? null }
+  postMessage(response)
 }
 
-async function chosen(id: Scenario['id'], rules: Practice['rules']): Promise<Beginning> {
+async function findStart(id: Scenario['id'], rules: Practice['rules']): Promise<Beginning> {
   const scenario = SCENARIOS.find((one) => one.id === id)!
   // Under these rules the scenario may not be possible. It then runs with the first seed.
   return (await findSeed(scenario, rules)) ?? { practice: practiceOf(scenario, rules, 1), at: 0 }

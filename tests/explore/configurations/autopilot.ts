@@ -1,4 +1,4 @@
-/** Worlds in which the product's autopilot decides what changes. */
+/** Models in which the real autopilot chooses the configuration changes. */
 import { autopilot } from '../../../shared/autopilot/autopilot.ts'
 import type { TabSeen } from '../../../shared/autopilot/member-health.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
@@ -17,8 +17,8 @@ const advised =
     return advice?.type === 'change' ? [advice.configuration] : []
   }
 
-/** These nodes may crash only before the clock of n1 moves on. Only then does n1 change anything. */
-const goEarly =
+/** Move filter: these nodes may crash only before n1's clock advances, and n1 changes the configuration only afterwards. */
+const crashEarly =
   (ids: readonly NodeId[], before: Millis) =>
   (move: Move, { places }: State): boolean => {
     const isEarly = places[0]!.clock <= before
@@ -55,12 +55,12 @@ export const AUTOPILOT: readonly Model[] = [
     ids: ['n1', 'n2'],
     voters: ['n1'],
     learners: ['n2'],
-    // It acked within the last second, but before it had been up for one second.
+    // n2 acked within the last second, but before it had been up for one second.
     before: ['timeout n1', 'settle', 'tick n1', 'heartbeat n1', 'settle'],
     tickMs: 700,
     bounds: { heartbeats: 2, changes: 1, crashes: 1, ticks: 1 },
     changes: advised([tab('n1'), tab('n2')]),
-    may: goEarly(['n2'], 700),
+    may: crashEarly(['n2'], 700),
     termMax: 1,
     statesMax: 1_000,
     statesMin: 226,
@@ -77,7 +77,7 @@ export const AUTOPILOT: readonly Model[] = [
     tickMs: 900,
     bounds: { heartbeats: 1, changes: 1, crashes: 2, ticks: 1 },
     changes: advised([tab('n1'), tab('n2', 'n3'), tab('n4'), tab('n5')]),
-    may: goEarly(['n4', 'n5'], 0),
+    may: crashEarly(['n4', 'n5'], 0),
     termMax: 1,
     statesMax: 60_000,
     statesMin: 25_959,

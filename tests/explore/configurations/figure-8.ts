@@ -1,4 +1,4 @@
-/** The paper's Figure 8 in a cluster of three, with saves of any length. */
+/** A model of Figure 8 of the Raft paper, with three nodes and saves of any duration. */
 import type { State, Model } from '../state.ts'
 
 const THREE = ['n1', 'n2', 'n3']

@@ -1,4 +1,4 @@
-/** A cluster that rests, in which anybody may wake, crash or miss the leader at any moment. */
+/** Models of an idle cluster, in which any node may wake, crash or time out at any moment. */
 import type { Model } from '../state.ts'
 
 const THREE = ['n1', 'n2', 'n3']
@@ -36,7 +36,7 @@ export const REST: readonly Model[] = [
     statesMin: 19_848,
     events: {
       'both rest': ({ places }) => places.every(({ core }) => core?.rests === true && core.role.name === 'pre-candidate'),
-      'somebody leads': ({ places }) => places.some(({ core }) => core?.role.name === 'leader'),
+      'a leader is elected': ({ places }) => places.some(({ core }) => core?.role.name === 'leader'),
     },
     asksProgress: true,
   },

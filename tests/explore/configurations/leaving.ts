@@ -1,4 +1,4 @@
-/** Worlds in which nodes leave, come back and are removed. */
+/** Models in which nodes leave, return and are removed. */
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import { without } from '../../../shared/raft/quorum.ts'

@@ -1,4 +1,4 @@
-/** Worlds in which one of two machines goes on without the other. */
+/** Models in which one of two voters removes the other and continues alone. */
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import { without } from '../../../shared/raft/quorum.ts'
@@ -6,7 +6,7 @@ import type { Configuration } from '../../../shared/raft/types.ts'
 import { committedConfiguration } from '../state.ts'
 import type { Model } from '../state.ts'
 
-/** Making any learner a voter, and removing any other voter. */
+/** The allowed changes: promoting any learner, and removing any voter but the leader. */
 const changes = (leader: RaftNode): readonly Configuration[] => {
   const { voters, learners } = configurationOf(leader)
   return [
@@ -46,7 +46,7 @@ export const GOING_ON: readonly Model[] = [
     ids: ['n1', 'n2', 'n3'],
     voters: ['n1', 'n2'],
     learners: ['n3'],
-    // n1 added n3, and n3 stored that. n1 crashed before it stored it, and nobody else knows.
+    // n1 promoted n3, and only n3 stored that entry: n1 crashed before saving it.
     before: ['timeout n1', 'settle', 'heartbeat n1', 'settle', 'add n3 n1', 'deliver n1 n3', 'saved n3', 'crash n1', 'restart n1', 'drop'],
     bounds: { timeouts: 2, changes: 1 },
     changes,

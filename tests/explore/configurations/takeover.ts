@@ -1,4 +1,4 @@
-/** A host dies with a write on the way; another takes over its journal (J1). */
+/** A model in which a host dies with a write in flight, and another host takes over its journal (J1). */
 import type { Model } from '../state.ts'
 
 const THREE = ['n1', 'n2', 'n3']

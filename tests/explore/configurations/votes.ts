@@ -1,4 +1,4 @@
-/** Worlds about votes, acks and what is still being saved. */
+/** Models of votes and acks while saves are in flight. */
 import type { State, Model } from '../state.ts'
 
 const leads = (state: State, term: number): boolean =>
@@ -18,7 +18,7 @@ export const VOTES: readonly Model[] = [
     events: {
       'asked again while the vote is being saved': ({ places }) =>
         places.some(({ held }) => held.filter(({ message }) => message.type === 'RequestVoteReply').length > 1),
-      'somebody leads': (state) => leads(state, 1),
+      'a leader is elected': (state) => leads(state, 1),
     },
   },
   {
@@ -44,7 +44,7 @@ export const VOTES: readonly Model[] = [
     voters: THREE,
     alike: ['n2', 'n3'],
     settings: { preVote: true },
-    // n1 asked whether it could win, and both answers are on the way.
+    // n1 sent its pre-vote requests, and both replies are in flight.
     before: ['timeout n1', 'deliver n1'],
     bounds: { timeouts: 1 },
     termMax: 1,
@@ -68,7 +68,7 @@ export const VOTES: readonly Model[] = [
     statesMax: 12_000,
     statesMin: 12_000,
     events: {
-      'who was asked to leads': (state) => leads(state, 2),
+      'the transfer target leads': (state) => leads(state, 2),
       'another asks for votes of its own accord meanwhile': ({ places }) =>
         places.filter(({ core }) => core?.role.name === 'candidate').length > 1,
     },

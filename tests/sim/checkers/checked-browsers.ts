@@ -1,4 +1,4 @@
-/** The machines of one list, watched by `StateChecker` and `EditChecker`. */
+/** The simulated browsers of one list, observed by `StateChecker` and `EditChecker`. */
 import type { MachineId, NodeId } from '../../../shared/host/ports.ts'
 import { afterLog, storedLog } from '../../../shared/supervisor/stored-log.ts'
 import { LEVELS } from '../../../shared/limits.ts'
@@ -19,25 +19,25 @@ import { replicaOf, StateChecker } from './state-checker.ts'
 export class CheckedBrowsers extends Browsers {
   override readonly truth = new EditChecker()
   readonly states = new StateChecker(this)
-  /** How often storage was restored, emptied or damaged. */
+  /** How many times storage was restored, wiped or damaged. */
   storageFaults = 0
   readonly #shown = new WeakMap<SimPage, readonly Conflict[]>()
   readonly #described = new WeakMap<SimPage, string>()
   readonly #idInBackup = new Map<SimMachine, MachineId>()
   #isDestroying = false
-  /** Below level 5 a conflict is stored in the browser that found it, and is lost with that browser. */
+  /** Below level 5, a conflict is stored only in the browser that found it, and is lost with that browser. */
   #hadOlderBuilds = false
 
   get browsers(): readonly SimMachine[] {
     return this.machines.filter(({ isKeeper }) => isKeeper !== true)
   }
 
-  /** The pages that people use. */
+  /** The pages of all browsers, excluding keepers. */
   get tabs(): readonly SimPage[] {
     return this.browsers.flatMap(({ pages }) => pages)
   }
 
-  /** The state at the end of every journal that can be read. A guest's journals end with its page. */
+  /** A replica replayed from each readable journal. A guest's journals count only while its page is open. */
   get copies(): readonly ListReplica[] {
     const { checksumEvery, sessions } = this.profile
     const journals = this.machines.flatMap(({ isGuest, pages, storage }) =>
@@ -56,14 +56,16 @@ export class CheckedBrowsers extends Browsers {
     return machine
   }
 
-  /** Call when all have united, and their pages have had time to show conflicts. */
+  /**
+   * Checks that no agreed edit was lost silently. Call it after all clusters have merged and their pages have had time to show conflicts.
+   */
   checkEdits(): void {
     for (const machine of this.machines) this.hearListed(machine)
     for (const page of this.tabs) this.#recordShown(page)
     const { truth, tabs, browsers } = this
     const final = tabs[0]!.client!.replica
-    const people = this.#hadOlderBuilds ? [] : browsers.map(({ id }) => id)
-    const problem = truth.lostIn(final, people) ?? truth.problemWith(final, truth.required)
+    const authors = this.#hadOlderBuilds ? [] : browsers.map(({ id }) => id)
+    const problem = truth.lostIn(final, authors) ?? truth.problemWith(final, truth.required)
     if (problem !== null) this.simulation.fail('no agreed edit is lost silently', problem)
   }
 
@@ -98,7 +100,7 @@ export class CheckedBrowsers extends Browsers {
     this.#recordShown(page)
   }
 
-  /** Only conflicts that a page shows count, unless the list cannot record them. Those of a keeper never do. */
+  /** Counts stored conflicts as reported only if older builds ran, whose lists cannot record them. A keeper's never count. */
   override hearListed(machine: SimMachine): void {
     if (this.#hadOlderBuilds && machine.isKeeper !== true) super.hearListed(machine)
   }
@@ -121,7 +123,7 @@ export class CheckedBrowsers extends Browsers {
     this.destroy(() => machine.restore(new Storage()))
   }
 
-  /** After a fault of storage a page may stop, and is reloaded. The invariants hold all the same. */
+  /** After a storage fault, a page may stop and is then reloaded. A stop for a broken invariant still fails the run. */
   override stopped(page: SimPage, node: NodeId): void {
     this.simulation.after(1, () => {
       const phase = page.client?.phase
@@ -146,7 +148,7 @@ export class CheckedBrowsers extends Browsers {
     page.load(open, (client) => (page.client = client))
   }
 
-  /** The checkers of the core describe nodes, too, but not in clusters whose storage was restored. */
+  /** Traces node states. The safety checker traces them too, but not in clusters whose storage was restored. */
   #describe(page: SimPage): void {
     const { client, nodes } = page
     const states = nodes.map((node) => {
@@ -170,7 +172,10 @@ export class CheckedBrowsers extends Browsers {
   }
 }
 
-/** A session's name begins with eight characters of its person's id, and the simulated registry uses the machine's id for that. */
+/**
+ * Pads a machine id to eight characters. A session name starts with eight characters of the person's id, which the simulated registry takes
+ * from the machine id.
+ */
 function asPersonId(id: MachineId): MachineId {
   return id.padEnd(8, 'x')
 }

@@ -1,8 +1,8 @@
 /**
- * Invariant: every agreed edit that any member still has ends in the final state, or a page of its author shows it as a conflict.
+ * Invariant: every agreed edit that any member still has ends up in the final state, or one of its author's pages shows it as a conflict.
  *
  * An edit is agreed once a page has applied it. It is excused only by a fault that destroys its last copy, never because the product
- * dropped one. It counts as in the final state also if a later command replaced or deleted it in a state that had it.
+ * dropped one. It also counts as present if a later command replaced or deleted it in a state that had it.
  */
 import { commandId, COMMANDS, sessionOf } from '../../../shared/list/commands.ts'
 import type { Command, CommandId, ItemId } from '../../../shared/list/commands.ts'
@@ -17,9 +17,9 @@ interface Edit {
   readonly command: Command
   /** Null for the list's name. */
   readonly item: ItemId | null
-  /** The edits of the same item that a state had in which this one was given or applied. */
+  /** The edits of the same item that were already present when this one was submitted or applied. */
   readonly after: Set<CommandId>
-  /** False if no member was seen applying it. It may still take effect, from the uncommitted end of a log. */
+  /** False if no member was seen applying the edit. It may still take effect, from the uncommitted end of a log. */
   isObserved: boolean
   isAgreed: boolean
   isDestroyed: boolean
@@ -38,7 +38,7 @@ export class EditChecker extends HistoryChecker {
     this.#edits.set(id, edit)
   }
 
-  /** `replica` is null while the member replays its journal. */
+  /** Records that a member applied a command. `replica` is null while the member replays its journal. */
   observe({ session, seq, result }: AppliedCommand, replica: ListReplica | null, isOnPage: boolean): void {
     const edit = this.#edits.get(commandId(session, seq))
     if (edit === undefined || !result.ok) return
@@ -52,7 +52,7 @@ export class EditChecker extends HistoryChecker {
     this.#shown.set(person, new Set([...(this.#shown.get(person) ?? []), ...conflicts]))
   }
 
-  /** A fault has replaced the copies `before` by those `after`. A restore can also bring an edit back. */
+  /** Records that a fault replaced the replicas `before` with those `after`. A restore can also bring an edit back. */
   destroyed(before: readonly ListReplica[], after: readonly ListReplica[]): void {
     for (const edit of this.#edits.values()) {
       if (after.some((copy) => has(copy, edit))) edit.isDestroyed = false
@@ -65,11 +65,14 @@ export class EditChecker extends HistoryChecker {
     return [...this.#edits.values()].flatMap(({ id, isAgreed, isDestroyed }) => (isAgreed && !isDestroyed ? id : []))
   }
 
-  /** Describes the first edit that was lost silently. `people`: those whose browsers still exist. Nothing can be shown to the others. */
-  lostIn(final: ListReplica, people: readonly string[]): string | null {
+  /**
+   * Describes the first edit that was lost silently. `authors`: the users whose browsers still exist, since no others can be shown a
+   * conflict.
+   */
+  lostIn(final: ListReplica, authors: readonly string[]): string | null {
     for (const id of this.required) {
       const edit = this.#edits.get(id)!
-      const author = people.find((person) => isOf(person, sessionOf(id)![0]))
+      const author = authors.find((person) => isOf(person, sessionOf(id)![0]))
       const what = `${id} ${JSON.stringify(edit.command)}`
       if (!hasSeen(final, id)) return `${what} was agreed and never arrived`
       if (author === undefined || holds(final, edit) || this.#isReplaced(final, edit)) continue
@@ -87,7 +90,10 @@ export class EditChecker extends HistoryChecker {
     return [...this.#edits.values()].filter((edit) => edit.item === item)
   }
 
-  /** Two sides that set the same value have no conflict, so replacing either edit replaces both. */
+  /**
+   * True if a later edit deliberately replaced this one. Two edits that set the same value do not conflict, so replacing either replaces
+   * both.
+   */
   #isReplaced(final: ListReplica, edit: Edit): boolean {
     const edits = this.#of(edit.item)
     const alike = edits.filter((other) => other === edit || haveSameEffect(other.command, edit.command))
@@ -101,7 +107,7 @@ function hasSeen(replica: ListReplica, id: CommandId): boolean {
   return replica.lastSeq(session) >= seq || replica.isExpired(session)
 }
 
-/** A copy may have filled the number of a lost command with a `skip`. */
+/** True if the replica has applied the edit itself, and not a `skip` that filled its sequence number. */
 function has(copy: ListReplica, { id, command }: Edit): boolean {
   const [session, seq] = sessionOf(id)!
   const isFilled = copy.resultOf(session, seq)?.ok === false || (command.type === 'add' && copy.agreed.order.find(id) === null)
@@ -125,7 +131,7 @@ function holds({ agreed }: ListReplica, { id, command, item }: Edit): boolean {
       return command.taken ? now?.holder === (command.back?.to ?? id) : now?.holder !== command.from
     case 'rename':
       return agreed.name === command.name
-    // A place is relative to items that others move.
+    // A position is relative to items that other users move, so moves are not checked.
     case 'move':
     case 'skip':
       return true

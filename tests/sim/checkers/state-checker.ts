@@ -1,9 +1,8 @@
 /**
  * Invariant: connected members of one cluster that have applied the same index have the same state.
  *
- * Once storage of a cluster has gone back in time, two members can have different histories before they meet. They then have
- * `DETECTED_WITHIN` to notice it, counted while both are awake, connected to each other and know a leader. In any other cluster the first
- * difference is a violation.
+ * After a cluster's storage was rolled back, two members can have different histories before they meet. They must then detect that within
+ * `DETECTED_WITHIN`, counted while both are awake, connected and know a leader. In any other cluster, the first difference is a violation.
  */
 import { isLed } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
@@ -19,7 +18,7 @@ const TICK: Millis = 250
 type Hashes = Map<Index, number>
 
 export class StateChecker {
-  /** How often two members had different states within the tolerated time. */
+  /** How many times two members had different states within the tolerated time. */
   tolerated = 0
   readonly #browsers: Browsers
   readonly #hashes = new WeakMap<ListReplica, Hashes>()
@@ -31,14 +30,14 @@ export class StateChecker {
     browsers.simulation.after(TICK, () => this.#tick())
   }
 
-  /** Call after every turn of a page. */
+  /** Records a page's state hash. Call it after every step. */
   record(page: SimPage): void {
     const replica = replicaOf(page)
     if (replica === null || replica.lastApplied === 0) return
     const hashes: Hashes = this.#hashes.get(replica) ?? new Map()
     this.#hashes.set(replica, hashes)
     if (hashes.has(replica.lastApplied)) return
-    // Not `snapshot()`, which would make the replica compare its checksums earlier than it does in the product.
+    // Avoids `snapshot()`, which would make the replica compare its checksums earlier than it does in production.
     hashes.set(replica.lastApplied, hashOf(JSON.stringify([replica.agreed.view(), replica.table, replica.level, replica.time])))
   }
 
@@ -73,7 +72,7 @@ export class StateChecker {
   }
 }
 
-/** The replica of the page's current cluster. While the page moves, `life.replica` is that of the previous one. */
+/** The replica of the page's current cluster. During a cluster switch, `client.replica` is still that of the previous one. */
 export function replicaOf({ client }: SimPage): ListReplica | null {
   const replica = client?.host.options.replica
   return replica instanceof ListReplica ? replica : null

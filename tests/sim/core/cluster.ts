@@ -1,4 +1,4 @@
-/** Servers without tabs, and the network between them. */
+/** The cluster of the core-only simulation: Raft servers without tabs, and the network between them. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { Message } from '../../../shared/raft/messages.ts'
 import type { Output } from '../../../shared/raft/step.ts'
@@ -21,15 +21,15 @@ export class BareCluster implements ServerOwner {
   /** Links that are cut, as `from>to`. */
   readonly cuts = new Set<string>()
   readonly #byId: ReadonlyMap<NodeId, TimedServer>
-  /** When the newest frame of each link arrives. A data channel keeps the order. */
+  /** Arrival time of each link's newest frame, because a data channel preserves order. */
   readonly #lastAt = new Map<string, Millis>()
-  /** Commands that clients proposed. Some were refused. */
+  /** The commands that clients proposed, including refused ones. */
   readonly #proposed = new Set<string>()
   readonly #refused = new Set<string>()
   readonly #committed = new Set<string>()
-  /** What was committed when each read was asked. */
-  readonly #asked = new Map<string, Index>()
-  /** Requests may be repeated, so a command may be both accepted and refused. */
+  /** The highest committed index at the time that each read was requested. */
+  readonly #readFloors = new Map<string, Index>()
+  /** The network may duplicate requests, so a command may be both accepted and refused. */
   readonly #areRepeated: boolean
   #commands = 0
   #reads = 0
@@ -43,8 +43,8 @@ export class BareCluster implements ServerOwner {
     this.invariants = new SafetyChecker(simulation, (entry) => this.#onCommit(entry))
     const ids = Array.from({ length: profile.servers }, (_, k) => `s${k + 1}`)
     const configuration = { voters: ids.slice(0, profile.voters).map(memberOf), learners: [] }
-    const founding: Entry = { index: 1, term: 0, time: 0, body: { type: 'configuration', configuration } }
-    this.servers = ids.map((id, k) => new TimedServer(this, id, k < profile.voters ? founding : null))
+    const initialEntry: Entry = { index: 1, term: 0, time: 0, body: { type: 'configuration', configuration } }
+    this.servers = ids.map((id, k) => new TimedServer(this, id, k < profile.voters ? initialEntry : null))
     this.#byId = new Map(this.servers.map((server) => [server.id, server]))
     for (const server of this.servers) server.start()
   }
@@ -72,7 +72,7 @@ export class BareCluster implements ServerOwner {
   read(server: TimedServer): void {
     if (!server.isUp) return
     const id = ++this.#reads
-    this.#asked.set(`${server.id} ${id}`, this.invariants.lastCommitted)
+    this.#readFloors.set(`${server.id} ${id}`, this.invariants.lastCommitted)
     server.deliver({ type: 'read', id })
   }
 
@@ -83,10 +83,10 @@ export class BareCluster implements ServerOwner {
     if (this.cuts.has(link) || prng.chance(network.loss)) return
     const times = prng.chance(network.duplicate) ? 2 : 1
     for (let k = 0; k < times; k++) {
-      const takes = prng.between(network.delay[0], network.delay[1])
-      if (prng.chance(network.straggle)) this.#arriveAt(simulation.now + takes + prng.between(0, network.straggleMax), link, message)
+      const latency = prng.between(network.delay[0], network.delay[1])
+      if (prng.chance(network.straggle)) this.#arriveAt(simulation.now + latency + prng.between(0, network.straggleMax), link, message)
       else {
-        const at = Math.max(simulation.now + takes, this.#lastAt.get(link) ?? 0)
+        const at = Math.max(simulation.now + latency, this.#lastAt.get(link) ?? 0)
         this.#lastAt.set(link, at)
         this.#arriveAt(at, link, message)
       }
@@ -97,7 +97,7 @@ export class BareCluster implements ServerOwner {
     if (!this.#areRepeated) for (const { session } of refused) this.#refuse(session)
     for (const { id: read, index } of answer) {
       this.answered++
-      const floor = this.#asked.get(`${id} ${read}`)!
+      const floor = this.#readFloors.get(`${id} ${read}`)!
       if (index < floor)
         this.simulation.fail('reads see what was agreed', `${id} reads at ${index}, and ${floor} was committed when it asked`)
     }
@@ -110,7 +110,7 @@ export class BareCluster implements ServerOwner {
 
   #arriveAt(at: Millis, link: string, message: Message): void {
     this.simulation.at(at, () => {
-      if (!this.cuts.has(link)) this.#byId.get(message.to)!.deliver({ type: 'message', message: decoded(message) })
+      if (!this.cuts.has(link)) this.#byId.get(message.to)!.deliver({ type: 'message', message: copyMessage(message) })
     })
   }
 
@@ -128,10 +128,10 @@ export function memberOf(node: NodeId): Member {
 }
 
 /** Copies the message, so that no two nodes share objects. */
-function decoded(message: Message): Message {
+function copyMessage(message: Message): Message {
   if (message.type === 'AppendEntries') {
     return message.entries.length === 0 ? message : { ...message, entries: message.entries.map((entry) => ({ ...entry })) }
   }
   if (message.type !== 'Farewell' || message.append === null) return message
-  return { ...message, append: decoded(message.append) as typeof message.append }
+  return { ...message, append: copyMessage(message.append) as typeof message.append }
 }

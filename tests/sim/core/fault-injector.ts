@@ -1,4 +1,4 @@
-/** Random faults of bare servers. */
+/** Injects random faults and client load into the core-only simulation. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { configurationIndex, configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
@@ -25,12 +25,12 @@ const KINDS = [
   'rumour',
 ] as const
 
-/** A leader receives proposals in this many consecutive turns. */
+/** Number of consecutive proposals in a burst. */
 const BURST = 8
 
 /**
- * The latency of a write and of a message in calm worlds, in milliseconds. It is less than the smallest difference between two timeouts,
- * and neither clocks nor turns round that away. So votes cannot be split for ever.
+ * Latency range of writes and messages once faults have ended, in ms. It is below the smallest difference between two timeouts, and clock
+ * rounding and input batching are off, so votes cannot keep splitting.
  */
 const CALM: readonly [Millis, Millis] = [0.1, 0.3]
 
@@ -40,10 +40,10 @@ export class CoreFaultInjector {
 
   constructor(cluster: BareCluster) {
     this.#cluster = cluster
-    this.#repeat(cluster.profile.faultEvery, () => this.#strike())
-    this.#repeat(cluster.profile.commandEvery, () => cluster.propose(this.#anybody()))
-    this.#repeat(cluster.profile.readEvery, () => cluster.read(this.#anybody()))
-    this.#repeat(cluster.profile.restEvery, () => this.#rest())
+    this.#repeat(cluster.profile.faultEvery, () => this.#injectFault())
+    this.#repeat(cluster.profile.commandEvery, () => cluster.propose(this.#randomServer()))
+    this.#repeat(cluster.profile.readEvery, () => cluster.read(this.#randomServer()))
+    this.#repeat(cluster.profile.restEvery, () => this.#goIdle())
   }
 
   /** Ends all faults. Servers that are down stay down. */
@@ -61,7 +61,7 @@ export class CoreFaultInjector {
     }
   }
 
-  /** Repeats at about this interval while faults go on. */
+  /** Calls `what` on average every `every` ms, until faults end. */
   #repeat(every: Millis, what: () => void): void {
     const { simulation, prng } = this.#cluster
     if (every === Infinity) return
@@ -72,22 +72,22 @@ export class CoreFaultInjector {
     })
   }
 
-  #strike(): void {
+  #injectFault(): void {
     const { prng, servers, profile } = this.#cluster
-    const who = profile.isAtLeaders ? (this.#cluster.leaders[0] ?? this.#anybody()) : this.#anybody()
-    const other = this.#anybody()
-    const rest = servers.filter((server) => server !== who)
+    const target = profile.isAtLeaders ? (this.#cluster.leaders[0] ?? this.#randomServer()) : this.#randomServer()
+    const other = this.#randomServer()
+    const rest = servers.filter((server) => server !== target)
     const kind = prng.pick(KINDS)
     switch (kind) {
       case 'crash':
       case 'leave':
-        return this.#end(who, kind)
+        return this.#stopServer(target, kind)
       case 'cut':
-        return this.#cut([who], [other], true)
+        return this.#cut([target], [other], true)
       case 'one-way':
-        return prng.chance(0.5) ? this.#cut([who], rest, false) : this.#cut(rest, [who], false)
+        return prng.chance(0.5) ? this.#cut([target], rest, false) : this.#cut(rest, [target], false)
       case 'alone':
-        return this.#cut([who], rest, true)
+        return this.#cut([target], rest, true)
       case 'apart': {
         const side = servers.filter(() => prng.chance(0.5))
         return this.#cut(
@@ -97,29 +97,29 @@ export class CoreFaultInjector {
         )
       }
       case 'freeze':
-        return who.freeze(this.#some([50, 400, 3_000]), prng.chance(0.5))
+        return target.freeze(this.#randomDuration([50, 400, 3_000]), prng.chance(0.5))
       case 'change':
         return this.#change()
       case 'transfer':
         return this.#transfer(other)
       case 'burst':
-        for (let k = 0; k < BURST; k++) this.#cluster.propose(who)
+        for (let k = 0; k < BURST; k++) this.#cluster.propose(target)
         return
       case 'rumour':
-        return this.#rumour(who, prng.chance(0.5))
+        return this.#reportGone(target, prng.chance(0.5))
     }
   }
 
-  #end(who: TimedServer, how: 'crash' | 'leave'): void {
-    who[how]()
-    if (this.#cluster.prng.chance(0.5)) this.#rumour(who, true)
-    this.#cluster.simulation.after(this.#some([5, 300, 3_000]), () => who.start())
+  #stopServer(target: TimedServer, how: 'crash' | 'leave'): void {
+    target[how]()
+    if (this.#cluster.prng.chance(0.5)) this.#reportGone(target, true)
+    this.#cluster.simulation.after(this.#randomDuration([5, 300, 3_000]), () => target.start())
   }
 
-  /** Tells all others that a server is gone, soon or after it is back. It need not be true. */
-  #rumour(who: TimedServer, isCertain: boolean): void {
+  /** Notifies all servers that one is gone, possibly after it is back. The notification may be false. */
+  #reportGone(target: TimedServer, isCertain: boolean): void {
     for (const server of this.#cluster.servers) {
-      this.#cluster.simulation.after(this.#some([1, 20, 300]), () => server.deliver({ type: 'gone', nodes: [who.id], isCertain }))
+      this.#cluster.simulation.after(this.#randomDuration([1, 20, 300]), () => server.deliver({ type: 'gone', nodes: [target.id], isCertain }))
     }
   }
 
@@ -127,16 +127,16 @@ export class CoreFaultInjector {
     const { cuts, simulation } = this.#cluster
     const links = some.flatMap(({ id: a }) => others.flatMap(({ id: b }) => (isBothWays ? [`${a}>${b}`, `${b}>${a}`] : [`${a}>${b}`])))
     for (const link of links) cuts.add(link)
-    simulation.after(this.#some([100, 800, 4_000]), () => {
+    simulation.after(this.#randomDuration([100, 800, 4_000]), () => {
       for (const link of links) cuts.delete(link)
     })
   }
 
-  /** Then some do something after all. */
-  #rest(): void {
+  /** Tells all servers to go idle, then wakes a random subset. */
+  #goIdle(): void {
     for (const server of this.#cluster.servers) server.deliver({ type: 'rest' })
     const awake = this.#cluster.servers.filter(() => this.#cluster.prng.chance(0.3))
-    this.#cluster.simulation.after(this.#some([5, 300, 8_000]), () => awake.forEach((server) => server.deliver({ type: 'rouse' })))
+    this.#cluster.simulation.after(this.#randomDuration([5, 300, 8_000]), () => awake.forEach((server) => server.deliver({ type: 'rouse' })))
   }
 
   #transfer(to: TimedServer): void {
@@ -146,7 +146,7 @@ export class CoreFaultInjector {
     leader.deliver({ type: 'transfer', to: to.id })
   }
 
-  /** Asks for any change that the mechanism allows, sensible or not. Choosing sensible ones is the autopilot's task. */
+  /** Requests any configuration change that Raft allows, sensible or not. Choosing sensible ones is the autopilot's job. */
   #change(): void {
     const leader = this.#cluster.leaders[0]
     const core = leader?.core
@@ -168,12 +168,12 @@ export class CoreFaultInjector {
     return without(inForce, prng.pick(membersOf(inForce)).node)
   }
 
-  #anybody(): TimedServer {
+  #randomServer(): TimedServer {
     return this.#cluster.prng.pick(this.#cluster.servers)
   }
 
-  /** A random time between 0 and one of these. */
-  #some(most: readonly Millis[]): Millis {
-    return this.#cluster.prng.between(1, this.#cluster.prng.pick(most))
+  /** A random duration from 1 ms up to one of these limits. */
+  #randomDuration(limits: readonly Millis[]): Millis {
+    return this.#cluster.prng.between(1, this.#cluster.prng.pick(limits))
   }
 }

@@ -1,4 +1,4 @@
-/** The kind of world that a seed produces: chosen once for each run, as in whole worlds. */
+/** The parameters of a core-only run, drawn once per seed as in the full-stack simulation. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { LIMITS } from '../../../shared/limits.ts'
 import type { Settings } from '../../../shared/raft/node.ts'
@@ -7,7 +7,7 @@ import { drawSettings, FAR, WINDOWS } from '../../../shared/sim/parameters.ts'
 
 export interface BareProfile {
   readonly settings: Settings
-  /** The first `voters` servers found the cluster. The others may be added later. */
+  /** The first `voters` servers form the initial configuration. The others may be added later. */
   readonly servers: number
   readonly voters: number
   readonly network: {
@@ -22,28 +22,28 @@ export interface BareProfile {
     readonly save: readonly [Millis, Millis]
     readonly slow: number
     readonly slowMax: Millis
-    /** What happens to a write that a crash interrupts: it is lost, lands in time, or lands after the next start. */
+    /** The probabilities that a write interrupted by a crash is lost, or lands after the next start. Otherwise it lands in time. */
     readonly lost: number
     readonly late: number
   }
   readonly clock: {
     readonly drift: number
     readonly rounding: Millis
-    /** How often a timer is late, and by how much. */
+    /** The probability that a timer is late, and the maximum delay. */
     readonly late: number
     readonly lateMax: Millis
   }
   /** A snapshot is taken after this many entries. */
   readonly snapshotAfter: number
-  /** Inputs that arrive within this time share a turn. */
+  /** Inputs that arrive within this time are batched into one step. */
   readonly gather: Millis
-  /** Faults happen only to leaders. */
+  /** Faults hit only leaders. */
   readonly isAtLeaders: boolean
   /** The mean time between faults. */
   readonly faultEvery: Millis
   readonly commandEvery: Millis
   readonly readEvery: Millis
-  /** How often a leader is told that nobody does anything. */
+  /** The mean time between requests to go idle. */
   readonly restEvery: Millis
 }
 
@@ -55,7 +55,7 @@ export function drawBareProfile(prng: Prng): BareProfile {
   const drawn = drawSettings(prng, 0.3, 0.6)
   const settings = { ...drawn, chunkBytes: prng.pick([5, 10, LIMITS.chunkBytes]), logTail: prng.pick([0, 2, 10]) }
   const profile: BareProfile = {
-    // With small batches, leaders that crash one after the other produce the cases of Figures 7 and 8.
+    // With small batches, successive leader crashes produce the cases of Figures 7 and 8 of the Raft paper.
     settings: isAtLeaders ? { ...settings, appendBytes: prng.pick([1, 200]), appendsInFlight: prng.pick([1, 2]) } : settings,
     isAtLeaders,
     servers,
@@ -87,8 +87,8 @@ export function drawBareProfile(prng: Prng): BareProfile {
     readEvery: prng.pick([20, 100, Infinity]),
     restEvery: Infinity,
   }
-  // Newer settings are drawn last, so that old seeds still produce the same worlds.
-  const [least, most] = profile.network.delay
+  // Newer parameters are drawn last, so that old seeds still produce the same runs.
+  const [min, max] = profile.network.delay
   const far = prng.chance(0.15) ? prng.pick([FAR / 2, FAR]) : 0
   const windowMin = prng.pick(WINDOWS)
   const restEvery = prng.pick([Infinity, 500, 50])
@@ -96,6 +96,6 @@ export function drawBareProfile(prng: Prng): BareProfile {
     ...profile,
     restEvery,
     settings: { ...profile.settings, windowMin },
-    network: { ...profile.network, delay: [least + far, most + far] },
+    network: { ...profile.network, delay: [min + far, max + far] },
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Bare worlds: cores, each with a disk, a clock and a network, and no bytes, tabs or lists. They run many more turns of the core in the
- * same time, under the same laws.
+ * The core-only simulation: Raft cores with a disk, a clock and a network, but no encoding, tabs or lists. It checks the same invariants as
+ * the full-stack simulation, over many more steps in the same time.
  */
 import { configurationOf, configurationsIn } from '../../../shared/raft/node.ts'
 import { isMember, isQuorum } from '../../../shared/raft/quorum.ts'
@@ -14,30 +14,30 @@ import { drawBareProfile } from './parameters.ts'
 import type { TimedServer } from './timed-server.ts'
 import { CoreFaultInjector } from './fault-injector.ts'
 
-/** How many turns run with faults, and how many in all. */
-const TROUBLED = 6_000
+/** How many steps run with faults, and how many in total. */
+const FAULT_STEPS = 6_000
 const BUDGET = 100_000
-/** The time limit for worlds in which little happens, for example because all nodes are down. */
-const TROUBLED_MS: Millis = 600_000
-/** Longer than any freeze. */
-const LATEST_NEWS: Millis = 4_000
+/** Time limit of the fault phase, for runs with few steps, such as when all nodes are down. */
+const FAULT_PHASE_MS: Millis = 600_000
+/** Wait after the fault phase, longer than any freeze. */
+const DRAIN_MS: Millis = 4_000
 const STEP: Millis = 50
 const SETTLE: Millis = 60_000
-/** If it asked more often, small batches would never catch up. */
-const ASK_AGAIN: Millis = 2_000
+/** Interval between probe proposals. With a shorter one, small batches would never catch up. */
+const PROBE_MS: Millis = 2_000
 
 export async function runBareSeed({ seed, trace = null }: { readonly seed: number; readonly trace?: Trace | null }): Promise<RunResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace })
   const profile = drawBareProfile(new Prng(seed, 'bare profile'))
   if (simulation.isTracing) simulation.trace('seed', `${seed} ${JSON.stringify(profile)}`)
   const cluster = new BareCluster(simulation, profile)
-  const trouble = new CoreFaultInjector(cluster)
-  await simulation.run(TROUBLED_MS, () => simulation.steps >= TROUBLED)
-  trouble.end()
-  // Wait until all requested changes have arrived. A change must not come after the nodes that it needs are down for good.
-  await simulation.run(simulation.now + LATEST_NEWS)
-  await demandProgress(cluster, enoughOf(cluster))
-  await demandProgress(cluster, cluster.servers)
+  const injector = new CoreFaultInjector(cluster)
+  await simulation.run(FAULT_PHASE_MS, () => simulation.steps >= FAULT_STEPS)
+  injector.end()
+  // Wait until all requested configuration changes have arrived, so that none arrives after the nodes that it needs are down for good.
+  await simulation.run(simulation.now + DRAIN_MS)
+  await checkProgress(cluster, randomQuorum(cluster))
+  await checkProgress(cluster, cluster.servers)
   await waitFor(cluster, 'equal logs, one leader', () => areEqual(cluster))
   const { invariants, answered } = cluster
   return {
@@ -50,11 +50,11 @@ export async function runBareSeed({ seed, trace = null }: { readonly seed: numbe
   }
 }
 
-/** With these servers up and the others down, something new must be committed. */
-async function demandProgress(cluster: BareCluster, up: readonly TimedServer[]): Promise<void> {
+/** Liveness check: with these servers up and the others down, a new command must commit. */
+async function checkProgress(cluster: BareCluster, up: readonly TimedServer[]): Promise<void> {
   const { simulation, invariants, profile } = cluster
-  // Without pre-vote there is no stickiness, and a removed node that does not know of its removal would disturb the others for ever
-  // (dissertation 4.2.3).
+  // Without pre-vote there is no leader stickiness, so a removed node that does not know of its removal would disrupt the others forever
+  // (dissertation §4.2.3).
   const isUp = (server: TimedServer): boolean =>
     up.includes(server) && (profile.settings.preVote || isMember(invariants.configuration, server.id))
   for (const server of cluster.servers) {
@@ -62,19 +62,19 @@ async function demandProgress(cluster: BareCluster, up: readonly TimedServer[]):
     else server.crash()
   }
   let last: string | null = null
-  let askAt = simulation.now
+  let probeAt = simulation.now
   await waitFor(cluster, `${up.map(({ id }) => id).join()} go on`, () => {
     if (last !== null && cluster.isCommitted(last)) return true
     for (const server of cluster.servers.filter(isUp)) server.start()
-    if (simulation.now < askAt) return false
+    if (simulation.now < probeAt) return false
     for (const leader of cluster.leaders) last = cluster.propose(leader)
-    askAt = simulation.now + ASK_AGAIN
+    probeAt = simulation.now + PROBE_MS
     return false
   })
 }
 
 /** A random set of servers that holds a majority of the voters in every configuration that may be in force. */
-function enoughOf({ servers, invariants, prng }: BareCluster): readonly TimedServer[] {
+function randomQuorum({ servers, invariants, prng }: BareCluster): readonly TimedServer[] {
   const stored = servers.flatMap(({ durable, core }) => [
     ...configurationsIn(durable.entries, durable.compaction?.snapshot),
     ...(core?.configurations ?? []),
@@ -101,9 +101,9 @@ function areEqual({ leaders, servers, invariants }: BareCluster): boolean {
   )
 }
 
-async function waitFor({ simulation, servers }: BareCluster, what: string, isSo: () => boolean): Promise<void> {
+async function waitFor({ simulation, servers }: BareCluster, what: string, condition: () => boolean): Promise<void> {
   const end = simulation.now + SETTLE
-  while (simulation.violation === null && !isSo()) {
+  while (simulation.violation === null && !condition()) {
     if (simulation.now >= end) return simulation.fail('progress once all is well', `never: ${what}\n${servers.map(describe).join('\n')}`)
     await simulation.run(simulation.now + STEP)
   }

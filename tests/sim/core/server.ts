@@ -1,6 +1,7 @@
 /**
- * One core with its disk and its state machine. It does what the real runner does, with values instead of bytes. It has no clock and no
- * network: bare worlds, scenes and the calibration each decide when it steps, when a write ends and where a message goes.
+ * One Raft core with its disk and state machine. It does what the real runner does, with values instead of bytes. It has no clock or
+ * network: its user (the core-only simulation, scripted clusters or the calibration) decides when it steps, when a write completes and
+ * where a message goes.
  */
 import { Log } from '../../../shared/raft/log.ts'
 import type { Message } from '../../../shared/raft/messages.ts'
@@ -11,7 +12,7 @@ import { step } from '../../../shared/raft/step.ts'
 import type { Input, Outgoing, Output } from '../../../shared/raft/step.ts'
 import type { Entry, Millis, Moment, NodeId, Snapshot } from '../../../shared/raft/types.ts'
 
-/** A save under the number of its record. */
+/** A save with the number of its journal record. */
 export interface BareWrite {
   readonly record: number
   readonly save: Save
@@ -23,9 +24,9 @@ export class BareServer<M extends { apply(entry: Entry): void }> {
   core: RaftNode | null = null
   machine: M
   starts = 0
-  /** When the core wants its next step. */
+  /** When the core next needs to be stepped. */
   wake: Millis = Infinity
-  /** The write under way. */
+  /** The write in flight. */
   writing: BareWrite | null = null
   readonly #machineFrom: (snapshot: Snapshot | null) => M
   #disk: Omit<Durable, 'entries'> & { readonly log: Log } = { currentTerm: 0, votedFor: null, log: Log.empty, commitIndex: 0 }
@@ -35,7 +36,7 @@ export class BareServer<M extends { apply(entry: Entry): void }> {
   #record = 0
   #held: Outgoing[] = []
 
-  /** A server that is down. Its first record is `first`. */
+  /** Creates a stopped server whose first record is `first`. */
   constructor(id: NodeId, first: Save | null, machineFrom: (snapshot: Snapshot | null) => M) {
     this.id = id
     this.#machineFrom = machineFrom
@@ -56,13 +57,13 @@ export class BareServer<M extends { apply(entry: Entry): void }> {
     return (this.core = start(this.id, this.durable, settings, moment))
   }
 
-  /** Loses everything that is not on the disk. A write that was under way may still be given to `store`. */
+  /** Loses everything that is not on disk. A write that was in flight may still be passed to `store`. */
   crash(): void {
     this.core = this.writing = null
     this.#held = []
   }
 
-  /** One turn of a server that is up. `leaving` are the messages that wait for no save; the others are held. */
+  /** Steps a running server. `leaving` are the messages that need no save. The others are held until `finish`. */
   step(inputs: readonly Input[], moment: Moment): { readonly output: Output; readonly leaving: readonly Message[] } {
     const { node, output } = step(this.core!, inputs, moment)
     this.core = node
@@ -81,7 +82,7 @@ export class BareServer<M extends { apply(entry: Entry): void }> {
     for (const entry of apply) this.machine.apply(entry)
   }
 
-  /** The write reaches the disk. Returns false if its number is taken; it is then aborted as a whole (J1). */
+  /** Makes a write durable. Returns false if its record number is taken, which aborts the whole write (J1). */
   store({ record, save: { term, votedFor, commitIndex, from, entries, compaction } }: BareWrite): boolean {
     if (record !== this.#stored + 1) return false
     const log = compaction === null ? this.#disk.log.truncate(from - 1).append(entries) : Log.of(entries, compaction.base)
@@ -90,7 +91,10 @@ export class BareServer<M extends { apply(entry: Entry): void }> {
     return true
   }
 
-  /** Ends the write of this save. Send the messages that waited for it, then give the core the input `saved`. Null if it was aborted. */
+  /**
+   * Completes a save and returns the messages that waited for it, or null if it was aborted. The caller sends them, then gives the core the
+   * `saved` input.
+   */
   finish(save: Save): readonly Message[] | null {
     this.writing = null
     if (!this.store({ record: this.#record, save })) return null

@@ -1,4 +1,4 @@
-/** Causes the faults of a schedule. */
+/** Injects the faults of a schedule into the full-stack simulation. */
 import { unreachable } from '../../../shared/assert.ts'
 import type { Cluster } from '../../../shared/sim/cluster.ts'
 import { groupOf, isLeaderFault, isNetworkFault, isPageFault } from './fault-schedule.ts'
@@ -23,14 +23,14 @@ export class FaultInjector {
       simulation.at(fault.at, () => {
         if (this.#isOver) return
         if (simulation.isTracing) simulation.trace('fault', `${fault.kind} for ${fault.lasts.toFixed(0)}`)
-        this.#strike(fault)
+        this.#inject(fault)
       })
     }
   }
 
   /**
-   * Begins the calm. These browsers are healed and reach each other, but no others; the rest stay as they are. Each healed browser has at
-   * least one open tab.
+   * Ends the fault phase for these browsers only: they are healed, have at least one open tab, and reach each other but no others. The rest
+   * stay as they are.
    */
   spare(spared: readonly SimMachine[]): void {
     const { network, simulation } = this.#cluster
@@ -42,7 +42,7 @@ export class FaultInjector {
     for (const machine of spared) this.#heal(machine)
   }
 
-  /** Heals everything. */
+  /** Ends the fault phase and heals all browsers and links. */
   end(): void {
     const { network, machines, simulation } = this.#cluster
     simulation.trace('calm', 'for all')
@@ -51,7 +51,7 @@ export class FaultInjector {
     for (const machine of machines) this.#heal(machine)
   }
 
-  /** Reloads pages that have stopped, as a person would. */
+  /** Reloads pages that have stopped or whose build is too old, as a user would. */
   reloadStopped(pages: readonly SimPage[]): void {
     for (const page of pages) if (page.client?.phase.at === 'stopped' || page.isTooOld) this.#reload(page, 20)
   }
@@ -65,16 +65,16 @@ export class FaultInjector {
     if (machine.pages.length === 0) this.#restore(machine, 1)
   }
 
-  #strike(fault: Fault): void {
+  #inject(fault: Fault): void {
     const { kind } = fault
     const page = this.#page(fault)
-    if (isNetworkFault(kind)) this.#troubleNetwork(kind, fault)
-    else if (isLeaderFault(kind)) this.#troubleLeader(kind, fault)
-    else if (!isPageFault(kind)) this.#troubleBrowsers(kind, fault)
-    else if (page !== null) this.#troublePage(kind, page, fault)
+    if (isNetworkFault(kind)) this.#injectNetworkFault(kind, fault)
+    else if (isLeaderFault(kind)) this.#injectLeaderFault(kind, fault)
+    else if (!isPageFault(kind)) this.#injectBrowserFault(kind, fault)
+    else if (page !== null) this.#injectPageFault(kind, page, fault)
   }
 
-  #troubleBrowsers(kind: BrowserFault, fault: Fault): void {
+  #injectBrowserFault(kind: BrowserFault, fault: Fault): void {
     const { copies, losses, machines, profile, pages } = this.#cluster
     const machine = machines[Math.floor(fault.other * machines.length)]!
     switch (kind) {
@@ -98,11 +98,11 @@ export class FaultInjector {
         for (const each of pages) if (fault.who < 0.5 || groupOf(each.name, fault) === 0) this.#throttle(each, fault)
         return
       case 'wipe':
-        return this.#kill(machine, fault, () => this.#say('wiped', losses.wipe(machine)))
+        return this.#kill(machine, fault, () => this.#traceDisk('wiped', losses.wipe(machine)))
       case 'roll-back':
-        return this.#kill(machine, fault, () => this.#say('rolled back', losses.rollBack(machine)))
+        return this.#kill(machine, fault, () => this.#traceDisk('rolled back', losses.rollBack(machine)))
       case 'move':
-        return this.#kill(machine, fault, () => this.#say('moved', copies.move(machine)))
+        return this.#kill(machine, fault, () => this.#traceDisk('moved', copies.move(machine)))
       case 'copy':
         return this.#copy(machine, fault)
       case 'freeze-many':
@@ -113,7 +113,7 @@ export class FaultInjector {
     }
   }
 
-  #troublePage(kind: PageFault, page: SimPage, fault: Fault): void {
+  #injectPageFault(kind: PageFault, page: SimPage, fault: Fault): void {
     const { clients, losses, machines, pages, profile } = this.#cluster
     const machine = machines[page.machine]!
     switch (kind) {
@@ -149,12 +149,12 @@ export class FaultInjector {
     }
   }
 
-  #troubleLeader(kind: LeaderFault, fault: Fault): void {
+  #injectLeaderFault(kind: LeaderFault, fault: Fault): void {
     const { clients, network, pages } = this.#cluster
     const leading = pages.filter(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))
     const leader = leading[Math.floor(fault.who * leading.length)]
     if (leader === undefined) return
-    // Faults of leaders must come quickly one after the other, before everything is replicated.
+    // Leader faults must follow each other quickly, before everything is replicated.
     const soon = fault.lasts / 10
     const crash = (page: SimPage, back: number): void => {
       page.crash()
@@ -164,7 +164,7 @@ export class FaultInjector {
       case 'crash-leader':
         return crash(leader, soon)
       case 'strand-leader': {
-        // Creates entries that only a few nodes have while others lead.
+        // Creates entries that only a few nodes have, while other nodes become leader.
         const barrier: Barrier = (from, to) => (from === leader) !== (to === leader) && groupOf(`${from.name}${to.name}`, fault) === 0
         network.block(fault.other < 0.5 ? (from, to) => from === leader || to === leader : barrier)
         for (let k = 0; k < 10; k++) clients.submit(leader)
@@ -174,7 +174,7 @@ export class FaultInjector {
         })
       }
       case 'succeed-leader':
-        // The next leader should also have little time to replicate anything.
+        // Crash the next leader too, before it can replicate much.
         crash(leader, soon)
         return this.#later({ ...fault, lasts: soon }, () => {
           for (const page of this.#cluster.pages) {
@@ -201,28 +201,28 @@ export class FaultInjector {
     this.#cluster.simulation.after(after, () => this.#reopen(this.#cluster.machines[page.machine]!, page.seat))
   }
 
-  #reopen(machine: SimMachine, seat: BrowserTab): void {
-    if (seat.page === null && machine.tabs.includes(seat)) this.#cluster.open(machine, seat)
+  #reopen(machine: SimMachine, tab: BrowserTab): void {
+    if (tab.page === null && machine.tabs.includes(tab)) this.#cluster.open(machine, tab)
   }
 
   #kill(machine: SimMachine, fault: Fault, meanwhile: () => void = () => {}): void {
     for (const page of machine.pages) page.crash()
     this.#later(fault, () => {
-      // Another fault may have started it already.
+      // Another fault may have restarted the browser already.
       if (machine.pages.length === 0) meanwhile()
       this.#restore(machine, Math.floor(fault.other * 4))
     })
   }
 
-  /** The copy opens one of the original's tabs, or an empty one. */
+  /** Clones a profile. The clone opens one of the original's tabs, or an empty one. */
   #copy(machine: SimMachine, { who }: Fault): void {
     const copy = this.#cluster.copies.copy(machine)
-    this.#say('copied to one more browser', copy !== null)
+    this.#traceDisk('copied to one more browser', copy !== null)
     const remembered = machine.tabs[Math.floor(who * (machine.tabs.length + 1))]?.remembered ?? null
     if (copy !== null) this.#cluster.openTab(copy, remembered)
   }
 
-  #say(what: string, isDone: boolean): void {
+  #traceDisk(what: string, isDone: boolean): void {
     if (isDone) this.#cluster.simulation.trace('disk', `is ${what}`)
   }
 
@@ -231,19 +231,19 @@ export class FaultInjector {
     this.#later(fault, () => page.clock.throttle(0))
   }
 
-  /** The browser starts again with this many of its tabs, or with an empty one. */
+  /** Restarts the browser with up to `count` of its tabs, or with an empty one. */
   #restore(machine: SimMachine, count: number): void {
-    const seats = machine.tabs.slice(0, count)
-    if (seats.length === 0) return void this.#cluster.openTab(machine, null)
-    for (const seat of machine.tabs.slice(count)) if (seat.page === null) machine.drop(seat)
-    for (const seat of seats) this.#reopen(machine, seat)
+    const tabs = machine.tabs.slice(0, count)
+    if (tabs.length === 0) return void this.#cluster.openTab(machine, null)
+    for (const tab of machine.tabs.slice(count)) if (tab.page === null) machine.drop(tab)
+    for (const tab of tabs) this.#reopen(machine, tab)
   }
 
   #freeze(page: SimPage, fault: Fault): void {
     page.freeze()
     this.#later(fault, () => {
       page.thaw()
-      // A frozen browser fires `resume`. A stalled renderer does not tell.
+      // A frozen browser fires `resume`, but a stalled renderer gives no notice.
       if (fault.other < 0.5) page.deliver(() => page.client?.suspended())
     })
   }
@@ -253,7 +253,7 @@ export class FaultInjector {
     if (other < 0.5) page.deliver(() => page.client?.suspended())
   }
 
-  #troubleNetwork(kind: NetworkFault, fault: Fault): void {
+  #injectNetworkFault(kind: NetworkFault, fault: Fault): void {
     const { network } = this.#cluster
     if (kind === 'signaling') {
       network.signaling(false)
@@ -265,10 +265,10 @@ export class FaultInjector {
     return this.#later(fault, () => network.free(barrier))
   }
 
-  /** The barrier separates two groups of tabs or of machines, or one page from all others, or only two pages from each other. */
+  /** Builds a barrier between two groups of tabs or machines, between one page and all others, or between two pages. */
   #barrier(kind: Exclude<NetworkFault, 'signaling'>, fault: Fault): Barrier {
     const [page, other] = [this.#page(fault), this.#page({ ...fault, who: fault.other })]
-    // This is called twice for each frame, so a station's side is remembered.
+    // The barrier is evaluated twice per frame, so each station's side is cached.
     const sides = new Map<Station, number>()
     const sideOf = (station: Station): number => {
       const known = sides.get(station)

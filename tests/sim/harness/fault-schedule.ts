@@ -1,11 +1,11 @@
-/** The faults of a run. They are drawn in advance as a list, so that the list of a failing run can be shortened. */
+/** Draws a run's faults in advance, as a list, so that the list of a failing run can be shrunk. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { hashOf } from '../../../shared/sim/prng.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
 
 /** Faults of one page. */
-const TO_PAGES = [
+const PAGE_FAULTS = [
   'close-tab',
   'crash-tab',
   'crash-at-save',
@@ -18,30 +18,30 @@ const TO_PAGES = [
   'burst',
 ] as const
 /** Faults of one browser, or of all. */
-const TO_BROWSERS = ['open-tab', 'new-machine', 'kill-browser', 'restart-all', 'close-all', 'freeze-many'] as const
-/** Faults of stored data, or of all clocks at once. They are rare, because few runs recover from many of them. */
-const NOW_AND_THEN = ['wipe', 'roll-back', 'throttle-many'] as const
-/** A profile is copied to another browser. The profile of the run says how often. */
-const TO_PROFILES = ['move', 'copy'] as const
-/** Faults of the leader, or of all others. */
-const TO_LEADERS = ['crash-leader', 'strand-leader', 'succeed-leader'] as const
-const TO_NETWORK = ['partition', 'isolate', 'one-way', 'cut-pair', 'clog', 'signaling'] as const
+const BROWSER_FAULTS = ['open-tab', 'new-machine', 'kill-browser', 'restart-all', 'close-all', 'freeze-many'] as const
+/** Faults of stored data, or of all clocks at once. They are rare, because few runs survive many of them. */
+const RARE_FAULTS = ['wipe', 'roll-back', 'throttle-many'] as const
+/** A browser profile is moved or cloned. The run's parameters say how often. */
+const PROFILE_FAULTS = ['move', 'copy'] as const
+/** Faults that target the leader. */
+const LEADER_FAULTS = ['crash-leader', 'strand-leader', 'succeed-leader'] as const
+const NETWORK_FAULTS = ['partition', 'isolate', 'one-way', 'cut-pair', 'clog', 'signaling'] as const
 
-/** Never drawn, only requested: no run survives it without help. */
-const TO_MEMORY = ['corrupt'] as const
+/** Never drawn at random, only requested by tests, because no run survives it unaided. */
+const MEMORY_FAULTS = ['corrupt'] as const
 
-export type PageFault = (typeof TO_PAGES)[number] | (typeof TO_MEMORY)[number]
-export type BrowserFault = (typeof TO_BROWSERS)[number] | (typeof NOW_AND_THEN)[number] | (typeof TO_PROFILES)[number]
-export type NetworkFault = (typeof TO_NETWORK)[number]
-export type LeaderFault = (typeof TO_LEADERS)[number]
+export type PageFault = (typeof PAGE_FAULTS)[number] | (typeof MEMORY_FAULTS)[number]
+export type BrowserFault = (typeof BROWSER_FAULTS)[number] | (typeof RARE_FAULTS)[number] | (typeof PROFILE_FAULTS)[number]
+export type NetworkFault = (typeof NETWORK_FAULTS)[number]
+export type LeaderFault = (typeof LEADER_FAULTS)[number]
 export type FaultKind = PageFault | BrowserFault | LeaderFault | NetworkFault
 
 /** Likelier kinds are listed twice. */
 const KINDS: readonly FaultKind[] = [
-  ...TO_PAGES,
-  ...TO_BROWSERS,
-  ...TO_LEADERS,
-  ...TO_NETWORK,
+  ...PAGE_FAULTS,
+  ...BROWSER_FAULTS,
+  ...LEADER_FAULTS,
+  ...NETWORK_FAULTS,
   'open-tab',
   'close-tab',
   'crash-at-save',
@@ -49,9 +49,9 @@ const KINDS: readonly FaultKind[] = [
 ]
 
 const isOneOf = <T extends string>(kind: string, kinds: readonly T[]): kind is T => (kinds as readonly string[]).includes(kind)
-export const isPageFault = (kind: FaultKind): kind is PageFault => isOneOf(kind, [...TO_PAGES, ...TO_MEMORY])
-export const isLeaderFault = (kind: FaultKind): kind is LeaderFault => isOneOf(kind, TO_LEADERS)
-export const isNetworkFault = (kind: FaultKind): kind is NetworkFault => isOneOf(kind, TO_NETWORK)
+export const isPageFault = (kind: FaultKind): kind is PageFault => isOneOf(kind, [...PAGE_FAULTS, ...MEMORY_FAULTS])
+export const isLeaderFault = (kind: FaultKind): kind is LeaderFault => isOneOf(kind, LEADER_FAULTS)
+export const isNetworkFault = (kind: FaultKind): kind is NetworkFault => isOneOf(kind, NETWORK_FAULTS)
 
 export interface Fault {
   readonly at: Millis
@@ -65,7 +65,7 @@ export interface Fault {
 /** Each run uses only some kinds, because a frequent fault can hide the effects of others (swarm testing). */
 export function drawFaults(prng: Prng, profile: Profile): readonly Fault[] {
   const { quiet, chaos, faultEvery, moves, copies } = profile
-  const kinds = profile.isAtLeaders ? [...TO_LEADERS, 'crash-at-save' as const] : KINDS.filter(() => prng.chance(0.6))
+  const kinds = profile.isAtLeaders ? [...LEADER_FAULTS, 'crash-at-save' as const] : KINDS.filter(() => prng.chance(0.6))
   const faults: Fault[] = [...drawArrivals(prng, profile)]
   for (let at = quiet + prng.between(0, 500); at < quiet + chaos && kinds.length > 0; at += prng.between(0, 2 * faultEvery)) {
     const lasts = prng.chance(0.5) ? prng.between(1, 400) : prng.between(200, 4_000)
@@ -73,9 +73,9 @@ export function drawFaults(prng: Prng, profile: Profile): readonly Fault[] {
   }
   for (let count = prng.pick([0, 0, 1, 2, 3]); count > 0; count--) {
     const at = quiet + prng.between(0, chaos)
-    faults.push({ at, kind: prng.pick(NOW_AND_THEN), who: prng.next(), other: prng.next(), lasts: prng.between(50, 2_000) })
+    faults.push({ at, kind: prng.pick(RARE_FAULTS), who: prng.next(), other: prng.next(), lasts: prng.between(50, 2_000) })
   }
-  for (const kind of TO_PROFILES) {
+  for (const kind of PROFILE_FAULTS) {
     for (let count = kind === 'move' ? moves : copies; count > 0; count--) {
       const at = quiet + prng.between(0, chaos)
       faults.push({ at, kind, who: prng.next(), other: prng.next(), lasts: prng.between(50, 2_000) })
@@ -84,7 +84,7 @@ export function drawFaults(prng: Prng, profile: Profile): readonly Fault[] {
   return faults
 }
 
-/** Small clusters show little, so several tabs open first, on this machine and on others. */
+/** Opens several tabs at the start, on this machine and on others, because small clusters exercise little. */
 function drawArrivals(prng: Prng, { machinesMax, arrivals }: Profile): readonly Fault[] {
   return Array.from({ length: arrivals }, (_, k) => {
     const kind = machinesMax === 1 || prng.chance(0.4) ? 'open-tab' : 'new-machine'
@@ -92,7 +92,7 @@ function drawArrivals(prng: Prng, { machinesMax, arrivals }: Profile): readonly 
   })
 }
 
-/** Assigns a name to a group by the fault's own random numbers, the same for as long as the fault lasts. */
+/** Assigns a name to group 0 or 1, deterministically for the given fault. */
 export function groupOf(name: string, fault: Fault): number {
   return hashOf(`${name} ${fault.other}`) % 2
 }

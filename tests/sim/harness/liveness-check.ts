@@ -1,4 +1,4 @@
-/** After the faults everything is healed, and all must agree within a limited time. */
+/** The liveness check of the full-stack simulation: after the faults are healed, all tabs must agree within a time limit. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
@@ -9,26 +9,26 @@ import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 
 const STEP: Millis = 50
-/** Enough for an election, a handshake, an adoption and slow disks, but not endless. */
+/** Time limit for each wait: enough for an election, a handshake, an adoption and slow disks. */
 const SETTLE: Millis = 60_000
-/** Enough for a stopped page to be reloaded and connected, and for another copy of it to be detected. */
+/** Enough time for a stopped page to reload and connect, and for another clone of it to be detected. */
 const AFTER_COPIES: Millis = 5_000
 
-export async function demandAgreement(cluster: Cluster, adversary: FaultInjector): Promise<void> {
+export async function demandAgreement(cluster: Cluster, injector: FaultInjector): Promise<void> {
   const { losses, machines } = cluster
   cluster.calm()
-  if (cluster.copies.areLive) return demandToldCopies(cluster, adversary)
-  const enough = drawEnough(cluster)
+  if (cluster.copies.areLive) return checkClonesStop(cluster, injector)
+  const enough = drawQuorum(cluster)
   if (enough.length < machines.length) {
-    adversary.spare(enough)
-    await demandProgress(cluster, adversary, enough, () => !losses.suit(enough, enough))
+    injector.spare(enough)
+    await checkProgress(cluster, injector, enough, () => !losses.suit(enough, enough))
   }
-  adversary.end()
-  await demandProgress(cluster, adversary, machines)
-  await demandEquality(cluster)
+  injector.end()
+  await checkProgress(cluster, injector, machines)
+  await checkEquality(cluster)
 }
 
-async function demandEquality(cluster: Cluster): Promise<void> {
+async function checkEquality(cluster: Cluster): Promise<void> {
   const { simulation, oracle } = cluster
   await waitFor(cluster, 'equal logs', () => haveEqualLogs(cluster))
   if (simulation.violation !== null) return
@@ -36,46 +36,49 @@ async function demandEquality(cluster: Cluster): Promise<void> {
   if (leaders.length !== 1) simulation.fail('one leader', leaders.map(({ id }) => id).join())
   for (const page of cluster.pages) oracle.checkView(page.name, page.client!.replica)
   oracle.checkNothingLost()
-  demandLinearizable(cluster)
+  checkLinearizable(cluster)
 }
 
-function demandLinearizable({ clients, oracle, simulation }: Cluster): void {
+function checkLinearizable({ clients, oracle, simulation }: Cluster): void {
   const unexplained = clients.history.check((id) => oracle.indexOf(id))
   if (unexplained !== null) simulation.fail('linearizable', unexplained)
 }
 
 /**
- * All can reach each other, so no node may run twice for long, and no retired node may run again. If a majority of the voters was never
- * copied and no law of the whole cluster was broken, the other browsers must go on normally.
+ * The liveness check after a profile was cloned. With the network healed, no node may run twice for long, and no retired node may run
+ * again. If a majority of the voters was never cloned and no cluster-wide invariant was violated, the other browsers must make progress.
  */
-async function demandToldCopies(cluster: Cluster, adversary: FaultInjector): Promise<void> {
+async function checkClonesStop(cluster: Cluster, injector: FaultInjector): Promise<void> {
   const { copies, machines, oracle, simulation } = cluster
-  adversary.end()
+  injector.end()
   await waitFor(cluster, 'every copy is told', () => copies.twice.length === 0)
   const end = simulation.now + AFTER_COPIES
   await waitFor(cluster, 'the told ones start anew', () => {
-    adversary.reloadStopped(cluster.pages)
+    injector.reloadStopped(cluster.pages)
     return simulation.now >= end && copies.twice.length === 0
   })
   copies.check()
-  // A copy may lack entries that its original acked to this leader. It then waits for the next leader.
+  // A clone may lack entries that its original acked to this leader. It then waits for the next leader.
   const others = machines.filter(({ index }) => !copies.concern(index))
-  await demandProgress(cluster, adversary, others, () => !copies.leaveAMajority)
+  await checkProgress(cluster, injector, others, () => !copies.leaveAMajority)
   if (!copies.leaveAMajority) return
   for (const page of others.flatMap(({ pages }) => pages)) oracle.checkView(page.name, page.client!.replica)
-  demandLinearizable(cluster)
+  checkLinearizable(cluster)
 }
 
-/** Everything that these browsers have pending must be agreed, and then one more command from each page, unless the page has to wait. */
-async function demandProgress(
+/**
+ * Checks that these browsers' pending commands are agreed, and then one more command and read per page. `mustWait` excuses a cluster that
+ * cannot progress.
+ */
+async function checkProgress(
   cluster: Cluster,
-  adversary: FaultInjector,
+  injector: FaultInjector,
   machines: readonly SimMachine[],
   mustWait: () => boolean = () => false,
 ): Promise<void> {
   const who = machines.length < cluster.machines.length ? `of browsers ${machines.map(({ index }) => index + 1).join()}` : 'of all'
   await waitFor(cluster, `everybody ${who} is here and nothing is pending`, () => {
-    adversary.reloadStopped(machines.flatMap(({ pages }) => pages))
+    injector.reloadStopped(machines.flatMap(({ pages }) => pages))
     return isSettled(machines) || mustWait()
   })
   const pages = machines.flatMap((machine) => machine.pages)
@@ -84,21 +87,21 @@ async function demandProgress(
   const areAnswered = (): boolean => pages.every((page) => !page.isAlive || cluster.readers.waiting(page) === 0)
   await waitFor(cluster, `a command of every page ${who} is agreed`, () => {
     // A page may learn only now that its build is too old.
-    adversary.reloadStopped(machines.flatMap(({ pages }) => pages))
+    injector.reloadStopped(machines.flatMap(({ pages }) => pages))
     return isSettled(machines) || mustWait()
   })
   await waitFor(cluster, `a read of every page ${who} is answered`, () => {
-    // Its command may have been agreed or returned before the page learned that.
-    adversary.reloadStopped(machines.flatMap(({ pages }) => pages))
+    // A page's command may have been agreed or returned before the page learned that its build is too old.
+    injector.reloadStopped(machines.flatMap(({ pages }) => pages))
     return areAnswered() || mustWait()
   })
 }
 
 /**
- * A random set of browsers whose disks hold a majority of the voters in every configuration that may be in force among them. With the
- * others away for ever, they must still make progress. All browsers if fewer are not enough.
+ * A random set of browsers whose disks hold a majority of the voters in every configuration that may be in force among them. They must make
+ * progress even if the others never return. All browsers if no smaller set suffices.
  */
-function drawEnough({ machines, losses, simulation }: Cluster): readonly SimMachine[] {
+function drawQuorum({ machines, losses, simulation }: Cluster): readonly SimMachine[] {
   const enough: SimMachine[] = []
   for (const machine of shuffled(machines, simulation.prng('spared'))) {
     enough.push(machine)
@@ -114,16 +117,16 @@ function shuffled<T>(all: readonly T[], prng: Prng): readonly T[] {
     .map(({ one }) => one)
 }
 
-async function waitFor(cluster: Cluster, what: string, isSo: () => boolean): Promise<void> {
+async function waitFor(cluster: Cluster, what: string, condition: () => boolean): Promise<void> {
   const { simulation } = cluster
   const end = simulation.now + SETTLE
-  while (simulation.violation === null && !isSo()) {
-    if (simulation.now >= end) return simulation.fail('progress once all is well', `never: ${what}\n${picture(cluster)}`)
+  while (simulation.violation === null && !condition()) {
+    if (simulation.now >= end) return simulation.fail('progress once all is well', `never: ${what}\n${describeMachines(cluster)}`)
     await simulation.run(simulation.now + STEP)
   }
 }
 
-/** Nothing is pending, and every outbox is empty or will be taken over. */
+/** True if every page is running with nothing pending, and every outbox is empty. */
 function isSettled(machines: readonly SimMachine[]): boolean {
   const pages = machines.flatMap((machine) => machine.pages)
   return (
@@ -132,7 +135,7 @@ function isSettled(machines: readonly SimMachine[]): boolean {
   )
 }
 
-/** Compares all running members. A removed node may not know of its removal yet. */
+/** True if all running members have the leader's log. Removed nodes are skipped, because they may not know of their removal yet. */
 function haveEqualLogs({ pages, invariants, oracle }: Cluster): boolean {
   const nodes = pages.flatMap((page) => page.nodes)
   const leader = nodes.find(({ role }) => role.name === 'leader')
@@ -143,8 +146,8 @@ function haveEqualLogs({ pages, invariants, oracle }: Cluster): boolean {
   return areMembersEqual && pages.every(({ client }) => client?.replica.lastApplied === oracle.lastApplied)
 }
 
-/** Describes the state of all machines for people. */
-function picture({ machines }: Cluster): string {
+/** Describes the state of all machines, for a failure report. */
+function describeMachines({ machines }: Cluster): string {
   return machines
     .flatMap(({ index, pages, storage }) => [
       `machine ${index + 1} stores ${[...storage.journals.keys()].join()}`,

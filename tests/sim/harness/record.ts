@@ -1,4 +1,4 @@
-/** Records the world of a seed, so that people can look at what happened, above all when a law was broken. */
+/** Records a simulation run for the visualizer, mainly to inspect a violation. */
 import { Recorder, shifted } from '../../../shared/host/trace-recorder.ts'
 import type { NodeId } from '../../../shared/host/ports.ts'
 import type { Transition } from '../../../shared/host/transition.ts'
@@ -9,32 +9,32 @@ import type { SimPage } from '../../../shared/sim/page.ts'
 import { runSeed } from './run.ts'
 import type { RunOptions, WholeVerdict } from './run.ts'
 
-/** Runs as `runSeed` does, with the same verdict. Keeps the last 30,000 events of a long run. */
+/** Like `runSeed`, with the same result, plus a recording of at most the last 30,000 events. */
 export async function recordSeed(options: RunOptions): Promise<{ readonly verdict: WholeVerdict; readonly recording: Recording }> {
-  const log = new Logbook()
+  const log = new RunRecorder()
   const verdict = await runSeed({ ...options, transition: (transition, page, now) => log.note(transition, page, now) })
   return { verdict, recording: log.recording }
 }
 
-class Logbook {
+class RunRecorder {
   readonly #recorder = new Recorder(wordsOf)
-  readonly #crew = new Map<NodeId, Participant>()
+  readonly #participants = new Map<NodeId, Participant>()
   readonly #events: Event[] = []
-  /** The pages that host each node, and whether they were frozen when last checked. */
+  /** The page that hosts each node, and whether it was frozen when last checked. */
   readonly #hosts = new Map<NodeId, { readonly page: SimPage; isFrozen: boolean }>()
 
   note(transition: Transition, page: SimPage, now: number): void {
-    this.#lookAround(now)
+    this.#pollHosts(now)
     const { node } = transition
-    if (!this.#crew.has(node)) this.#crew.set(node, { node, person: page.home.id, name: `Tab ${page.name}` })
+    if (!this.#participants.has(node)) this.#participants.set(node, { node, person: page.home.id, name: `Tab ${page.name}` })
     if (transition.type === 'stopped') this.#hosts.delete(node)
     else if (this.#hosts.get(node)?.page !== page) this.#hosts.set(node, { page, isFrozen: false })
     const clock = page.clock.now()
     this.#events.push(...this.#recorder.hear(transition, clock).map((event) => shifted(event, now - clock)))
   }
 
-  /** Crashed and frozen pages report nothing. This is noticed at the next event. */
-  #lookAround(at: number): void {
+  /** Records crashes and freezes. Such pages report nothing, so they are polled at each event. */
+  #pollHosts(at: number): void {
     for (const [node, host] of this.#hosts) {
       const { isAlive, isFrozen } = host.page
       if (!isAlive) {
@@ -48,7 +48,7 @@ class Logbook {
   }
 
   get recording(): Recording {
-    const film = new RecordingTimeline({ crew: [...this.#crew.values()], from: blankPicture(0), events: this.#events })
-    return film.recording
+    const timeline = new RecordingTimeline({ crew: [...this.#participants.values()], from: blankPicture(0), events: this.#events })
+    return timeline.recording
   }
 }

@@ -1,14 +1,14 @@
 import type { Violation } from '../../../shared/sim/simulation.ts'
 
-/** The result of a run, whole or bare. */
+/** The result of a full-stack or core-only run. */
 export interface RunResult {
   readonly seed: number
-  /** Null if all laws held. */
+  /** Null if all invariants held. */
   readonly violation: Violation | null
-  /** The steps of all nodes. */
+  /** Total number of steps of all nodes. */
   readonly steps: number
   readonly commits: number
   readonly reigns: number
-  /** How many results clients were told. In bare worlds, how many reads were answered. */
+  /** The number of results that clients received. In a core-only run, the number of answered reads. */
   readonly answered: number
 }

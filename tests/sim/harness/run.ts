@@ -1,4 +1,4 @@
-/** One seed from beginning to verdict: first faults, then calm. */
+/** Runs one seed of the full-stack simulation: a fault phase, then the liveness check. */
 import { FaultInjector } from './fault-injector.ts'
 import { demandAgreement } from './liveness-check.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
@@ -18,12 +18,12 @@ export interface RunOptions {
   readonly trace?: Trace
   /** Called with every transition of every node, in order. */
   readonly transition?: PageOwner['transition']
-  /** See WorldOptions. */
+  /** See `SimulationOptions.drain`. */
   readonly drain?: () => Promise<void>
   /** Replaces parts of the profile that the seed draws. */
   readonly profile?: Partial<Profile>
   readonly faults?: readonly Fault[]
-  /** Instead of the simplified network. */
+  /** Creates the network, instead of the simplified default. */
   readonly surround?: Surround
 }
 
@@ -35,7 +35,7 @@ export interface Schedule {
 }
 
 export interface WholeVerdict extends RunResult {
-  /** The first law that was broken because a profile went on in two places. Null in all other worlds. */
+  /** The first violation that was tolerated, for example because a profile was cloned. Null in most runs. */
   readonly tolerated: Violation | null
 }
 
@@ -55,14 +55,14 @@ export async function runSeed({ seed, trace, drain, transition, surround, ...giv
     for (const fault of faults) simulation.trace('plan', describeFault(fault))
   }
   const cluster = new Cluster(simulation, profile, transition, surround)
-  const adversary = new FaultInjector(cluster)
+  const injector = new FaultInjector(cluster)
   void cluster.createList(cluster.newMachine())
-  adversary.plan(faults)
+  injector.plan(faults)
   const end = profile.quiet + profile.chaos
   cluster.clients.type(() => cluster.pages, profile.commandEvery, end)
   cluster.readers.look(() => cluster.pages, 2 * profile.commandEvery, end)
   await simulation.run(end)
-  if (simulation.violation === null) await demandAgreement(cluster, adversary)
+  if (simulation.violation === null) await demandAgreement(cluster, injector)
   const { violation, tolerated, steps } = simulation
   const { invariants, oracle } = cluster
   return { seed, violation, tolerated, steps, commits: invariants.lastCommitted, reigns: invariants.reigns, answered: oracle.answered }

@@ -1,6 +1,6 @@
 /**
- * Makes a failing run smaller: fewer and shorter faults, simpler settings, and an earlier end, as long as the same law is broken. Pure
- * over `run`, with a limited number of events (Zeller's ddmin for the faults, one try for each of the rest).
+ * Shrinks a failing run to fewer and shorter faults, simpler settings and an earlier end, while the same invariant is violated. Uses
+ * Zeller's ddmin for the faults and one try for each other change, within a budget of steps.
  */
 import { LIMITS, SESSIONS, TIMES } from '../../../shared/limits.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
@@ -10,55 +10,55 @@ export interface Shrunk {
   readonly schedule: Schedule
   readonly violation: NonNullable<WholeVerdict['violation']>
   readonly runs: number
-  /** The number of steps allowed in all runs together. */
+  /** The number of steps used by all runs together. */
   readonly events: number
 }
 
-/** Returns null if this schedule breaks no law. `told` is called with every smaller schedule. */
+/** Returns null if this schedule violates no invariant. `onSmaller` is called with every smaller failing schedule. */
 export async function shrink(
   schedule: Schedule,
   run: (schedule: Schedule) => Promise<WholeVerdict>,
   eventsMax: number,
-  told: (schedule: Schedule) => void = () => {},
+  onSmaller: (schedule: Schedule) => void = () => {},
 ): Promise<Shrunk | null> {
   const { violation, steps } = await run(schedule)
   if (violation === null) return null
   let best: Shrunk = { schedule, violation, runs: 1, events: steps }
-  const keeps = async (smaller: Schedule): Promise<boolean> => {
+  const stillFails = async (smaller: Schedule): Promise<boolean> => {
     if (best.events >= eventsMax) return false
-    const verdict = await run(smaller)
-    const isSame = verdict.violation?.invariant === best.violation.invariant
-    best = { ...best, runs: best.runs + 1, events: best.events + verdict.steps }
-    if (isSame && verdict.violation !== null) {
-      best = { ...best, schedule: smaller, violation: verdict.violation }
-      told(smaller)
+    const result = await run(smaller)
+    const isSame = result.violation?.invariant === best.violation.invariant
+    best = { ...best, runs: best.runs + 1, events: best.events + result.steps }
+    if (isSame && result.violation !== null) {
+      best = { ...best, schedule: smaller, violation: result.violation }
+      onSmaller(smaller)
     }
     return isSame
   }
-  // Simpler settings may need fewer faults, and the other way round, so repeat until nothing changes.
+  // Simpler settings may need fewer faults, and vice versa, so repeat until nothing changes.
   for (let before: Schedule | null = null; before !== best.schedule;) {
     before = best.schedule
-    await fewerFaults(before, keeps)
-    await earlierEnd(best, keeps)
-    for (const milder of MILDER) {
-      const profile = milder(best.schedule.profile)
-      if (JSON.stringify(profile) !== JSON.stringify(best.schedule.profile)) await keeps({ ...best.schedule, profile })
+    await fewerFaults(before, stillFails)
+    await earlierEnd(best, stillFails)
+    for (const simplify of SIMPLIFICATIONS) {
+      const profile = simplify(best.schedule.profile)
+      if (JSON.stringify(profile) !== JSON.stringify(best.schedule.profile)) await stillFails({ ...best.schedule, profile })
     }
-    await shorterFaults(best.schedule, keeps)
+    await shorterFaults(best.schedule, stillFails)
   }
   return best
 }
 
-type Keeps = (smaller: Schedule) => Promise<boolean>
+type StillFails = (smaller: Schedule) => Promise<boolean>
 
-async function fewerFaults(schedule: Schedule, keeps: Keeps): Promise<void> {
+async function fewerFaults(schedule: Schedule, stillFails: StillFails): Promise<void> {
   let { faults } = schedule
   for (let parts = 2; faults.length > 0;) {
     const size = Math.ceil(faults.length / parts)
     let isFewer = false
     for (let at = 0; at < faults.length && !isFewer; at += size) {
       const rest = [...faults.slice(0, at), ...faults.slice(at + size)]
-      isFewer = await keeps({ ...schedule, faults: rest })
+      isFewer = await stillFails({ ...schedule, faults: rest })
       if (isFewer) faults = rest
     }
     if (!isFewer && size === 1) return
@@ -66,28 +66,28 @@ async function fewerFaults(schedule: Schedule, keeps: Keeps): Promise<void> {
   }
 }
 
-/** Tries to end typing and faults when the law was broken, or earlier. */
-async function earlierEnd({ schedule, violation }: Shrunk, keeps: Keeps): Promise<void> {
+/** Tries to end the workload and the faults at the time of the violation, or earlier. */
+async function earlierEnd({ schedule, violation }: Shrunk, stillFails: StillFails): Promise<void> {
   const { profile, faults } = schedule
   const whole = profile.quiet + profile.chaos
   for (const end of [violation.at / 2, violation.at * 0.75, violation.at + 1]) {
     if (end >= whole - 1) continue
     const [quiet, chaos] = [Math.min(profile.quiet, end), Math.max(end - profile.quiet, 0)]
-    if (await keeps({ ...schedule, profile: { ...profile, quiet, chaos }, faults: faults.filter(({ at }) => at < end) })) return
+    if (await stillFails({ ...schedule, profile: { ...profile, quiet, chaos }, faults: faults.filter(({ at }) => at < end) })) return
   }
 }
 
-async function shorterFaults(schedule: Schedule, keeps: Keeps): Promise<void> {
+async function shorterFaults(schedule: Schedule, stillFails: StillFails): Promise<void> {
   let { faults } = schedule
   for (const [k, fault] of faults.entries()) {
     if (fault.lasts < 2) continue
     const shorter = faults.with(k, { ...fault, lasts: Math.floor(fault.lasts / 4) })
-    if (await keeps({ ...schedule, faults: shorter })) faults = shorter
+    if (await stillFails({ ...schedule, faults: shorter })) faults = shorter
   }
 }
 
-/** Each of these makes one setting harmless. */
-const MILDER: readonly ((profile: Profile) => Profile)[] = [
+/** Simplifications, each of which makes one parameter harmless. */
+const SIMPLIFICATIONS: readonly ((profile: Profile) => Profile)[] = [
   (profile) => ({ ...profile, network: { ...profile.network, loss: 0 } }),
   (profile) => ({ ...profile, network: { ...profile.network, duplicate: 0 } }),
   (profile) => ({ ...profile, network: { ...profile.network, reorder: 0 } }),
@@ -114,7 +114,7 @@ const MILDER: readonly ((profile: Profile) => Profile)[] = [
   (profile) => ({ ...profile, commandEvery: Math.max(profile.commandEvery, 1_000) }),
 ]
 
-/** A test that can be pasted. Everything that the seed draws anyway is left out. */
+/** Formats a shrunk schedule as a regression test to paste. Omits parameters that the seed draws anyway. */
 export function asTest({ schedule, violation }: Pick<Shrunk, 'schedule' | 'violation'>, drawn: Schedule): string {
   const { seed, profile, faults } = schedule
   const changed = Object.entries(profile).filter(

@@ -1,6 +1,6 @@
 /**
- * One run with a keeper: a member on a server that seldom stops, and phones that are hidden, freeze, vanish and return. While the keeper
- * runs, nobody who is linked with it may wait (A17).
+ * One run of the keeper simulation: a keeper that seldom stops, and phones that are hidden, freeze, vanish and return. While the keeper
+ * runs, no page connected to it may stall (A17).
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
@@ -16,14 +16,14 @@ import type { Trace } from '../../../shared/sim/simulation.ts'
 import { Patience } from './latency-checker.ts'
 
 export interface KeptVerdict extends Pick<RunResult, 'seed' | 'violation' | 'steps'> {
-  /** How often somebody's waiting edits were looked at while the keeper had to agree on them. */
+  /** How many times a page's pending edits were checked against the latency limit. */
   readonly looked: number
-  /** How often the keeper had other voters beside it. */
+  /** How many checks found the keeper leading with other voters. */
   readonly paired: number
 }
 
 const BUDGET = 400_000
-const TROUBLE: Millis = 90_000
+const FAULT_PHASE_MS: Millis = 90_000
 const PHONES_MAX = 5
 
 export async function runKeptSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<KeptVerdict> {
@@ -39,13 +39,13 @@ export async function runKeptSeed({ seed, trace }: { readonly seed: number; read
   browsers.open(keeper)
   for (let k = prng.below(3); k >= 0; k--) browsers.open(machineOf(browsers, false))
   await simulation.run(10_000)
-  const patience = new Patience(browsers, keeper)
-  live(browsers, keeper, patience, prng, simulation.now + TROUBLE)
-  await simulation.run(simulation.now + TROUBLE)
-  patience.end()
+  const latency = new Patience(browsers, keeper)
+  runWorkload(browsers, keeper, latency, prng, simulation.now + FAULT_PHASE_MS)
+  await simulation.run(simulation.now + FAULT_PHASE_MS)
+  latency.end()
   for (const { seat } of browsers.pages) seat.isHidden = false
   if (simulation.violation === null) await demandReunion(browsers)
-  return { seed, violation: simulation.violation, steps: simulation.steps, looked: patience.looked, paired: patience.paired }
+  return { seed, violation: simulation.violation, steps: simulation.steps, looked: latency.looked, paired: latency.paired }
 }
 
 function machineOf(browsers: Browsers, isKeeper: boolean): SimMachine {
@@ -54,12 +54,12 @@ function machineOf(browsers: Browsers, isKeeper: boolean): SimMachine {
   return machine
 }
 
-/** Random events, one after the other, until `end`. */
-function live(browsers: Browsers, keeper: SimMachine, patience: Patience, prng: Prng, end: Millis): void {
+/** Schedules random user actions and faults, one after another, until `end`. */
+function runWorkload(browsers: Browsers, keeper: SimMachine, latency: Patience, prng: Prng, end: Millis): void {
   const { simulation } = browsers
   let count = 0
   const later = (run: () => void): void => void simulation.after(prng.between(1_000, 20_000), () => simulation.now < end && run())
-  const happen = (): void => {
+  const step = (): void => {
     if (simulation.now >= end) return
     const phones = browsers.pages.filter((page) => page.home !== keeper && !page.isFrozen)
     const page = phones.length === 0 ? null : prng.pick(phones)
@@ -67,19 +67,19 @@ function live(browsers: Browsers, keeper: SimMachine, patience: Patience, prng: 
     if (page === null || kind < 8) open(browsers, keeper, prng)
     else if (kind < 60) edit(browsers, page, prng, `text ${++count}`)
     else if (kind < 75) hide(browsers, page, prng, later)
-    else if (kind < 85) see(browsers, page, true)
-    else if (kind < 90) patience.vanish(page, () => page.leave())
-    else if (kind < 94) patience.vanish(page, () => page.crash())
-    else if (kind < 96) restart(browsers, keeper, patience, prng)
+    else if (kind < 85) setVisible(browsers, page, true)
+    else if (kind < 90) latency.vanish(page, () => page.leave())
+    else if (kind < 94) latency.vanish(page, () => page.crash())
+    else if (kind < 96) restart(browsers, keeper, latency, prng)
     else {
       const isCut = (from: { machine: number }, to: { machine: number }): boolean =>
         (from.machine === page.machine) !== (to.machine === page.machine)
-      patience.vanish(page, () => browsers.network.block(isCut))
+      latency.vanish(page, () => browsers.network.block(isCut))
       later(() => browsers.network.free(isCut))
     }
-    simulation.after(prng.between(50, 2_000), happen)
+    simulation.after(prng.between(50, 2_000), step)
   }
-  happen()
+  step()
 }
 
 function open(browsers: Browsers, keeper: SimMachine, prng: Prng): void {
@@ -90,31 +90,31 @@ function open(browsers: Browsers, keeper: SimMachine, prng: Prng): void {
   browsers.open(machine, machine.tabs[0])
 }
 
-/** The page tells the others at once. The system may stop it then, or some seconds later. */
+/** Hides a page, which announces that immediately. The system may freeze it right away or some seconds later. */
 function hide(browsers: Browsers, page: SimPage, prng: Prng, later: (run: () => void) => void): void {
-  see(browsers, page, false)
+  setVisible(browsers, page, false)
   if (prng.chance(0.5)) return
   browsers.simulation.after(prng.chance(0.3) ? 0 : prng.between(0, 4_000), () => page.seat.isHidden === true && page.freeze())
   later(() => {
     page.thaw()
-    see(browsers, page, true)
+    setVisible(browsers, page, true)
   })
 }
 
-function see(browsers: Browsers, page: SimPage, isSeen: boolean): void {
-  page.seat.isHidden = !isSeen
-  browsers.simulation.trace(page.name, isSeen ? 'is seen' : 'is hidden')
+function setVisible(browsers: Browsers, page: SimPage, isVisible: boolean): void {
+  page.seat.isHidden = !isVisible
+  browsers.simulation.trace(page.name, isVisible ? 'is seen' : 'is hidden')
   page.deliver(() => {
     page.client?.host.announce()
-    if (isSeen) page.client?.host.resting.use()
+    if (isVisible) page.client?.host.resting.use()
   })
 }
 
-/** The server is stopped, by power or by its owner, and starts again. */
-function restart(browsers: Browsers, keeper: SimMachine, patience: Patience, prng: Prng): void {
+/** Crashes or shuts down the keeper, and restarts it later. */
+function restart(browsers: Browsers, keeper: SimMachine, latency: Patience, prng: Prng): void {
   const [page] = keeper.pages
   if (page === undefined) return
-  patience.stop()
+  latency.stop()
   if (prng.chance(0.5)) page.crash()
   else page.leave()
   browsers.simulation.after(prng.between(500, 10_000), () => browsers.open(keeper, keeper.tabs[0]))

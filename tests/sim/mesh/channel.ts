@@ -1,4 +1,4 @@
-/** One end of a data channel in a simulated world: in order, without loss, and held up for as long as its network is cut. */
+/** One end of a simulated data channel: ordered, lossless, and stalled while its network path is cut. */
 import { DIRECT_CAPACITY, DRAINED_BYTES, type Channel, type ChannelEvents, type ChannelSignal } from '../../../shared/mesh/types.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { Station } from '../../../shared/sim/transport.ts'
@@ -7,14 +7,14 @@ import { describe, endOf } from '../../support/descriptions.ts'
 
 export interface Air {
   readonly simulation: Simulation
-  /** All that are open or may be. */
+  /** All channels that are open or still connecting. */
   readonly channels: Set<SimChannel>
   passes(from: Station, to: Station): boolean
   delay(from: Station, to: Station): Millis
   handshake(): Millis
 }
 
-/** As in browsers: ICE misses the other side, then gives it up. */
+/** ICE timeouts as in browsers: the connection counts as disconnected first, and later as failed. */
 const ICE = { missedAfter: 5_000, lostAfter: 30_000 } as const
 const CHECK_EVERY: Millis = 50
 
@@ -23,54 +23,54 @@ let count = 0
 export class SimChannel implements Channel {
   readonly capacity = DIRECT_CAPACITY
   readonly station: Station
-  /** What it sends from now on is lost. */
+  /** Everything sent from now on is lost. */
   isMute = false
-  readonly #air: Air
+  readonly #network: Air
   readonly #events: ChannelEvents
   readonly #number = ++count
   #other: SimChannel | null = null
   #isOver = false
   #cutSince: Millis | null = null
-  /** On their way to the other end. */
-  #waiting: { readonly at: Millis; readonly bytes: number; readonly arrive: () => void }[] = []
-  #load = 0
+  /** Frames in flight to the other end. */
+  #inFlight: { readonly at: Millis; readonly bytes: number; readonly arrive: () => void }[] = []
+  #bufferedBytes = 0
   #lastAt: Millis = 0
 
-  constructor(air: Air, station: Station, initiator: boolean, events: ChannelEvents) {
-    this.#air = air
+  constructor(network: Air, station: Station, initiator: boolean, events: ChannelEvents) {
+    this.#network = network
     this.station = station
     this.#events = events
-    air.channels.add(this)
+    network.channels.add(this)
     if (initiator) this.#later(1, () => events.signal({ type: 'offer', sdp: describe(this.#number) }))
   }
 
   send(frame: Uint8Array): boolean {
     if (this.#isOver || this.#other === null) return false
     const [copy, other] = [frame.slice(), this.#other]
-    this.#put(copy.byteLength, () => !other.#isOver && other.#events.frame(copy))
+    this.#enqueue(copy.byteLength, () => !other.#isOver && other.#events.frame(copy))
     return true
   }
 
   buffered(): number {
-    return this.#load
+    return this.#bufferedBytes
   }
 
   signal(signal: ChannelSignal): void {
     if (signal.type === 'candidate') return
-    const other = [...this.#air.channels].find((one) => one.#number === endOf(signal.sdp))
+    const other = [...this.#network.channels].find((one) => one.#number === endOf(signal.sdp))
     if (other === undefined) return
     if (signal.type === 'offer') this.#later(1, () => this.#events.signal({ type: 'answer', sdp: describe(this.#number) }))
-    else this.#air.simulation.after(this.#air.handshake(), () => this.#meet(other))
+    else this.#network.simulation.after(this.#network.handshake(), () => this.#connect(other))
   }
 
   isConnected(): boolean {
-    return this.#other !== null && (this.#cutSince === null || this.#air.simulation.now - this.#cutSince < ICE.missedAfter)
+    return this.#other !== null && (this.#cutSince === null || this.#network.simulation.now - this.#cutSince < ICE.missedAfter)
   }
 
   destroy(): void {
     if (this.#isOver) return
     const other = this.#other
-    if (other !== null) this.#put(0, () => other.#close())
+    if (other !== null) this.#enqueue(0, () => other.#close())
     this.#end()
   }
 
@@ -78,55 +78,55 @@ export class SimChannel implements Channel {
     this.destroy()
   }
 
-  /** Something changed about who reaches whom. */
+  /** Re-evaluates the connection. Call it whenever reachability has changed. */
   look(): void {
     const other = this.#other
     if (other === null) return
-    this.#flow()
-    const isCut = !other.station.isAlive || !this.#air.passes(this.station, other.station) || !this.#air.passes(other.station, this.station)
+    this.#flush()
+    const isCut = !other.station.isAlive || !this.#network.passes(this.station, other.station) || !this.#network.passes(other.station, this.station)
     if (!isCut) this.#cutSince = null
     else if (this.#cutSince === null) {
-      const since = (this.#cutSince = this.#air.simulation.now)
-      this.#air.simulation.after(ICE.lostAfter, () => this.#cutSince === since && this.station.deliver(() => this.#close()))
+      const since = (this.#cutSince = this.#network.simulation.now)
+      this.#network.simulation.after(ICE.lostAfter, () => this.#cutSince === since && this.station.deliver(() => this.#close()))
     }
   }
 
-  /** Tries until one side gives up. */
-  #meet(other: SimChannel): void {
+  /** Connects the two ends, retrying until one of them gives up. */
+  #connect(other: SimChannel): void {
     if (this.#isOver || other.#isOver || !this.station.isAlive || !other.station.isAlive) return
     const ends = [this.station, other.station] as const
-    if (!this.#air.passes(...ends) || !this.#air.passes(ends[1], ends[0]))
-      return void this.#air.simulation.after(CHECK_EVERY, () => this.#meet(other))
+    if (!this.#network.passes(...ends) || !this.#network.passes(ends[1], ends[0]))
+      return void this.#network.simulation.after(CHECK_EVERY, () => this.#connect(other))
     this.#other = other
     other.#other = this
     for (const end of [this, other]) end.#later(0, () => end.#events.opened())
   }
 
-  #put(bytes: number, arrive: () => void): void {
+  #enqueue(bytes: number, arrive: () => void): void {
     if (this.isMute) return
-    const at = Math.max(this.#lastAt, this.#air.simulation.now + this.#air.delay(this.station, this.#other!.station))
+    const at = Math.max(this.#lastAt, this.#network.simulation.now + this.#network.delay(this.station, this.#other!.station))
     this.#lastAt = at
-    this.#load += bytes
-    this.#waiting.push({ at, bytes, arrive })
-    this.#air.simulation.at(at, () => this.#flow())
+    this.#bufferedBytes += bytes
+    this.#inFlight.push({ at, bytes, arrive })
+    this.#network.simulation.at(at, () => this.#flush())
   }
 
-  #flow(): void {
+  #flush(): void {
     const { station } = this.#other!
-    const before = this.#load
-    while (this.#waiting.length > 0 && this.#waiting[0]!.at <= this.#air.simulation.now && this.#air.passes(this.station, station)) {
-      const { bytes, arrive } = this.#waiting.shift()!
-      this.#load -= bytes
+    const before = this.#bufferedBytes
+    while (this.#inFlight.length > 0 && this.#inFlight[0]!.at <= this.#network.simulation.now && this.#network.passes(this.station, station)) {
+      const { bytes, arrive } = this.#inFlight.shift()!
+      this.#bufferedBytes -= bytes
       station.deliver(arrive)
     }
-    if (before > DRAINED_BYTES && this.#load <= DRAINED_BYTES) this.#later(0, () => this.#events.drained())
+    if (before > DRAINED_BYTES && this.#bufferedBytes <= DRAINED_BYTES) this.#later(0, () => this.#events.drained())
   }
 
-  #later(delay: Millis, tell: () => void): void {
-    this.#air.simulation.after(delay, () => this.station.deliver(() => !this.#isOver && tell()))
+  #later(delay: Millis, notify: () => void): void {
+    this.#network.simulation.after(delay, () => this.station.deliver(() => !this.#isOver && notify()))
   }
 
-  /** The browser gives it up. */
+  /** Closes the channel from the browser's side, and notifies its owner. */
   #close(): void {
     if (this.#isOver) return
     this.#end()
@@ -135,6 +135,6 @@ export class SimChannel implements Channel {
 
   #end(): void {
     this.#isOver = true
-    this.#air.channels.delete(this)
+    this.#network.channels.delete(this)
   }
 }

@@ -1,4 +1,7 @@
-/** A network for simulated worlds in which every page has the real mesh: connections, a signaling server and tabs of one browser. */
+/**
+ * A simulated network on which every page runs the real mesh, with data channels, a signaling server and a local channel between the tabs
+ * of one browser.
+ */
 import { Mesh } from '../../../shared/mesh/mesh.ts'
 import type { CrowdRules } from '../../../shared/mesh/topology.ts'
 import type { MeshOptions } from '../../../shared/mesh/options.ts'
@@ -14,19 +17,19 @@ import type { Barrier, Station, SimulationNetwork } from '../../../shared/sim/tr
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { SimChannel, type Air } from './channel.ts'
 
-/** From one page over the signaling server to another. */
-const NEWS: readonly [Millis, Millis] = [1, 20]
-/** The signaling server asks so rarely whether a tab that crashed is there. */
+/** Latency range from one page through the signaling server to another. */
+const SIGNALING_MS: readonly [Millis, Millis] = [1, 20]
+/** The longest time that the signaling server takes to notice a crashed tab. */
 const MISSED_AFTER: Millis = 10_000
 const KEY = new Uint8Array(32)
 
-/** A page in it. */
-interface Post {
+/** A page's attachment to the network. */
+interface Endpoint {
   readonly station: Station
   events: IntroducerEvents | null
   near: NearEvents | null
   isIntroduced: boolean
-  /** When the last word of the signaling server arrives. */
+  /** Arrival time of the signaling server's last event, to keep events in order. */
   newsAt: Millis
 }
 
@@ -34,14 +37,14 @@ export class MeshNetwork implements SimulationNetwork, Air {
   readonly simulation: Simulation
   readonly prng: Prng
   readonly channels = new Set<SimChannel>()
-  /** Signals with frames in them. */
+  /** Number of signals that carried relayed frames. */
   byServer = 0
   readonly #profile: () => NetworkProfile
   readonly #sent: OnSent
-  /** No healing ends it. */
-  readonly #scar: Barrier
-  readonly #crowd: CrowdRules
-  readonly #posts = new Map<TabId, Post>()
+  /** A permanent barrier, which `heal` does not remove. */
+  readonly #permanentCut: Barrier
+  readonly #topologyRules: CrowdRules
+  readonly #endpoints = new Map<TabId, Endpoint>()
   readonly #barriers = new Barriers()
   readonly #meshes: Mesh[] = []
   #isUp = true
@@ -50,51 +53,51 @@ export class MeshNetwork implements SimulationNetwork, Air {
     simulation: Simulation,
     profile: () => NetworkProfile,
     sent: OnSent,
-    scar: Barrier = () => false,
+    permanentCut: Barrier = () => false,
     linkedTabs: number = LIMITS.linkedTabs,
   ) {
     this.simulation = simulation
     this.prng = simulation.prng('network')
     this.#profile = profile
     this.#sent = sent
-    this.#scar = scar
-    this.#crowd = { others: linkedTabs, isSparing: () => true }
+    this.#permanentCut = permanentCut
+    this.#topologyRules = { others: linkedTabs, isSparing: () => true }
   }
 
   transport(station: Station, clock: Clock): Transport {
-    const post: Post = { station, events: null, near: null, isIntroduced: false, newsAt: 0 }
-    this.#posts.set(station.tab, post)
+    const endpoint: Endpoint = { station, events: null, near: null, isIntroduced: false, newsAt: 0 }
+    this.#endpoints.set(station.tab, endpoint)
     const options: MeshOptions = {
       tab: station.tab,
       clock,
       seal: new Seal(KEY, station.tab),
-      crowd: this.#crowd,
+      crowd: this.#topologyRules,
       isProven: () => true,
       admits: () => false,
-      openNear: (events) => this.#openNear(post, events),
+      openNear: (events) => this.#openLocalChannel(endpoint, events),
       openChannel: ({ initiator }, events) => new SimChannel(this, station, initiator, events),
-      introduce: (events) => this.#introduce(post, events),
+      introduce: (events) => this.#connectSignaling(endpoint, events),
     }
     const leaving = (): void => {
       for (const one of this.channels) if (one.station === station) one.isMute = this.prng.chance(this.#profile().farewellLoss)
     }
-    const mesh = new OverheardMesh(options, (tab, message) => this.#say(station, tab, message), leaving)
+    const mesh = new ObservedMesh(options, (tab, message) => this.#reportSent(station, tab, message), leaving)
     this.#meshes.push(mesh)
     return mesh
   }
 
-  /** How often all pages together carried for others, say, as `Mesh.counts` calls it. */
+  /** The sum of one `Mesh.counts` counter over all pages. */
   count(what: string): number {
     return this.#meshes.reduce((sum, { counts }) => sum + (counts[what] ?? 0), 0)
   }
 
-  #say(from: Station, tab: TabId, message: Uint8Array): void {
-    const to = this.#posts.get(tab)
+  #reportSent(from: Station, tab: TabId, message: Uint8Array): void {
+    const to = this.#endpoints.get(tab)
     if (to !== undefined) this.#sent(from, to.station, message)
   }
 
   look(): void {
-    for (const post of this.#posts.values()) if (!post.station.isAlive) this.#died(post)
+    for (const endpoint of this.#endpoints.values()) if (!endpoint.station.isAlive) this.#died(endpoint)
     for (const channel of this.channels) channel.look()
   }
 
@@ -121,15 +124,15 @@ export class MeshNetwork implements SimulationNetwork, Air {
   signaling(isUp: boolean): void {
     if (this.#isUp === isUp) return
     this.#isUp = isUp
-    for (const post of this.#posts.values()) {
-      if (isUp) this.#join(post)
-      else if (post.isIntroduced) this.#news(post, (events) => events.down())
-      post.isIntroduced = false
+    for (const endpoint of this.#endpoints.values()) {
+      if (isUp) this.#join(endpoint)
+      else if (endpoint.isIntroduced) this.#notify(endpoint, (events) => events.down())
+      endpoint.isIntroduced = false
     }
   }
 
   passes(from: Station, to: Station): boolean {
-    return !this.#scar(from, to) && this.#barriers.passes(from, to)
+    return !this.#permanentCut(from, to) && this.#barriers.passes(from, to)
   }
 
   delay(from: Station, to: Station): Millis {
@@ -142,92 +145,92 @@ export class MeshNetwork implements SimulationNetwork, Air {
     return this.prng.between(...this.#profile().handshake)
   }
 
-  #introduce(post: Post, events: IntroducerEvents): SignalingClient {
-    post.events = events
-    this.#join(post)
+  #connectSignaling(endpoint: Endpoint, events: IntroducerEvents): SignalingClient {
+    endpoint.events = events
+    this.#join(endpoint)
     return {
       signal: (to, bytes) => {
-        const other = this.#posts.get(to)
-        if (!post.isIntroduced || other?.isIntroduced !== true) return
+        const other = this.#endpoints.get(to)
+        if (!endpoint.isIntroduced || other?.isIntroduced !== true) return
         const copy = bytes.slice()
         if (framesIn(copy) !== null) this.byServer++
-        this.#news(other, (events) => events.signal(post.station.tab, copy))
+        this.#notify(other, (events) => events.signal(endpoint.station.tab, copy))
       },
       retryNow: () => {},
-      close: () => this.#leave(post),
+      close: () => this.#leave(endpoint),
     }
   }
 
-  #join(post: Post): void {
-    this.simulation.after(this.prng.between(...NEWS), () => {
-      if (!this.#isUp || post.isIntroduced || post.events === null || !post.station.isAlive) return
-      const others = [...this.#posts.values()].filter(({ isIntroduced }) => isIntroduced)
-      post.isIntroduced = true
-      this.#news(post, (events) => events.up({ tabs: others.map(({ station }) => station.tab), ice: [] }))
-      for (const other of others) this.#news(other, (events) => events.joined(post.station.tab))
+  #join(endpoint: Endpoint): void {
+    this.simulation.after(this.prng.between(...SIGNALING_MS), () => {
+      if (!this.#isUp || endpoint.isIntroduced || endpoint.events === null || !endpoint.station.isAlive) return
+      const others = [...this.#endpoints.values()].filter(({ isIntroduced }) => isIntroduced)
+      endpoint.isIntroduced = true
+      this.#notify(endpoint, (events) => events.up({ tabs: others.map(({ station }) => station.tab), ice: [] }))
+      for (const other of others) this.#notify(other, (events) => events.joined(endpoint.station.tab))
     })
   }
 
-  /** In order. */
-  #news(post: Post, tell: (events: IntroducerEvents) => void): void {
-    post.newsAt = Math.max(post.newsAt, this.simulation.now + this.prng.between(...NEWS))
-    this.simulation.at(post.newsAt, () => post.station.deliver(() => tell(post.events!)))
+  /** Delivers a signaling event to a page, in order. */
+  #notify(endpoint: Endpoint, notify: (events: IntroducerEvents) => void): void {
+    endpoint.newsAt = Math.max(endpoint.newsAt, this.simulation.now + this.prng.between(...SIGNALING_MS))
+    this.simulation.at(endpoint.newsAt, () => endpoint.station.deliver(() => notify(endpoint.events!)))
   }
 
-  #died(post: Post): void {
-    this.#posts.delete(post.station.tab)
-    if (post.isIntroduced) this.simulation.after(this.prng.chance(0.8) ? 0 : this.prng.between(0, MISSED_AFTER), () => this.#leave(post))
+  #died(endpoint: Endpoint): void {
+    this.#endpoints.delete(endpoint.station.tab)
+    if (endpoint.isIntroduced) this.simulation.after(this.prng.chance(0.8) ? 0 : this.prng.between(0, MISSED_AFTER), () => this.#leave(endpoint))
   }
 
-  #leave(post: Post): void {
-    if (!post.isIntroduced) return
-    post.isIntroduced = false
-    for (const other of this.#posts.values()) if (other.isIntroduced) this.#news(other, (events) => events.left(post.station.tab))
+  #leave(endpoint: Endpoint): void {
+    if (!endpoint.isIntroduced) return
+    endpoint.isIntroduced = false
+    for (const other of this.#endpoints.values()) if (other.isIntroduced) this.#notify(other, (events) => events.left(endpoint.station.tab))
   }
 
-  #openNear(post: Post, events: NearEvents): LocalChannel {
-    const { tab, machine } = post.station
-    post.near = events
-    const neighbours = (to: TabId | null): readonly Post[] =>
-      [...this.#posts.values()].filter(
+  #openLocalChannel(endpoint: Endpoint, events: NearEvents): LocalChannel {
+    const { tab, machine } = endpoint.station
+    endpoint.near = events
+    const neighbours = (to: TabId | null): readonly Endpoint[] =>
+      [...this.#endpoints.values()].filter(
         ({ station }) => station.machine === machine && station.tab !== tab && (to ?? station.tab) === station.tab,
       )
-    const tell = ({ station, near }: Post, what: (events: NearEvents) => void): void => {
+    const notify = ({ station, near }: Endpoint, what: (events: NearEvents) => void): void => {
       if (near !== null) this.simulation.after(1, () => station.deliver(() => what(near)))
     }
     return {
       call(to) {
         for (const other of neighbours(to)) {
-          tell(other, (events) => events.here(tab))
-          if (other.near !== null) tell(post, (events) => events.here(other.station.tab))
+          notify(other, (events) => events.here(tab))
+          if (other.near !== null) notify(endpoint, (events) => events.here(other.station.tab))
         }
       },
-      send: (to, piece) => neighbours(to).forEach((other) => tell(other, (events) => events.arrived(tab, piece))),
+      send: (to, fragment) => neighbours(to).forEach((other) => notify(other, (events) => events.arrived(tab, fragment))),
       close() {
-        post.near = null
+        endpoint.near = null
       },
     }
   }
 }
 
-/** A mesh that tells what its page says. */
-class OverheardMesh extends Mesh {
-  readonly #says: (tab: TabId, message: Uint8Array) => void
+/** A mesh that reports every outgoing message to the checkers. */
+class ObservedMesh extends Mesh {
+  readonly #onSend: (tab: TabId, message: Uint8Array) => void
   readonly #leaving: () => void
 
-  constructor(options: MeshOptions, says: (tab: TabId, message: Uint8Array) => void, leaving: () => void) {
+  constructor(options: MeshOptions, onSend: (tab: TabId, message: Uint8Array) => void, leaving: () => void) {
     super(options)
-    this.#says = says
+    this.#onSend = onSend
     this.#leaving = leaving
   }
 
   override send(tab: TabId, message: Uint8Array): void {
-    this.#says(tab, message)
+    this.#onSend(tab, message)
     super.send(tab, message)
   }
 
   override farewell(frames: Parameters<Mesh['farewell']>[0]): void {
-    for (const { tab, message } of frames) this.#says(tab, message)
+    for (const { tab, message } of frames) this.#onSend(tab, message)
     this.#leaving()
     super.farewell(frames)
   }

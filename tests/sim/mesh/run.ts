@@ -1,6 +1,6 @@
 /**
- * A simulated world in which pages are linked as in browsers, by way of each other too, and in which two of the browsers never hear each
- * other, or only one of them the other: no healing ends that, and all the same everybody must agree.
+ * One run of the mesh simulation: pages use the real mesh, including relays, and two of the browsers are permanently cut off from each
+ * other in one or both directions. All tabs must still agree.
  */
 import { LIMITS } from '../../../shared/limits.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
@@ -11,30 +11,30 @@ import type { Trace } from '../../../shared/sim/simulation.ts'
 import { MeshNetwork } from './network.ts'
 
 export interface MeshVerdict extends RunResult {
-  /** Pieces that pages passed on for others. */
+  /** Number of fragments that pages relayed for their peers. */
   readonly carried: number
-  /** Signals by which the server passed frames on. */
+  /** Number of signals in which the server relayed frames. */
   readonly byServer: number
 }
 
 export async function runMeshSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<MeshVerdict> {
   let network: MeshNetwork | null = null
   const prng = new Prng(seed, 'apart')
-  const isApart = drawApart(prng)
+  const permanentCut = drawPermanentCut(prng)
   const profile = { machinesMax: prng.pick([2, 3, 3, 4]), pagesMax: prng.pick([1, 1, 2]) }
-  // The rules of large rooms, in small ones.
+  // A low limit makes small rooms use the sparse topology of large ones.
   const linkedTabs = prng.pick([LIMITS.linkedTabs, LIMITS.linkedTabs, 1, 0])
-  const verdict = await runSeed({
+  const result = await runSeed({
     seed,
-    surround: (simulation, profile, sent) => (network = new MeshNetwork(simulation, profile, sent, isApart, linkedTabs)),
+    surround: (simulation, profile, sent) => (network = new MeshNetwork(simulation, profile, sent, permanentCut, linkedTabs)),
     profile,
     ...(trace === undefined ? {} : { trace }),
   })
-  return { ...verdict, carried: network!.count('carried'), byServer: network!.byServer }
+  return { ...result, carried: network!.count('carried'), byServer: network!.byServer }
 }
 
-/** Mostly the first two, since there may be no third. */
-function drawApart(prng: Prng): Barrier {
+/** Draws the permanent cut. It is often between the first two browsers, since there may be no third. */
+function drawPermanentCut(prng: Prng): Barrier {
   const [one, other] = prng.pick([
     [0, 1],
     [1, 0],

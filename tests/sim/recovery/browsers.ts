@@ -1,4 +1,4 @@
-/** Browsers whose list goes on in several clusters. Each cluster is checked by its own laws. */
+/** Simulated browsers whose list may split into several clusters. Each cluster has its own safety checker. */
 import type { NodeId } from '../../../shared/host/ports.ts'
 import { found } from '../../../shared/list-client/create-list.ts'
 import { conflictsIn } from '../../../shared/list-client/conflicts.ts'
@@ -18,7 +18,7 @@ import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { VisibilityChecker } from './visibility-checker.ts'
 import { HistoryChecker } from './edit-checker.ts'
 
-/** An id in the middle of the range, so that there are smaller and greater ones. */
+/** The first cluster's id. It is mid-range, so that later ids can be smaller or greater. */
 export const FIRST: ClusterId = `8${'0'.repeat(31)}`
 
 export class Browsers implements PageOwner {
@@ -35,15 +35,18 @@ export class Browsers implements PageOwner {
     applied: (applied: AppliedCommand): void => this.truth.applied(applied),
     united: (): void => void this.unions++,
   }
-  /** This browser is lost as soon as another one has stored its next edit. It shows the edit as agreed, but nobody else learns that. */
+  /**
+   * This browser is wiped as soon as another has stored its next edit. It shows the edit as agreed, but no other browser learns of the
+   * commit.
+   */
   doomed: SimMachine | null = null
   readonly #invariants = new Map<ClusterId, SafetyChecker>()
-  /** Clusters in which a disk forgot what it had stored. Raft promises nothing there. */
-  readonly #lawless = new Set<ClusterId>()
+  /** Clusters in which a disk lost durable data, so that Raft's guarantees do not apply. */
+  readonly #unchecked = new Set<ClusterId>()
   readonly #backups = new Map<SimMachine, Storage>()
   restored = 0
   unions = 0
-  /** Copies that tabs stored that were never admitted: they were lent (I9). */
+  /** Number of snapshots that tabs stored through state transfer, without having been admitted (I9). */
   borrowed = 0
   readonly #clusterOf = new Map<NodeId, ClusterId>()
 
@@ -63,7 +66,7 @@ export class Browsers implements PageOwner {
     return this.machines.flatMap(({ pages }) => pages)
   }
 
-  /** How many clusters there have been. */
+  /** The number of clusters created so far. */
   get clusters(): number {
     return new Set(this.#clusterOf.values()).size
   }
@@ -75,48 +78,51 @@ export class Browsers implements PageOwner {
     return machine
   }
 
-  /** People reload pages that ask for it. In the end they reload all that are older, too. Reloaded pages are of the current build. */
+  /**
+   * Reloads the pages that ask for it, as users would. With `areOlderToo`, also all pages of an older build. Reloaded pages get the current
+   * build.
+   */
   reloadAsked(areOlderToo = false): void {
     for (const page of this.pages) {
-      const { seat, client } = page
-      const isTooOld = seat.isOlder === true && (areOlderToo || page.isTooOld || client?.host.refusedBy === 'protocol')
+      const { seat: tab, client } = page
+      const isTooOld = tab.isOlder === true && (areOlderToo || page.isTooOld || client?.host.refusedBy === 'protocol')
       if (!isTooOld && client?.phase.at !== 'stopped') continue
-      // Nobody is quicker. Until then, the page stores why it stopped.
+      // A user needs at least a second, during which the page stores why it stopped.
       this.simulation.after(1_000, () => {
         if (!page.isAlive) return
         this.simulation.trace(page.name, 'is reloaded')
-        seat.isOlder = false
+        tab.isOlder = false
         this.reload(page)
       })
     }
   }
 
-  /** "New list", as the client does it. Then its page opens. */
+  /** Creates the list on this machine as the client's "New list" does, then opens its page. */
   async createList(machine: SimMachine): Promise<void> {
-    const seat = machine.newTab(null)
-    const page = new SimPage(this, machine, seat)
+    const tab = machine.newTab(null)
+    const page = new SimPage(this, machine, tab)
     const { disk, registry, clock, randomId } = page.options
     const node = randomId()
     this.simulation.answered()
-    const founded = await found(
+    const created = await found(
       disk,
       { node, machine: machine.id, cluster: FIRST, nonce: randomId(), at: clock.wall() },
       'the list',
       randomId(),
     )
-    if (!founded.ok) return this.createList(machine)
+    if (!created.ok) return this.createList(machine)
     await registry.putNode({ node, room: ROOM, lastTerm: 1, lastIndex: 3, incarnation: 1, retired: false })
     page.crash()
-    founded.value.journal.close()
-    this.open(machine, seat)
+    created.value.journal.close()
+    this.open(machine, tab)
   }
 
-  open(machine: SimMachine, seat: BrowserTab = machine.newTab(null)): void {
-    if (seat.page !== null || (machine.isGuest && machine.pages.length > 0)) return
+  open(machine: SimMachine, tab: BrowserTab = machine.newTab(null)): void {
+    if (tab.page !== null || (machine.isGuest && machine.pages.length > 0)) return
     if (machine.isGuest) this.wipe(machine)
-    const page = new SimPage(this, machine, seat)
-    machine.keep(seat)
-    seat.page = page
+    const page = new SimPage(this, machine, tab)
+    machine.keep(tab)
+    tab.page = page
     this.simulation.trace(page.name, 'opens')
     this.load(page)
   }
@@ -136,7 +142,7 @@ export class Browsers implements PageOwner {
     if (read.ok && (read.value.kind === 'birth' || read.value.kind === 'compacted' || read.value.kind === 'base')) {
       const { cluster, node } = read.value
       this.#clusterOf.set(node, cluster)
-      if (!this.#invariants.has(cluster) && !this.#lawless.has(cluster)) {
+      if (!this.#invariants.has(cluster) && !this.#unchecked.has(cluster)) {
         const invariants = new SafetyChecker(this.simulation, () => {})
         this.#invariants.set(cluster, invariants)
         if (read.value.kind === 'compacted') invariants.begin(read.value.covered)
@@ -145,8 +151,8 @@ export class Browsers implements PageOwner {
     }
     this.#invariantsOf(place)?.journals.landed(place, number, record, replaces)
     const hasEdit = read.ok && read.value.kind === 'save' && read.value.entries.some(({ body }) => body.type === 'command')
-    const keeper = this.machines.find(({ storage }) => storage.journals.has(place))
-    if (hasEdit && this.doomed !== null && keeper !== this.doomed && keeper?.isGuest === false) this.#lose(this.doomed)
+    const holder = this.machines.find(({ storage }) => storage.journals.has(place))
+    if (hasEdit && this.doomed !== null && holder !== this.doomed && holder?.isGuest === false) this.#lose(this.doomed)
   }
 
   wipe(machine: SimMachine): void {
@@ -156,7 +162,7 @@ export class Browsers implements PageOwner {
     machine.wipe()
   }
 
-  /** The browser deletes the databases of its nodes, and keeps the one of the origin. */
+  /** Deletes the browser's node databases, but keeps the origin's database. */
   loseJournals(machine: SimMachine): void {
     this.simulation.trace(`machine ${machine.index + 1}`, 'loses its journals')
     for (const page of machine.pages) page.crash()
@@ -168,7 +174,7 @@ export class Browsers implements PageOwner {
     this.#backups.set(machine, machine.storage.copy(''))
   }
 
-  /** A browser is restored from its backup, if it has one. */
+  /** Restores a browser from its backup, if it has one. */
   restore(machine: SimMachine): void {
     const backup = this.#backups.get(machine)
     if (backup === undefined) return
@@ -180,7 +186,7 @@ export class Browsers implements PageOwner {
     machine.restore(backup.copy(''))
   }
 
-  /** Somebody copies a profile, and both browsers go on. */
+  /** Clones a profile into a new browser, while the original keeps running. */
   copy(machine: SimMachine): void {
     if (machine.isGuest) return
     this.restored++
@@ -193,10 +199,10 @@ export class Browsers implements PageOwner {
   }
 
   isLawless(cluster: ClusterId): boolean {
-    return this.#lawless.has(cluster)
+    return this.#unchecked.has(cluster)
   }
 
-  /** This storage may lose or repeat what it has promised, so the invariants of Raft no longer hold in the clusters of its nodes. */
+  /** Stops checking Raft's invariants in the clusters of this storage's nodes, because it may lose or repeat what it promised. */
   protected distrust({ journals }: Storage): void {
     for (const node of journals.keys()) this.#forgetInvariants(this.#clusterOf.get(node))
   }
@@ -204,10 +210,10 @@ export class Browsers implements PageOwner {
   #forgetInvariants(cluster: ClusterId | undefined): void {
     if (cluster === undefined) return
     this.#invariants.delete(cluster)
-    this.#lawless.add(cluster)
+    this.#unchecked.add(cluster)
   }
 
-  /** Notes what this browser and its list keep for somebody to decide. It may be lost before it could show them. */
+  /** Records the conflicts that this browser and its list hold, because the browser may be lost before it can show them. */
   hearListed({ storage, pages }: SimMachine): void {
     for (const { client } of pages) this.truth.list(client?.replica.conflicts.open ?? [])
     this.truth.list(conflictsIn([...storage.nodes.values()].map((record) => ({ ...record, isIn: true }))))
@@ -224,7 +230,7 @@ export class Browsers implements PageOwner {
   }
 
   retired(page: SimPage, node: NodeId): void {
-    // The others may have seen a newer start of it.
+    // After a restore, peers may have seen a newer incarnation of the node, so retiring it is correct.
     if (this.restored > 0) return
     this.simulation.fail('no node is retired', `${page.name} gave up ${node}: ${JSON.stringify(page.client?.phase)}`)
   }

@@ -1,4 +1,4 @@
-/** What people saw agreed, wherever it was, and what must have become of it once all are back together. */
+/** Tracks the commands that any page showed as agreed, in any cluster, and checks that the merged list accounts for them. */
 import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../../shared/list-client/diff.ts'
 import { commandId, sessionOf } from '../../../shared/list/commands.ts'
@@ -9,21 +9,21 @@ import type { Writer } from './value-checker.ts'
 type Edit = Extract<Command, { type: 'edit' }>
 
 export class HistoryChecker {
-  /** Commands that a page has shown as agreed, by name. */
+  /** Commands that a page has shown as agreed, by id. */
   readonly #shown = new Map<string, Command>()
   readonly #edits = new Map<string, Edit>()
   /** For each text, and for each command that set one, the edits that replaced it. */
   readonly #replacedBy = new Map<string, Set<string>>()
-  /** Items that somebody wanted to delete. */
+  /** Items for which a delete was submitted. */
   readonly #deleted = new Set<ItemId>()
-  /** Texts of items, and ids, that were listed for somebody to decide. */
+  /** Item texts and ids that appeared in a conflict. */
   readonly #listed = new Set<string>()
-  /** Items of which was listed who took them. */
+  /** Items whose holder appeared in a conflict. */
   readonly #listedTakes = new Set<ItemId>()
   readonly #values = new Values()
   #isNameListed = false
 
-  /** Also called for commands that are not agreed yet. */
+  /** Records a submitted command, whether or not it is agreed later. */
   given(id: string, command: Command, by: Writer): void {
     this.#values.given(id, command, by)
     if (command.type === 'edit') {
@@ -48,7 +48,7 @@ export class HistoryChecker {
     this.#replacedBy.set(replaced, (this.#replacedBy.get(replaced) ?? new Set()).add(by))
   }
 
-  /** How many changes were listed for somebody to decide. */
+  /** The number of changes that appeared in conflicts. */
   get listed(): number {
     return this.#listed.size + this.#listedTakes.size
   }
@@ -61,7 +61,10 @@ export class HistoryChecker {
     }
   }
 
-  /** Those of them that one of these copies has. If all who had one are lost, its number may have been filled. */
+  /**
+   * The agreed commands that one of these replicas has. If every replica with a command was lost, a `skip` may have filled its sequence
+   * number.
+   */
   survivors(copies: readonly ListReplica[]): readonly string[] {
     const isIn = (id: string, command: Command, copy: ListReplica): boolean => {
       const [session, seq] = sessionOf(id)!
@@ -71,7 +74,7 @@ export class HistoryChecker {
     return [...this.#shown].flatMap(([id, command]) => (copies.some((copy) => isIn(id, command, copy)) ? [id] : []))
   }
 
-  /** Describes what is wrong with the united list. Null if nothing is. */
+  /** Describes what is wrong with the merged list. Null if nothing is. */
   problemWith(replica: ListReplica, survivors: readonly string[]): string | null {
     const texts = replica.agreed.view().items.map(({ text }) => text)
     const twice = texts.find((text, at) => texts.indexOf(text) !== at)
@@ -82,7 +85,7 @@ export class HistoryChecker {
       const command = this.#shown.get(id)!
       if (command.type === 'add' && !this.#isAccountedFor(id, command.text, replica))
         return `${id} ("${command.text}") was agreed and is gone`
-      if (command.type === 'edit' && !this.#hasWords(id, command, replica))
+      if (command.type === 'edit' && !this.#hasText(id, command, replica))
         return `${id} changed ${command.id} to "${command.text}", which is gone`
     }
     const sure = new Set(survivors)
@@ -93,19 +96,19 @@ export class HistoryChecker {
 
   #isAccountedFor(id: ItemId, text: string, replica: ListReplica): boolean {
     const slot = replica.agreed.order.find(id)
-    // An item that is listed as missing has its last words there.
+    // A conflict about a missing item names the item by its last text.
     const texts = [text, ...[...this.#edits.values()].flatMap((edit) => (edit.id === id ? edit.text : []))]
     return (slot !== null && !slot.deleted) || this.#deleted.has(id) || this.#listed.has(id) || texts.some((one) => this.#listed.has(one))
   }
 
-  /** The words are there, in the item's history, or listed, or somebody replaced them by others for which that is so. */
-  #hasWords(id: string, { id: item, text }: Edit, replica: ListReplica, asked = new Set<string>()): boolean {
-    asked.add(id)
+  /** True if an edit's text is in the item, in its history or in a conflict, or was replaced by an edit for which that holds. */
+  #hasText(id: string, { id: item, text }: Edit, replica: ListReplica, visited = new Set<string>()): boolean {
+    visited.add(id)
     const slot = replica.agreed.order.find(item)
     const isThere = slot !== null && !slot.deleted && slot.item.text.includes(text)
     const isRemembered = replica.agreed.past?.of(item).some(({ was }) => was?.includes(text)) === true
     if (isThere || isRemembered || this.#listed.has(text) || this.#deleted.has(item)) return true
     const later = [id, text].flatMap((one) => [...(this.#replacedBy.get(one) ?? [])])
-    return later.some((one) => !asked.has(one) && this.#hasWords(one, this.#edits.get(one)!, replica, asked))
+    return later.some((one) => !visited.has(one) && this.#hasText(one, this.#edits.get(one)!, replica, visited))
   }
 }

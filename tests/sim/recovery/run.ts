@@ -1,4 +1,4 @@
-/** One run in which devices are lost, people go on without them, whether needed or not, and all meet again. */
+/** One run of the quorum-loss simulation: devices are lost, users force new clusters whether needed or not, and all reconnect. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { ListClient } from '../../../shared/list-client/list-client.ts'
 import { EAGER_LEVEL, LEVELS, SESSIONS, UNION_LEVEL } from '../../../shared/limits.ts'
@@ -15,26 +15,26 @@ import type { Trace } from '../../../shared/sim/simulation.ts'
 import type { Browsers } from './browsers.ts'
 import { decide, edit, goOn } from './workload.ts'
 
-/** Also counts what the run looked at. */
+/** The result of a run, with counts of what it exercised. */
 export interface PartedVerdict extends Pick<RunResult, 'seed' | 'violation' | 'steps'> {
   readonly clusters: number
-  /** Commands that a page showed as agreed and that some disk still had in the end. */
+  /** Commands that a page showed as agreed and that some disk still had at the end. */
   readonly survivors: number
-  /** How often something of another cluster came in, as each page saw it. */
+  /** Number of unions applied, summed over all pages. */
   readonly unions: number
-  /** Conflicts. */
+  /** Number of changes that appeared in conflicts. */
   readonly listed: number
-  /** Browsers that were restored from a backup. */
+  /** Number of times that a browser was restored from a backup or cloned. */
   readonly restored: number
-  /** Copies that newcomers were lent while nobody led. */
+  /** Number of state transfers to new tabs while there was no leader. */
   readonly borrowed: number
 }
 
-/** The most events of one run. A run that needs more repeats something for ever. */
+/** Step limit per run. A run that needs more is in a livelock. */
 const BUDGET = 200_000
-const TROUBLE: Millis = 90_000
+const FAULT_PHASE_MS: Millis = 90_000
 const STEP: Millis = 250
-/** Longer than an old copy is kept. */
+/** Time limit for merging, longer than the log of a previous cluster is retained. */
 const SETTLE: Millis = 200_000
 
 export async function runPartedSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<PartedVerdict> {
@@ -45,15 +45,15 @@ export async function runPartedSeed({ seed, trace }: { readonly seed: number; re
   await simulation.run(2_000)
   for (let k = prng.below(3); k >= 0; k--) browsers.open(browsers.newMachine())
   await simulation.run(8_000)
-  live(browsers, prng, simulation.now + TROUBLE)
-  await simulation.run(simulation.now + TROUBLE)
+  runWorkload(browsers, prng, simulation.now + FAULT_PHASE_MS)
+  await simulation.run(simulation.now + FAULT_PHASE_MS)
   if (simulation.violation === null) await demandReunion(browsers)
   const { violation, steps } = simulation
   const { clusters, unions, restored, borrowed, truth } = browsers
   return { seed, violation, steps, clusters, survivors: truth.required.length, unions, listed: truth.listed, restored, borrowed }
 }
 
-/** The network is calm and disks work. In this world only people and devices cause faults. */
+/** Parameters with a reliable network and disks, so that only users and devices cause faults. */
 export function profileOf(seed: number): Profile {
   const drawn = drawProfile(new Prng(seed, 'profile'))
   const network = { ...drawn.network, loss: 0, duplicate: 0, reorder: 0, spike: 0, delayMax: 20 }
@@ -64,25 +64,25 @@ export function profileOf(seed: number): Profile {
     network,
     disk,
     settings,
-    // A build of the future is one level ahead.
+    // If this build lacks the union level, load the simulated newer build, which is one level ahead.
     newBuildAt: LEVELS.max < UNION_LEVEL ? 0 : Infinity,
     restAfter: seed % 3 === 1 ? 10_000 : Infinity,
     eagerLevel: seed % 2 === 0 ? EAGER_LEVEL : Infinity,
     oldBuilds: 0,
     lag: 0,
-    // In some runs, sessions are forgotten soon. As in real lists, there are more than are in use at the same time.
+    // In some runs, sessions are evicted early. As in real lists, the limit exceeds the number in use at once.
     sessions: seed % 4 === 0 ? { ...SESSIONS, count: 40 } : SESSIONS,
   }
 }
 
-/** Random events, one after the other, until `end`. */
-function live(browsers: Browsers, prng: Prng, end: Millis): void {
+/** Schedules random user actions and faults, one after another, until `end`. */
+function runWorkload(browsers: Browsers, prng: Prng, end: Millis): void {
   const { simulation } = browsers
   let count = 0
   const hasBackups = prng.chance(0.3)
   const hasOlder = prng.chance(0.2)
   const later = (run: () => void): void => void simulation.after(prng.between(1_000, 40_000), () => simulation.now < end && run())
-  const happen = (): void => {
+  const step = (): void => {
     if (simulation.now >= end) return
     browsers.reloadAsked()
     const machine = prng.pick(browsers.machines)
@@ -109,19 +109,19 @@ function live(browsers: Browsers, prng: Prng, end: Millis): void {
     } else if (hasBackups && kind < 99) browsers.backUp(machine)
     else if (hasBackups && browsers.machines.length < 5 && prng.chance(0.3)) browsers.copy(machine)
     else if (hasBackups) browsers.restore(machine)
-    simulation.after(prng.between(50, 1_500), happen)
+    simulation.after(prng.between(50, 1_500), step)
   }
-  happen()
+  step()
 }
 
-/** A tab that has no page, a new one, or a duplicate. Its page may come from the cache of the browser, and be of an older build. */
+/** Opens a page in an empty, new or duplicated tab. With `isOlder`, the page comes from the browser's cache and has an older build. */
 function openTab(browsers: Browsers, machine: SimMachine, isOlder: boolean): void {
-  const seat = machine.tabs.find(({ page }) => page === null) ?? machine.newTab(machine.tabs[0]?.remembered ?? null)
-  seat.isOlder = isOlder
-  browsers.open(machine, seat)
+  const tab = machine.tabs.find(({ page }) => page === null) ?? machine.newTab(machine.tabs[0]?.remembered ?? null)
+  tab.isOlder = isOlder
+  browsers.open(machine, tab)
 }
 
-/** A leader with at least two machines shows one more edit as agreed, and is then lost. */
+/** If at least two machines run, makes a leader show one more edit as agreed and then wipes its browser. */
 function loseLeader(browsers: Browsers, prng: Prng, text: string): void {
   const leading = browsers.pages.find(({ nodes }) => nodes.some(({ role, log }) => role.name === 'leader' && log.lastIndex > 0))
   const isAlone = new Set(browsers.pages.map(({ machine }) => machine)).size < 2
@@ -130,7 +130,7 @@ function loseLeader(browsers: Browsers, prng: Prng, text: string): void {
   edit(browsers, leading, prng, text)
 }
 
-/** Another browser must keep a copy, or nothing would be left to check. */
+/** Wipes a browser or its journals, unless that would destroy the last copy of the list. */
 function lose(browsers: Browsers, machine: SimMachine, onlyJournals: boolean): void {
   const isStored = ({ storage }: SimMachine): boolean =>
     [...storage.nodes.values()].some(({ node, lastIndex, retired }) => lastIndex > 0 && !retired && storage.journals.has(node))
@@ -141,10 +141,10 @@ function lose(browsers: Browsers, machine: SimMachine, onlyJournals: boolean): v
   else browsers.wipe(machine)
 }
 
-/** All devices are up and connected. They must unite without anybody's help, unless there is no leader at all. */
+/** Heals everything and checks that all clusters merge. Users force a new cluster only if there is no leader at all. */
 export async function demandReunion(browsers: CheckedBrowsers): Promise<void> {
   const { machines, network, truth, simulation } = browsers
-  // From here on nobody is lost.
+  // No browser is lost from here on.
   browsers.doomed = null
   simulation.trace('calm', `${truth.required.length} commands survive`)
   network.heal()
@@ -152,8 +152,8 @@ export async function demandReunion(browsers: CheckedBrowsers): Promise<void> {
   browsers.reloadAsked(true)
   for (const machine of machines) if (machine.pages.length === 0) browsers.open(machine, machine.tabs[0])
   await simulation.run(simulation.now + 40_000)
-  const isLed = (): boolean => browsers.pages.some(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))
-  for (let presses = 0; !isLed() && presses < 5; presses++) {
+  const hasLeader = (): boolean => browsers.pages.some(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))
+  for (let presses = 0; !hasLeader() && presses < 5; presses++) {
     const page = browsers.pages.find(({ client }) => client instanceof ListClient && client.canForceNewCluster)
     for (const one of page === undefined ? browsers.pages : [page]) goOn(browsers, one)
     await simulation.run(simulation.now + 20_000)
@@ -162,7 +162,7 @@ export async function demandReunion(browsers: CheckedBrowsers): Promise<void> {
   const end = simulation.now + SETTLE
   // If every copy was wiped, there is no list any more.
   if (browsers.copies.length === 0 && truth.required.length === 0) return
-  while (simulation.violation === null && !areTogether(browsers)) {
+  while (simulation.violation === null && !areMerged(browsers)) {
     if (simulation.now >= end) simulation.fail('all come together', picture(browsers))
     else await simulation.run(simulation.now + STEP)
     browsers.reloadAsked()
@@ -170,17 +170,17 @@ export async function demandReunion(browsers: CheckedBrowsers): Promise<void> {
   if (simulation.violation === null) browsers.checkEdits()
 }
 
-function areTogether({ machines, pages }: Browsers): boolean {
+function areMerged({ machines, pages }: Browsers): boolean {
   const clusters = new Set(pages.map(({ client }) => client?.host.cluster))
   const applied = new Set(pages.map(({ client }) => client?.replica.lastApplied))
   const leaders = pages.flatMap(({ nodes }) => nodes).filter(({ role }) => role.name === 'leader')
-  const isCalm = pages.every(({ client }) => client !== null && client.proposals.count === 0)
+  const hasNothingPending = pages.every(({ client }) => client !== null && client.proposals.count === 0)
   const hasOld = machines.some(({ storage }) =>
     [...storage.nodes.values()].some(({ cluster, retired, isCopied = false }) =>
       retired ? isCopied : cluster !== pages[0]?.client?.host.cluster,
     ),
   )
-  return clusters.size === 1 && applied.size === 1 && leaders.length === 1 && isCalm && !hasOld
+  return clusters.size === 1 && applied.size === 1 && leaders.length === 1 && hasNothingPending && !hasOld
 }
 
 export function picture({ machines }: Browsers): string {

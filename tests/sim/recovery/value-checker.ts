@@ -1,6 +1,6 @@
 /**
- * Values that one command sets as a whole: whether an item is done, is there, or is somebody's, and the list's name. Each must be as a
- * command left it that nobody has changed since, as far as its writer could see.
+ * Checks the values that a command sets as a whole: whether an item is done, whether it exists, who holds it, and the list's name. Each
+ * final value must come from a command that no agreed command knowingly overwrote.
  */
 import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import { COMMANDS, sessionOf } from '../../../shared/list/commands.ts'
@@ -8,15 +8,15 @@ import type { Command, CommandId, ItemId, Settable } from '../../../shared/list/
 
 type Value = string | boolean | null
 
-interface Setting {
+interface ValueWrite {
   readonly id: CommandId
   readonly page: string
   readonly value: Value
-  /** The earlier settings that the writer saw. */
+  /** The earlier writes of this value that the writer had seen. */
   readonly over: ReadonlySet<CommandId>
 }
 
-/** Who gave a command: the page, and the list as it showed it. */
+/** The origin of a command: its page, and that page's replica. */
 export interface Writer {
   readonly page: string
   readonly replica: ListReplica
@@ -24,22 +24,25 @@ export interface Writer {
 
 type Single = Exclude<Settable, 'text' | 'place'>
 
-const BEFORE: { readonly [what in Exclude<Single, 'name'>]: Value } = { done: false, presence: true, holder: null }
+const INITIAL: { readonly [what in Exclude<Single, 'name'>]: Value } = { done: false, presence: true, holder: null }
 
 export class Values {
-  readonly #settings = new Map<string, Setting[]>()
+  readonly #writes = new Map<string, ValueWrite[]>()
 
   given(id: CommandId, command: Command, { page, replica }: Writer): void {
     const what = COMMANDS[command.type].sets
     if (what === null || what === 'text' || what === 'place') return
     const place = placeOf(what, 'id' in command ? command.id : '')
-    const before = this.#settings.get(place) ?? []
-    const isSeen = (one: Setting): boolean => one.page === page || hasSeen(replica, one.id)
+    const before = this.#writes.get(place) ?? []
+    const isSeen = (one: ValueWrite): boolean => one.page === page || hasSeen(replica, one.id)
     const over = new Set(before.filter(isSeen).map((one) => one.id))
-    this.#settings.set(place, [...before, { id, page, value: valueOf(id, command), over }])
+    this.#writes.set(place, [...before, { id, page, value: valueOf(id, command), over }])
   }
 
-  /** `isSure`: the command took effect, and the list must have it. `isListed`: somebody is asked about this item, or about the name. */
+  /**
+   * Describes the first wrong value, or returns null. `isSure`: the command took effect, and the list must have it. `isListed`: a conflict
+   * covers this item, or the name if null.
+   */
   problemWith(replica: ListReplica, isSure: (id: CommandId) => boolean, isListed: (item: ItemId | null) => boolean): string | null {
     const { agreed } = replica
     for (let slot = agreed.order.first; slot !== null; slot = slot.next) {
@@ -47,7 +50,7 @@ export class Values {
       if (isListed(id)) continue
       const now = slot.deleted ? { presence: false } : { done, presence: true, holder }
       for (const [what, value] of Object.entries(now)) {
-        const before = BEFORE[what as keyof typeof BEFORE]
+        const before = INITIAL[what as keyof typeof INITIAL]
         const problem = this.#problemAt(placeOf(what as Single, id), value, value === before, replica, isSure)
         if (problem !== null) return problem
       }
@@ -56,9 +59,9 @@ export class Values {
   }
 
   #problemAt(place: string, value: Value, isFirst: boolean, replica: ListReplica, isSure: (id: CommandId) => boolean): string | null {
-    const all = this.#settings.get(place) ?? []
+    const all = this.#writes.get(place) ?? []
     const sure = all.filter(({ id }) => isSure(id))
-    const isCurrent = ({ id }: Setting): boolean => hasSeen(replica, id) && !sure.some(({ over }) => over.has(id))
+    const isCurrent = ({ id }: ValueWrite): boolean => hasSeen(replica, id) && !sure.some(({ over }) => over.has(id))
     if ((isFirst && sure.length === 0) || all.some((one) => one.value === value && isCurrent(one))) return null
     return `${place} is ${String(value)}, after ${sure.map((one) => `${one.id} (${String(one.value)})`).join(', ')}`
   }

@@ -1,4 +1,4 @@
-/** What people do to the list in these worlds: the commands that the page would send for it. */
+/** The users' actions in the quorum-loss and keeper simulations, as the commands that the page would submit. */
 import { ListClient } from '../../../shared/list-client/list-client.ts'
 import { underWay } from '../../../shared/list-client/pending-commands.ts'
 import { CONDITION_LEVEL, TAKE_LEVEL } from '../../../shared/limits.ts'
@@ -13,29 +13,29 @@ import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import type { Browsers } from './browsers.ts'
 
-/** The undo and redo of one page, the newest last. */
-interface Steps {
+/** The undo and redo stacks of one page. */
+interface UndoStacks {
   readonly undo: Command[]
   readonly redo: Command[]
 }
 
-const stepsOf = new WeakMap<SimPage, Steps>()
+const stacksOf = new WeakMap<SimPage, UndoStacks>()
 
-/** Somebody changes something in this page, or undoes or redoes the last change. */
+/** Makes a random edit in this page, or undoes or redoes the last one. */
 export function edit(browsers: Browsers, page: SimPage, prng: Prng, text: string): void {
   page.deliver(() => {
     const { client } = page
     if (client === null || client.host.main === null) return
     const { level } = client.replica
     const seen = overlay(level, client.replica.agreed, underWay(client)).list
-    const steps = stepsOf.get(page) ?? { undo: [], redo: [] }
-    stepsOf.set(page, steps)
-    const wish = prng.below(12)
-    const back = wish === 0 ? steps.undo.pop() : wish === 1 ? steps.redo.pop() : undefined
-    const command = forLevel(level, back ?? withCondition(drawn(seen, level, prng, text), seen, client.replica.levels.max))
+    const stacks = stacksOf.get(page) ?? { undo: [], redo: [] }
+    stacksOf.set(page, stacks)
+    const roll = prng.below(12)
+    const back = roll === 0 ? stacks.undo.pop() : roll === 1 ? stacks.redo.pop() : undefined
+    const command = forLevel(level, back ?? withCondition(randomCommand(seen, level, prng, text), seen, client.replica.levels.max))
     const undo = inverse(seen, command, submit(browsers, page, client, command))
-    if (undo !== null) (back !== undefined && wish === 0 ? steps.redo : steps.undo).push(undo)
-    if (back === undefined) steps.redo.length = 0
+    if (undo !== null) (back !== undefined && roll === 0 ? stacks.redo : stacks.undo).push(undo)
+    if (back === undefined) stacks.redo.length = 0
   })
 }
 
@@ -48,7 +48,7 @@ function submit({ truth, simulation }: Browsers, page: SimPage, client: NonNulla
   return id
 }
 
-function drawn(seen: List, level: number, prng: Prng, text: string): Command {
+function randomCommand(seen: List, level: number, prng: Prng, text: string): Command {
   const { items, name } = seen.view()
   const kind = prng.below(level < TAKE_LEVEL ? 24 : 28)
   if (kind === 0) return { type: 'rename', name: `${name.split(' ')[0]} ${text}` }
@@ -59,7 +59,7 @@ function drawn(seen: List, level: number, prng: Prng, text: string): Command {
   return changeOf(item, kind, prng.pick(items), text)
 }
 
-/** The page deletes an item that is done only if it still is, with the same text (C30). */
+/** As the page does, makes deleting a done item conditional on its still being done with the same text (C30). */
 function withCondition(command: Command, seen: List, buildLevel: number): Command {
   const item = command.type === 'delete' ? seen.order.find(command.id)?.item : undefined
   return item?.done === true && buildLevel >= CONDITION_LEVEL ? { ...command, if: [conditionOf(item)] } : command
@@ -74,7 +74,7 @@ function changeOf(item: Item, kind: number, other: Item, text: string): Command 
   return { type: 'take', id, taken: holder === null || kind < 26, from: holder }
 }
 
-/** Somebody reads about a conflict, and uses the other version or keeps the current one. */
+/** Resolves a random conflict, by using the other version or keeping the current one. */
 export function decide(browsers: Browsers, page: SimPage, prng: Prng): void {
   page.deliver(() => {
     const { client } = page
@@ -92,7 +92,7 @@ export function decide(browsers: Browsers, page: SimPage, prng: Prng): void {
   })
 }
 
-/** A person decides to go on without the others, if the page offers it. */
+/** Forces a new cluster, if the page offers that. */
 export function goOn({ simulation }: Browsers, page: SimPage): void {
   page.deliver(() => {
     if (!(page.client instanceof ListClient) || !page.client.canForceNewCluster) return

@@ -1,4 +1,4 @@
-/** The browsers and servers of one list. */
+/** The simulated browsers and keeper servers of one list. */
 import { retireNodes } from '../../../shared/recovery/retire-nodes.ts'
 import type { MachineId, Millis } from '../../../shared/host/ports.ts'
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
@@ -12,7 +12,7 @@ import type { Station } from '../../../shared/sim/transport.ts'
 import { KeepClient } from './keep-client.ts'
 import { SimKeeper } from './keeper.ts'
 
-/** How long a user looks at a page that has stopped before reloading it. */
+/** How long a user waits before reloading a page that has stopped. */
 const RELOADS_AFTER: Millis = 1_000
 
 export class Deployment extends CheckedBrowsers {
@@ -95,7 +95,7 @@ export class Deployment extends CheckedBrowsers {
     machine.storage.decision = decision
   }
 
-  /** Cuts these machines off from the others. Returns what connects them again. */
+  /** Partitions these machines from the others. Returns a function that reconnects them. */
   isolate(machines: readonly SimMachine[]): () => void {
     const inside = new Set(machines.map(({ index }) => index))
     const names = [...inside].map((index) => index + 1).join()
@@ -115,7 +115,7 @@ export class Deployment extends CheckedBrowsers {
     this.#partitions.clear()
   }
 
-  /** By the indexes of two machines. */
+  /** True if no partition separates the machines with these indexes. */
   reaches(from: number, to: number): boolean {
     return [...this.#partitions].every((inside) => inside.has(from) === inside.has(to))
   }
@@ -147,7 +147,7 @@ export class Deployment extends CheckedBrowsers {
     return this.keepers.find(({ machine }) => machine === home)
   }
 
-  /** A Stop reaches the other server at once. A copy is offered to it while the list is open. */
+  /** Propagates decisions between the servers: a Stop immediately, and a Keep only while the list is open. */
   #exchangeDecisions(): void {
     for (const from of this.keepers) {
       const { decision, machine, isRunning } = from

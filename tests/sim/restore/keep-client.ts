@@ -75,7 +75,7 @@ export class KeepClient {
     })
   }
 
-  /** Connects to a server if necessary, and passes on what it has decided. */
+  /** Connects to a reachable server if necessary, and passes its Keep or Stop decision to the page. */
   tick(): void {
     const page = this.#page
     const before = this.#server

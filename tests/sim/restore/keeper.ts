@@ -11,7 +11,7 @@ import type { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 
-interface Surroundings extends Pick<CheckedBrowsers, 'simulation' | 'tabs' | 'open'> {
+interface KeeperEnvironment extends Pick<CheckedBrowsers, 'simulation' | 'tabs' | 'open'> {
   deleteList(machine: SimMachine): void
 }
 
@@ -22,7 +22,7 @@ export class SimKeeper {
   readonly machine: SimMachine
   readonly name: string
   isRunning = true
-  readonly #deployment: Surroundings
+  readonly #deployment: KeeperEnvironment
   #member: HeadlessMember<ListClient> | null = null
   #repair: ListRepair | null = null
   /** When a tab was last in the room. */
@@ -32,7 +32,7 @@ export class SimKeeper {
   /** A tab has refused the last member as a clone. */
   #wasRestored = false
 
-  constructor(deployment: Surroundings, machine: SimMachine) {
+  constructor(deployment: KeeperEnvironment, machine: SimMachine) {
     this.#deployment = deployment
     this.machine = machine
     this.name = `server ${machine.index + 1}`
@@ -56,7 +56,7 @@ export class SimKeeper {
     return this.machine.pages[0] ?? null
   }
 
-  /** Stores a decision of a tab or of the other server if it is newer, and carries it out. */
+  /** Stores and carries out a Keep or Stop decision from a tab or the other server, if it is newer than the current one. */
   apply(decision: KeepDecision): void {
     if (!this.isReady || !isNewer(decision, this.decision)) return
     this.#deployment.simulation.trace(this.name, decision.on ? 'keeps the list' : 'stops keeping the list')
@@ -65,14 +65,14 @@ export class SimKeeper {
     else this.#close(STOP_WITHIN, () => this.#deployment.deleteList(this.machine))
   }
 
-  /** A tab has entered the room. */
+  /** Opens the list, if this server keeps it. Called when a tab enters the room. */
   open(): void {
     if (!this.isReady || !this.keeps || this.#page !== null) return
-    const seat = this.machine.tabs[0]!
-    seat.isHidden = false
+    const tab = this.machine.tabs[0]!
+    tab.isHidden = false
     this.#member = null
     this.#usedAt = this.#deployment.simulation.now
-    this.#deployment.open(this.machine, seat)
+    this.#deployment.open(this.machine, tab)
   }
 
   /** Loads the list in this page, as `serveList` does. */
@@ -93,14 +93,14 @@ export class SimKeeper {
       clock: page.clock,
       beginLeaving: () => void (page.seat.isHidden = true),
       leave: () => this.#left(page),
-      inTrouble: (trouble) => this.#deployment.simulation.after(0, () => this.#giveUp(page, trouble)),
+      inTrouble: (reason) => this.#deployment.simulation.after(0, () => this.#giveUp(page, reason)),
     })
     this.#member.update()
     if (this.#wasRestored) this.#member.goOn()
     this.#wasRestored = false
   }
 
-  /** Call whenever the member may have changed. */
+  /** Updates the member and the repair logic. Call it whenever the member may have changed. */
   update(): void {
     const [member, page] = [this.#member, this.#page]
     if (member === null) return
@@ -133,10 +133,10 @@ export class SimKeeper {
     if (this.isReady && simulation.now - this.#usedAt >= CLOSE_AFTER) this.#page?.leave()
   }
 
-  #giveUp(page: SimPage, trouble: ReasonToClose): void {
+  #giveUp(page: SimPage, reason: ReasonToClose): void {
     if (!page.isAlive) return
-    this.#deployment.simulation.trace(this.name, `closes the list: ${trouble}`)
-    this.#wasRestored = trouble === 'copied'
+    this.#deployment.simulation.trace(this.name, `closes the list: ${reason}`)
+    this.#wasRestored = reason === 'copied'
     this.#left(page)
     this.#deployment.simulation.after(this.#wasRestored ? 50 : RETRY_AFTER, () => this.open())
   }

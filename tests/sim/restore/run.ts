@@ -1,6 +1,6 @@
 /**
  * One run in which the storage of servers and browsers is restored, emptied or damaged, and users press Keep, Stop and "Go on without it".
- * In the end everybody opens the list. See `StateChecker` and `EditChecker` for the invariants.
+ * At the end, every browser opens the list. See `StateChecker` and `EditChecker` for the invariants.
  */
 import { isLed } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
@@ -23,25 +23,25 @@ export interface RecoveryOptions {
   readonly fixed?: Partial<Scenario>
 }
 
-/** `restored` counts all faults of storage. */
+/** The result of a run. Here `restored` counts all storage faults. */
 export interface RecoveryResult extends PartedVerdict {
-  /** How often two members met with different states, and noticed it in time. */
+  /** How many times two members met with different states and detected that in time. */
   readonly diverged: number
 }
 
 const BUDGET = 400_000
 const TICK: Millis = 250
-/** The longest that a command may wait in a page that has a leader all the time. */
+/** The longest that a command may stay pending in a page that continuously has a leader. */
 const AGREED_WITHIN: Millis = 30_000
-/** How long users wait without a leader in the end before one presses "Go on without it". */
+/** At the end, how long users wait without a leader before one presses "Go on without it". */
 const LEADERLESS: Millis = 20_000
-const UNITED_WITHIN: Millis = 240_000
-/** A page looks for news in its browser's storage every five seconds. */
+const MERGED_WITHIN: Millis = 240_000
+/** Time for a page to notice changes in its browser's storage, which it polls every five seconds. */
 const SHOWN_WITHIN: Millis = 6_000
 
 export async function runRecoverySeed({ seed, trace, fixed }: RecoveryOptions): Promise<RecoveryResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
-  // The product's settings. More frequent checksums would find a divergence that it does not.
+  // Uses the production replica settings: more frequent checksums would detect divergence that production misses.
   const profile = { ...profileOf(seed), ...REPLICA, restAfter: 10_000 }
   const deployment = new Deployment(simulation, profile)
   const prng = simulation.prng('people')
@@ -57,13 +57,15 @@ export async function runRecoverySeed({ seed, trace, fixed }: RecoveryOptions): 
   if (prng.chance(0.5)) deployment.open(deployment.newMachine())
   await simulation.run(5_000)
   await (scenario.usersMeet ? workload.together(50_000) : workload.visits(4 + prng.below(8)))
-  await checkReunion(deployment)
+  await checkMerge(deployment)
   const { clusters, unions, borrowed, truth, states, storageFaults: restored } = deployment
   const counts = { clusters, survivors: truth.required.length, unions, listed: truth.listed, restored, borrowed }
   return { seed, violation: simulation.violation, steps: simulation.steps, diverged: states.tolerated, ...counts }
 }
 
-/** `waiting`: since when the oldest command of each page has waited beside a leader. */
+/**
+ * Ticks the deployment and checks that no edit is stuck. `waiting`: since when each page's oldest command has been pending with a leader.
+ */
 function watch(deployment: Deployment, waiting: ReadonlyMap<string, Millis>): void {
   const { simulation, tabs } = deployment
   deployment.tick()
@@ -80,8 +82,8 @@ function watch(deployment: Deployment, waiting: ReadonlyMap<string, Millis>): vo
   simulation.after(TICK, () => watch(deployment, still))
 }
 
-/** All machines are up and connected. They must unite by themselves, unless there is no leader at all. */
-async function checkReunion(deployment: Deployment): Promise<void> {
+/** Heals everything and checks that all clusters merge. Users force a new cluster only if there is no leader at all. */
+async function checkMerge(deployment: Deployment): Promise<void> {
   const { simulation, browsers } = deployment
   // A server that is shutting down may still be restored.
   await simulation.run(simulation.now + 3_000)
@@ -90,26 +92,26 @@ async function checkReunion(deployment: Deployment): Promise<void> {
   deployment.heal()
   for (const page of deployment.pages) page.thaw()
   for (const machine of browsers) if (machine.pages.length === 0) deployment.open(machine, machine.tabs[0])
-  if (!(await unite(deployment))) return
+  if (!(await runUntilMerged(deployment))) return
   const prng = simulation.prng('last edits')
   for (const page of deployment.tabs) edit(deployment, page, prng, `last${page.tab}w`)
   await simulation.run(simulation.now + SHOWN_WITHIN)
-  if (await unite(deployment)) deployment.checkEdits()
+  if (await runUntilMerged(deployment)) deployment.checkEdits()
 }
 
-/** False after a violation, and if faults have destroyed every copy of the list. */
-async function unite(deployment: Deployment): Promise<boolean> {
+/** Runs until all clusters have merged. Returns false after a violation, or if faults have destroyed every copy of the list. */
+async function runUntilMerged(deployment: Deployment): Promise<boolean> {
   const { simulation } = deployment
-  const end = simulation.now + UNITED_WITHIN
-  let ledAt = simulation.now
-  while (simulation.violation === null && !isUnited(deployment)) {
-    if (deployment.pages.some(leads)) ledAt = simulation.now
-    if (simulation.now - ledAt >= LEADERLESS) {
+  const end = simulation.now + MERGED_WITHIN
+  let lastLeaderAt = simulation.now
+  while (simulation.violation === null && !isMerged(deployment)) {
+    if (deployment.pages.some(leads)) lastLeaderAt = simulation.now
+    if (simulation.now - lastLeaderAt >= LEADERLESS) {
       if (deployment.copies.length === 0 && deployment.truth.required.length === 0) return false
       if (isIntact(deployment)) simulation.fail('a leader without a press', picture(deployment))
       const page = deployment.tabs.find(({ client }) => client instanceof ListClient && client.canForceNewCluster)
       if (page !== undefined) goOn(deployment, page)
-      ledAt = simulation.now
+      lastLeaderAt = simulation.now
     }
     if (simulation.now >= end) simulation.fail('all unite', picture(deployment))
     await simulation.run(simulation.now + TICK)
@@ -117,12 +119,15 @@ async function unite(deployment: Deployment): Promise<boolean> {
   return simulation.violation === null
 }
 
-/** Every voter is here, or was a keeper that is stopped (K12) or damaged (K20). A guest forgets that it pressed Stop. */
+/**
+ * True if no user action should be needed: every voter is present, or was a keeper that is stopped (K12) or damaged (K20). Guests rule that
+ * out, because a guest forgets that it pressed Stop.
+ */
 function isIntact({ storageFaults, damaged, browsers }: Deployment): boolean {
   return storageFaults === damaged && browsers.every(({ isGuest }) => !isGuest)
 }
 
-function isUnited({ pages, keepers }: Deployment): boolean {
+function isMerged({ pages, keepers }: Deployment): boolean {
   const isSettled = ({ client }: SimPage): boolean =>
     client instanceof ListClient && client.phase.at === 'here' && client.proposals.count === 0 && client.areCopiesIn
   return (

@@ -1,4 +1,4 @@
-/** What one recovery simulation consists of. Each has only some kinds of fault, so that rare orders of them come up. */
+/** The parameters of one restore simulation. Each run uses only some kinds of fault, so that rare sequences of them occur. */
 import type { Prng } from '../../../shared/sim/prng.ts'
 
 const FAULTS = [
@@ -17,9 +17,9 @@ type Fault = (typeof FAULTS)[number]
 export interface Scenario {
   readonly servers: number
   readonly faults: readonly Fault[]
-  /** False: users open the list one after the other, and never meet before the end. */
+  /** If false, users open the list one after another, and are never online together before the end. */
   readonly usersMeet: boolean
-  /** Otherwise a user presses Keep at some later time. */
+  /** Whether Keep is pressed at the start. Otherwise a user presses it later. */
   readonly isKeptAtOnce: boolean
   /** The probability that a user who is offered "Go on without it" presses it before the next edit. */
   readonly impatience: number

@@ -1,4 +1,4 @@
-/** What users and operators do in a recovery simulation. */
+/** The actions of users and operators in the restore simulation. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
@@ -8,7 +8,7 @@ import type { Deployment } from './deployment.ts'
 import type { Scenario } from './scenario.ts'
 
 const BROWSERS_MAX = 4
-/** Longer than a server keeps a list open for nobody. */
+/** Longer than a server keeps a list open without any tabs. */
 const LONG_PAUSE: Millis = 62_000
 
 export class Workload {
@@ -25,7 +25,7 @@ export class Workload {
     this.#scenario = scenario
   }
 
-  /** Users open the list one after the other and never meet. Faults happen between visits, and sometimes during one. */
+  /** Users open the list one after another, never at the same time. Faults happen between visits, and sometimes during one. */
   async visits(count: number): Promise<void> {
     const prng = this.#prng
     for (const page of this.#deployment.tabs) page.leave()
@@ -51,7 +51,7 @@ export class Workload {
     this.#hasEnded = true
   }
 
-  /** Users come and go as they like, and faults happen at any moment. */
+  /** Users open and close tabs at random, and faults happen at any moment. */
   async together(duration: Millis): Promise<void> {
     const prng = this.#prng
     const { simulation } = this.#deployment
@@ -143,7 +143,7 @@ export class Workload {
     }
   }
 
-  /** Stops one server or all, changes their folders, and starts them again. */
+  /** Stops one server or all of them, applies `change` to their storage, and restarts them. */
   #restart(change: (machine: SimMachine) => void): void {
     const { keepers, simulation } = this.#deployment
     for (const keeper of this.#prng.chance(0.3) ? keepers : [this.#prng.pick(keepers)]) {

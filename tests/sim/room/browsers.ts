@@ -1,4 +1,4 @@
-/** Browsers with a room whose only command counts. While there is one history, each number may be given once (O1). */
+/** Simulated browsers in a room whose only command increments a counter. Within one history, each number may be returned only once (O1). */
 import { ClusterClient } from '../../../shared/recovery/cluster-client.ts'
 import { isLed } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
@@ -16,44 +16,44 @@ import { CommandChecker, DivergenceChecker, type ActiveMember } from './invarian
 export const UNIQUE_ANSWERS = 'no two answers are the same number'
 
 const COMPARE_EVERY: Millis = 250
-/** A page gives no more commands while this many wait. */
+/** A page submits no more commands while this many are pending. */
 const WAITING_MAX = 20
 
 export class RoomBrowsers extends Browsers {
   readonly answers = new Set<unknown>()
   readonly commands = new CommandChecker(this.simulation, this.machines, () => this.#replicaWith(() => 0))
   readonly #divergence = new DivergenceChecker(this.simulation)
-  readonly #lives = new WeakMap<SimPage, ClusterClient<RoomAnswer, RoomReplica>>()
+  readonly #clients = new WeakMap<SimPage, ClusterClient<RoomAnswer, RoomReplica>>()
   /** The commands whose callers are still waiting. */
   readonly #unanswered = new Map<string, SimPage>()
-  #given = 0
+  #submitted = 0
 
   async foundRoom(machine: SimMachine): Promise<void> {
-    const seat = machine.newTab(null)
-    const page = new SimPage(this, machine, seat)
+    const tab = machine.newTab(null)
+    const page = new SimPage(this, machine, tab)
     const { disk, clock } = page.options
     const state = this.#replicaWith(() => clock.wall())
     state.begin(START, Math.round(clock.wall()))
     this.simulation.answered()
-    await storeFounder(page.options, { cluster: FIRST }, (minting) => beginWith(disk, minting, state))
+    await storeFounder(page.options, { cluster: FIRST }, (identity) => beginWith(disk, identity, state))
     page.crash()
-    this.open(machine, seat)
+    this.open(machine, tab)
     this.#compareStates()
   }
 
-  /** Somebody gives the command in this page. */
+  /** Submits the increment command in this page. */
   add(page: SimPage): void {
     page.deliver(() => {
       const client = this.lifeOf(page)
       if (client === null || client.proposals.count >= WAITING_MAX) return
-      const id = `c${++this.#given}`
+      const id = `c${++this.#submitted}`
       this.simulation.trace(page.name, `gives ${id} as ${client.proposals.session}.${client.proposals.nextSeq}`)
       this.#unanswered.set(id, page)
       void client.submit(addCommand(id)).then((answer) => this.#answered(page, id, answer))
     })
   }
 
-  /** The app calls `goOn` in this page. */
+  /** Forces a new cluster in this page, as the app's `goOn` does. */
   forceNewCluster(page: SimPage): void {
     page.deliver(() => {
       const client = this.lifeOf(page)
@@ -64,7 +64,7 @@ export class RoomBrowsers extends Browsers {
   }
 
   lifeOf(page: SimPage): ClusterClient<RoomAnswer, RoomReplica> | null {
-    return this.#lives.get(page) ?? null
+    return this.#clients.get(page) ?? null
   }
 
   /** The commands of open pages that have no answer yet. */
@@ -72,7 +72,7 @@ export class RoomBrowsers extends Browsers {
     return [...this.#unanswered].filter(([, page]) => page.isAlive).map(([id]) => id)
   }
 
-  /** What each page shows. */
+  /** The counter value that each page shows. */
   get counts(): readonly number[] {
     return this.pages.map((page) => counterOf(this.lifeOf(page)?.replica).count)
   }
@@ -99,7 +99,7 @@ export class RoomBrowsers extends Browsers {
     const [replication, rules] = [this.#replication, rulesWith(() => page.clock.wall())]
     page.load(
       (changed) => new ClusterClient({ ...page.options, replication }, roomKind(replication, rules, page.name), { changed }).begin(),
-      (client) => this.#lives.set(page, client),
+      (client) => this.#clients.set(page, client),
     )
   }
 

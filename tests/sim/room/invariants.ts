@@ -32,7 +32,10 @@ export class DivergenceChecker {
     this.#simulation = simulation
   }
 
-  /** Call repeatedly. `wasRestored`: a disk went back in time, so two histories may exist until a leader compares them. */
+  /**
+   * Compares all pairs of members. Call it periodically. `wasRestored`: a disk was rolled back, so two histories may exist until a leader
+   * compares them.
+   */
   check(members: readonly ActiveMember[], wasRestored: boolean): void {
     const { now } = this.#simulation
     const differsSince = new Map<string, Millis>()
@@ -56,8 +59,8 @@ function differ(a: ActiveMember, b: ActiveMember): boolean {
 }
 
 /**
- * A command is owed from the moment that a page shows it as agreed. It is excused only if a fault destroys its last copy, so a copy that
- * the code under test discards stays owed.
+ * Checks that no agreed command is lost or run twice. A command is owed from the moment that a page shows it as agreed. It is excused only
+ * if a fault destroys its last copy, not if the code under test discards one.
  */
 export class CommandChecker {
   readonly #simulation: Simulation
@@ -110,7 +113,10 @@ export class CommandChecker {
     if (lost.length > 0) this.#simulation.fail(NONE_LOST, `missing: ${lost.join()}`)
   }
 
-  /** An entry that its holder does not know to be committed is no copy: a restored leader may overwrite it, as Raft allows. */
+  /**
+   * Excuses those of `ids` that have no copy left. An entry that its holder does not know to be committed is not a copy, because a restored
+   * leader may overwrite it.
+   */
   #excuseIfLastCopy(ids: Iterable<string>): void {
     const open = [...this.#inMemory.values()]
     let missing = [...ids].filter((id) => !open.some((page) => page.ids.has(id)))

@@ -28,82 +28,82 @@ const MACHINES_MAX = 5
 
 export async function runRoomRecoverySeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RoomRecoveryResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
-  // Each cluster counts by itself.
+  // Each cluster has its own counter, so numbers may repeat.
   simulation.suspend([UNIQUE_ANSWERS])
-  // Commands of forgotten sessions are not run again (C15), so sessions last as long as in a real room.
-  const hall = new RoomBrowsers(simulation, { ...profileOf(seed), sessions: SESSIONS })
+  // Commands of expired sessions are not run again (C15), so sessions last as long as in a real room.
+  const browsers = new RoomBrowsers(simulation, { ...profileOf(seed), sessions: SESSIONS })
   const prng = simulation.prng('people')
-  const faults = new RoomFaults(hall, prng)
-  void hall.foundRoom(faults.newMachine())
+  const faults = new RoomFaults(browsers, prng)
+  void browsers.foundRoom(faults.newMachine())
   await simulation.run(2_000)
-  for (let k = prng.below(3); k >= 0; k--) hall.open(faults.newMachine())
+  for (let k = prng.below(3); k >= 0; k--) browsers.open(faults.newMachine())
   await simulation.run(8_000)
   faults.injectUntil(simulation.now + FAULTS_FOR)
   await simulation.run(simulation.now + FAULTS_FOR)
-  await checkReconciliation(hall)
+  await checkReconciliation(browsers)
   const { violation, steps } = simulation
-  return { seed, violation, steps, clusters: hall.clusters, restored: hall.restored, owed: hall.commands.owed.length }
+  return { seed, violation, steps, clusters: browsers.clusters, restored: browsers.restored, owed: browsers.commands.owed.length }
 }
 
 class RoomFaults {
-  readonly #hall: RoomBrowsers
+  readonly #browsers: RoomBrowsers
   readonly #prng: Prng
   readonly #hasFolder: boolean
   readonly #hasRestores: boolean
   #end: Millis = 0
 
-  constructor(hall: RoomBrowsers, prng: Prng) {
-    this.#hall = hall
+  constructor(browsers: RoomBrowsers, prng: Prng) {
+    this.#browsers = browsers
     this.#prng = prng
     this.#hasFolder = prng.chance(0.4)
     this.#hasRestores = prng.chance(0.6)
   }
 
-  /** The first machine begins the room, so it has storage. */
+  /** Creates a machine. The first one creates the room, so it is never a guest. */
   newMachine(): SimMachine {
-    const isFirst = this.#hall.machines.length === 0
-    const machine = this.#hall.newMachine(!isFirst && this.#prng.chance(0.25))
+    const isFirst = this.#browsers.machines.length === 0
+    const machine = this.#browsers.newMachine(!isFirst && this.#prng.chance(0.25))
     if (this.#hasFolder) machine.isKeeper = isFirst
     return machine
   }
 
   injectUntil(end: Millis): void {
     this.#end = end
-    if (this.#hasRestores) for (const machine of this.#hall.machines) this.#hall.backUp(machine)
+    if (this.#hasRestores) for (const machine of this.#browsers.machines) this.#browsers.backUp(machine)
     this.#next()
   }
 
   #next(): void {
-    const [hall, prng] = [this.#hall, this.#prng]
-    if (hall.simulation.now >= this.#end) return
-    reloadStopped(hall)
-    const machine = prng.pick(hall.machines)
-    const page = hall.pages.length === 0 ? null : prng.pick(hall.pages)
+    const [browsers, prng] = [this.#browsers, this.#prng]
+    if (browsers.simulation.now >= this.#end) return
+    reloadStopped(browsers)
+    const machine = prng.pick(browsers.machines)
+    const page = browsers.pages.length === 0 ? null : prng.pick(browsers.pages)
     const kind = prng.below(100)
     if (page === null || kind < 12) this.#open(machine)
-    else if (kind < 55) for (let k = prng.below(3); k >= 0; k--) hall.add(page)
-    else if (kind < 70) hall.forceNewCluster(page)
-    else if (kind < 73) for (const one of hall.pages) hall.forceNewCluster(one)
+    else if (kind < 55) for (let k = prng.below(3); k >= 0; k--) browsers.add(page)
+    else if (kind < 70) browsers.forceNewCluster(page)
+    else if (kind < 73) for (const one of browsers.pages) browsers.forceNewCluster(one)
     else if (kind < 77) page.leave()
     else if (kind < 80) page.crash()
     else if (kind < 82) {
       page.freeze()
       this.#later(() => page.thaw())
     } else if (kind < 91) this.#partition()
-    else if (kind < 94 && hall.machines.length < MACHINES_MAX) hall.open(this.newMachine())
-    else if (kind < 96) hall.backUp(machine)
-    else this.#damageStorage(this.#hasFolder && prng.chance(0.6) ? hall.machines[0]! : machine)
-    hall.simulation.after(prng.between(50, 1_500), () => this.#next())
+    else if (kind < 94 && browsers.machines.length < MACHINES_MAX) browsers.open(this.newMachine())
+    else if (kind < 96) browsers.backUp(machine)
+    else this.#damageStorage(this.#hasFolder && prng.chance(0.6) ? browsers.machines[0]! : machine)
+    browsers.simulation.after(prng.between(50, 1_500), () => this.#next())
   }
 
-  /** One process uses a folder at a time. A browser may have two tabs. */
+  /** Opens a page, up to the limit: one process per server folder, or two tabs per browser. */
   #open(machine: SimMachine): void {
     if (machine.pages.length >= (machine.isKeeper === true ? 1 : 2)) return
-    this.#hall.open(machine, machine.tabs.find(({ page }) => page === null) ?? machine.newTab(null))
+    this.#browsers.open(machine, machine.tabs.find(({ page }) => page === null) ?? machine.newTab(null))
   }
 
   #partition(): void {
-    const { machines, network, simulation } = this.#hall
+    const { machines, network, simulation } = this.#browsers
     const side = new Set(machines.filter(() => this.#prng.chance(0.4)).map(({ index }) => index))
     const barrier = (from: { machine: number }, to: { machine: number }): boolean => side.has(from.machine) !== side.has(to.machine)
     simulation.trace('network', `cuts off machines ${[...side].map((index) => index + 1).join()}`)
@@ -113,66 +113,66 @@ class RoomFaults {
 
   /** Restores or empties the storage of a machine and starts it again, while the other tabs stay open or after all have closed. */
   #damageStorage(machine: SimMachine): void {
-    const [hall, prng] = [this.#hall, this.#prng]
+    const [browsers, prng] = [this.#browsers, this.#prng]
     if (machine.isGuest) return
-    if (prng.chance(0.4)) for (const page of hall.pages) page.leave()
+    if (prng.chance(0.4)) for (const page of browsers.pages) page.leave()
     for (const page of machine.pages) page.crash()
-    hall.commands.duringStorageFault(machine, () => {
-      if (this.#hasRestores && prng.chance(0.75)) hall.restore(machine)
-      else if (prng.chance(0.3)) hall.loseJournals(machine)
-      else hall.wipe(machine)
+    browsers.commands.duringStorageFault(machine, () => {
+      if (this.#hasRestores && prng.chance(0.75)) browsers.restore(machine)
+      else if (prng.chance(0.3)) browsers.loseJournals(machine)
+      else browsers.wipe(machine)
     })
     this.#open(machine)
   }
 
   #later(run: () => void): void {
-    const { simulation } = this.#hall
+    const { simulation } = this.#browsers
     simulation.after(this.#prng.between(1_000, 40_000), () => simulation.now < this.#end && run())
   }
 }
 
-/** All members are open and connected. They must end in one cluster, with nobody's help unless there is no leader at all. */
-async function checkReconciliation(hall: RoomBrowsers): Promise<void> {
-  const { simulation, network, machines } = hall
+/** Heals everything and checks that all members end in one cluster. A new cluster is forced only if there is no leader at all. */
+async function checkReconciliation(browsers: RoomBrowsers): Promise<void> {
+  const { simulation, network, machines } = browsers
   simulation.trace('calm', 'all members are back')
   network.heal()
-  for (const page of hall.pages) page.thaw()
-  for (const machine of machines) if (machine.pages.length === 0) hall.open(machine, machine.tabs[0])
+  for (const page of browsers.pages) page.thaw()
+  for (const machine of machines) if (machine.pages.length === 0) browsers.open(machine, machine.tabs[0])
   const end = simulation.now + SETTLE
-  let ledAt = simulation.now
+  let lastLeaderAt = simulation.now
   do {
     await simulation.run(simulation.now + 1_000)
-    reloadStopped(hall)
-    if (hall.pages.some(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))) ledAt = simulation.now
-    if (simulation.now - ledAt >= FORCE_AFTER) for (const page of hall.pages) hall.forceNewCluster(page)
-  } while (simulation.violation === null && !areReconciled(hall) && simulation.now < end)
-  const hasRoom = hall.pages.some((page) => (hall.lifeOf(page)?.replica.lastApplied ?? 0) > 0)
-  if (hasRoom && !areReconciled(hall)) simulation.fail('all members end in one cluster with one state', describe(hall))
-  if (hasRoom && hall.unanswered.length > 0) simulation.fail('every caller gets an answer', hall.unanswered.join())
-  hall.commands.checkFinal(counterOf(hall.lifeOf(hall.pages[0]!)?.replica))
+    reloadStopped(browsers)
+    if (browsers.pages.some(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))) lastLeaderAt = simulation.now
+    if (simulation.now - lastLeaderAt >= FORCE_AFTER) for (const page of browsers.pages) browsers.forceNewCluster(page)
+  } while (simulation.violation === null && !areReconciled(browsers) && simulation.now < end)
+  const hasRoom = browsers.pages.some((page) => (browsers.lifeOf(page)?.replica.lastApplied ?? 0) > 0)
+  if (hasRoom && !areReconciled(browsers)) simulation.fail('all members end in one cluster with one state', describe(browsers))
+  if (hasRoom && browsers.unanswered.length > 0) simulation.fail('every caller gets an answer', browsers.unanswered.join())
+  browsers.commands.checkFinal(counterOf(browsers.lifeOf(browsers.pages[0]!)?.replica))
 }
 
-/** A page whose storage turned out to be restored asks for a reload, and a member with a folder starts again by itself (O9). */
-function reloadStopped(hall: RoomBrowsers): void {
-  for (const page of hall.pages) {
-    if (hall.lifeOf(page)?.phase.at === 'stopped') hall.simulation.after(500, () => page.isAlive && hall.reload(page))
+/** Reloads stopped pages. A page whose storage was restored asks for a reload, and a member with a folder restarts by itself (O9). */
+function reloadStopped(browsers: RoomBrowsers): void {
+  for (const page of browsers.pages) {
+    if (browsers.lifeOf(page)?.phase.at === 'stopped') browsers.simulation.after(500, () => page.isAlive && browsers.reload(page))
   }
 }
 
-function areReconciled(hall: RoomBrowsers): boolean {
-  const lives = hall.pages.map((page) => hall.lifeOf(page))
+function areReconciled(browsers: RoomBrowsers): boolean {
+  const clients = browsers.pages.map((page) => browsers.lifeOf(page))
   const places = new Set(
-    lives.map((client) => JSON.stringify([client?.host.cluster, client?.replica.lastApplied, counterOf(client?.replica)])),
+    clients.map((client) => JSON.stringify([client?.host.cluster, client?.replica.lastApplied, counterOf(client?.replica)])),
   )
-  const isSettled = lives.every(
+  const isSettled = clients.every(
     (client) => client !== null && client.areCopiesIn && client.proposals.count === 0 && client.status.leader !== null,
   )
   return places.size === 1 && isSettled
 }
 
-function describe(hall: RoomBrowsers): string {
-  const lines = hall.pages.map((page) => {
-    const client = hall.lifeOf(page)
+function describe(browsers: RoomBrowsers): string {
+  const lines = browsers.pages.map((page) => {
+    const client = browsers.lifeOf(page)
     if (client === null) return `${page.name} is loading`
     const { host, replica, status, proposals, isMoving, areCopiesIn } = client
     const pending = proposals.pending().map(({ session, seq }) => `${session}.${seq}`)

@@ -1,4 +1,4 @@
-/** Whole tabs in a simulated world, each in a separate browser with its own clock. */
+/** Fixture of full-stack tabs in a simulation, in browsers with their own clocks. */
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
@@ -7,7 +7,7 @@ import { drawProfile, ORDINARY } from '../../../shared/sim/parameters.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import { ROOMY } from '../../support/settings.ts'
 
-/** In which browser the nth tab is. */
+/** Layouts that map the nth tab to its browser. */
 const BROWSERS = {
   'one each': (nth: number) => nth,
   'one for all': () => 0,
@@ -35,9 +35,8 @@ export class SimTabs {
   }
 
   /**
-   * Opens this many tabs, waits until all that may vote do, and elects a leader. Each is in its own browser, or all are in one, or the
-   * first is in one and the others in another, where only one of them votes (A14). `saves`: the least and the most milliseconds that one
-   * takes.
+   * Opens `count` tabs and waits for a leader and for all eligible tabs to become voters. `browsers` selects the layout. With several
+   * browsers, only one tab of each votes (A14). `saves`: the minimum and maximum duration of a save, in ms.
    */
   static async open(
     seed: number,

@@ -7,7 +7,7 @@ import { encodeSeen } from '../../../shared/wire/trace-frames.ts'
 import { encodeReport } from '../../../shared/wire/report.ts'
 import { CLUSTER, first, Scene } from '../../host/fixture.ts'
 
-test('a tab of an older build is asked for nothing, and drawn from its report', async () => {
+test('a tab of an older build gets no watch request, and is drawn from its status report', async () => {
   const fixture = new Scene('n1')
   const old = {
     tab: 't2',
@@ -22,7 +22,7 @@ test('a tab of an older build is asked for nothing, and drawn from its report', 
   fixture.meet('t3', CLUSTER, first('n3'))
   const report = { node: 'n2', role: 'leader', term: 7, leader: 'n2', logLength: 40, commitIndex: 39 } as const
   fixture.listener.message('t2', encodeReport({ cluster: CLUSTER, nodes: [report] }))
-  const real = new RealTabs(
+  const collector = new RealTabs(
     fixture.host,
     fixture.clock,
     (node) => ({ node, person: node, name: node }),
@@ -30,22 +30,22 @@ test('a tab of an older build is asked for nothing, and drawn from its report', 
   )
   await fixture.pass(1_000)
   expect(fixture.sent.filter((frame) => frameKind(frame) === 'watch')).toHaveLength(1)
-  const { film } = real.film
+  const { film } = collector.film
   const drawn = film.pictureAt(film.ends).nodes.find(({ id }) => id === 'n2')
   expect(drawn).toMatchObject({ state: 'up', role: 'leader', term: 7, commitIndex: 39, log: { first: 41, cells: [] } })
-  real.close()
+  collector.close()
 })
 
-test('a tab whose link was lost for a moment is asked again at once, and drawn from its next whole state on', async () => {
+test('a tab that briefly disconnects gets a new watch request, and its reports are ignored until the next full node view', async () => {
   const fixture = new Scene('n1')
-  const whole = { role: 'follower', votedFor: null, leader: null, votes: [], deadline: null, voters: ['n1', 'n2'] } as const
+  const fullView = { role: 'follower', votedFor: null, leader: null, votes: [], deadline: null, voters: ['n1', 'n2'] } as const
   const report = (now: Partial<NodeView>): void => {
     const until = fixture.clock.now()
     const event = { is: 'turn', at: until, node: 'n2', heard: [], said: [], now } as const
     fixture.listener.message('t2', encodeSeen({ cluster: CLUSTER, of: 'now', until, events: [event] }))
   }
   fixture.meet('t2', CLUSTER, first('n2'))
-  const real = new RealTabs(
+  const collector = new RealTabs(
     fixture.host,
     fixture.clock,
     (node) => ({ node, person: node, name: node }),
@@ -53,18 +53,18 @@ test('a tab whose link was lost for a moment is asked again at once, and drawn f
   )
   const drawn = async () => {
     await fixture.pass(600)
-    const { film } = real.film
+    const { film } = collector.film
     return film.pictureAt(film.ends).nodes.find(({ id }) => id === 'n2')
   }
-  report({ ...whole, term: 2, log: { first: 1, cells: [] }, commitIndex: 9 })
+  report({ ...fullView, term: 2, log: { first: 1, cells: [] }, commitIndex: 9 })
   expect(await drawn()).toMatchObject({ term: 2, commitIndex: 9 })
   fixture.listener.down('t2')
   fixture.meet('t2', CLUSTER, first('n2'))
-  // That the term is 3 was lost with the link.
+  // The report of term 3 was lost with the link.
   report({ commitIndex: 10 })
   expect(await drawn()).toMatchObject({ term: 2, commitIndex: 9 })
   expect(fixture.sent.filter((frame) => frameKind(frame) === 'watch')).toHaveLength(2)
-  report({ ...whole, term: 3, log: { first: 1, cells: [] }, commitIndex: 11 })
+  report({ ...fullView, term: 3, log: { first: 1, cells: [] }, commitIndex: 11 })
   expect(await drawn()).toMatchObject({ term: 3, commitIndex: 11 })
-  real.close()
+  collector.close()
 })

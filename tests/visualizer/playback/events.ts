@@ -1,4 +1,4 @@
-/** What a picture shows of a node, for comparison with the node itself. */
+/** A node's view as a frame shows it, for comparison with the real node. */
 import type { NodeId } from '../../../shared/raft/types.ts'
 import type { ClusterFrame, NodeView } from '../../../shared/trace/types.ts'
 

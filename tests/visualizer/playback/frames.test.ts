@@ -1,4 +1,4 @@
-/** The picture of a moment equals the states of the nodes at that moment. */
+/** Checks that the frame at any time equals the nodes' real states at that time. */
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../shared/host/trace-recorder.ts'
 import type { Transition } from '../../../shared/host/transition.ts'
@@ -9,32 +9,32 @@ import type { NodeView } from '../../../shared/trace/types.ts'
 import { runSeed } from '../../sim/harness/run.ts'
 import { drawnIn } from './events.ts'
 
-const words = (bytes: Uint8Array): string => `${bytes.length} bytes`
+const describeBytes = (bytes: Uint8Array): string => `${bytes.length} bytes`
 
-/** A world with many faults: crashes, lost profiles, tiny snapshots. The clocks are not adjusted. */
+/** Records a run with many faults: crashes, lost profiles and tiny snapshots. Times are step numbers, not clock readings. */
 async function film(seed: number): Promise<{ readonly film: RecordingTimeline; readonly truth: readonly (readonly [NodeId, NodeView])[] }> {
   const film = new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] })
-  const recorder = new Recorder(words)
+  const recorder = new Recorder(describeBytes)
   const truth: (readonly [NodeId, NodeView])[] = []
-  const look = (transition: Transition): void => {
+  const onTransition = (transition: Transition): void => {
     if (transition.type !== 'started' && transition.type !== 'stepped') return film.add(recorder.hear(transition, truth.length))
-    truth.push([transition.node, portraitOf(transition.after, words)])
+    truth.push([transition.node, portraitOf(transition.after, describeBytes)])
     film.add(recorder.hear(transition, truth.length))
   }
-  await runSeed({ seed, transition: look, profile: { chaos: 1_500, quiet: 1_500, copies: 0 } })
+  await runSeed({ seed, transition: onTransition, profile: { chaos: 1_500, quiet: 1_500, copies: 0 } })
   return { film, truth }
 }
 
-describe('in wild worlds', () => {
-  test.each([1, 3, 5, 6])('seed %i: after every turn the picture is what the node is', async (seed) => {
+describe('frames of runs with random faults', () => {
+  test.each([1, 3, 5, 6])("seed %i: the frame after each step matches the node's real state", async (seed) => {
     const { film: whole, truth } = await film(seed)
     const { recording } = whole
     expect(truth.length).toBeGreaterThan(500)
     const first = truth.findIndex((_, k) => k + 1 >= whole.begins)
-    // Backwards, because going back must show the same.
+    // Seek backwards, because that must give the same frames.
     for (let k = truth.length - 1; k >= first; k -= 13) {
-      const [id, portrait] = truth[k]!
-      expect(drawnIn(pictureAt(recording, k + 1), id), `moment ${k + 1}`).toEqual(portrait)
+      const [id, view] = truth[k]!
+      expect(drawnIn(pictureAt(recording, k + 1), id), `moment ${k + 1}`).toEqual(view)
     }
   })
 })

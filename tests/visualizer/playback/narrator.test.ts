@@ -1,4 +1,4 @@
-/** The sentences say what happened, one for each moment that a person should notice. */
+/** Tests the narration of simulated practice runs: one sentence per notable event. */
 import { expect, test } from 'vitest'
 import type { NodeId } from '../../../shared/raft/types.ts'
 import { leaderIn } from '../../../client/visualizer/playback/queries.ts'
@@ -13,22 +13,22 @@ import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
 import { CREW, recordPractice, type Practice } from '../../../client/visualizer/practice/simulation.ts'
 import { drawn, pictureOf } from '../fixture.ts'
 
-async function told(practice: Partial<Practice>, until: number): Promise<readonly string[]> {
+async function narrate(practice: Partial<Practice>, until: number): Promise<readonly string[]> {
   const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds: [], ...practice }, until)
   const sentences = tellAll(recording)
   const times = sentences.map(({ at }) => at)
-  // Each step leads to the next sentence, so no two may have the same moment.
+  // Playback steps from sentence to sentence, so no two may have the same time.
   expect(times).toEqual([...new Set(times)].toSorted((a, b) => a - b))
   return sentences.flatMap(({ kind, text }) => (kind === 'heartbeat' ? [] : [text]))
 }
 
 const at = (time: number, deed: UserAction): Practice['deeds'][number] => ({ at: time, deed })
 
-/** A scenario in which these deeds are done some time after its beginning at `at`. Whoever leads first is called Ana. */
+/** Records a scenario with user actions, timed relative to its start `at`. The first leader is renamed to Ana. */
 async function recorded(
   id: Scenario['id'],
   until: number,
-  deedsOf: (leader: NodeId, others: readonly NodeId[]) => Practice['deeds'],
+  actionsOf: (leader: NodeId, others: readonly NodeId[]) => Practice['deeds'],
 ): Promise<{ readonly recording: Recording; readonly at: number }> {
   const { practice, at } = (await findSeed(
     SCENARIOS.find((one) => one.id === id)!,
@@ -36,25 +36,25 @@ async function recorded(
   ))!
   const leader = leaderIn(pictureAt(await recordPractice(practice, at), at))!.id
   const others = CREW.map(({ node }) => node).filter((node) => node !== leader)
-  const deeds = deedsOf(leader, others).map((one) => ({ ...one, at: at + one.at }))
+  const deeds = actionsOf(leader, others).map((one) => ({ ...one, at: at + one.at }))
   const recording = await recordPractice({ ...practice, deeds }, at + until)
   const crew = [leader, ...others].map((node, nth) => ({ ...CREW[nth]!, node }))
   return { recording: { ...recording, crew }, at }
 }
 
-async function toldOf(...scenario: Parameters<typeof recorded>): Promise<readonly Sentence[]> {
+async function narrateScenario(...scenario: Parameters<typeof recorded>): Promise<readonly Sentence[]> {
   return tellAll((await recorded(...scenario)).recording)
 }
 
-const withoutBeats = (sentences: readonly Sentence[]): readonly string[] =>
+const withoutHeartbeats = (sentences: readonly Sentence[]): readonly string[] =>
   sentences.flatMap(({ kind, text }) => (kind === 'heartbeat' ? [] : [text]))
 
-test('an election, a crash and an edit', async () => {
-  const sentences = await toldOf('leader-gone', 500, (leader, [other]) => [
+test('narrates an election, a leader crash and an edit', async () => {
+  const sentences = await narrateScenario('leader-gone', 500, (leader, [other]) => [
     at(0, { do: 'crash', node: leader }),
     at(400, { do: 'add', node: other!, text: 'Rope' }),
   ])
-  expect(withoutBeats(sentences)).toMatchInlineSnapshot(`
+  expect(withoutHeartbeats(sentences)).toMatchInlineSnapshot(`
     [
       "Ana heard no leader before its election timer expired. It asks for votes, term 1.",
       "Ben, Chi, Dov and Eve vote for Ana, term 1.",
@@ -76,13 +76,13 @@ test('an election, a crash and an edit', async () => {
   `)
 })
 
-test('a cut, and what comes of an edit on the wrong side', async () => {
-  const sentences = await toldOf('cut-in-two', 550, (leader, [companion, ...others]) => [
+test('narrates a partition, and the rollback and resend of an edit from the minority side', async () => {
+  const sentences = await narrateScenario('cut-in-two', 550, (leader, [companion, ...others]) => [
     at(0, { do: 'cut', some: [leader, companion!], others }),
     at(50, { do: 'add', node: companion!, text: 'Kite' }),
     at(400, { do: 'mend' }),
   ])
-  expect(withoutBeats(sentences)).toMatchInlineSnapshot(`
+  expect(withoutHeartbeats(sentences)).toMatchInlineSnapshot(`
     [
       "Ana heard no leader before its election timer expired. It asks for votes, term 1.",
       "Ben, Chi, Dov and Eve vote for Ana, term 1.",
@@ -112,10 +112,10 @@ test('a cut, and what comes of an edit on the wrong side', async () => {
   `)
 })
 
-test('a split vote', async () => {
+test('narrates a split vote and the election after it', async () => {
   const scenario = SCENARIOS.find(({ id }) => id === 'split-vote')!
   const { practice } = (await findSeed(scenario, 'paper', 50))!
-  expect(await told(practice, 260)).toMatchInlineSnapshot(`
+  expect(await narrate(practice, 260)).toMatchInlineSnapshot(`
     [
       "Dov heard no leader before its election timer expired. It asks for votes, term 1.",
       "Chi heard no leader before its election timer expired. It asks for votes, term 1.",
@@ -135,9 +135,9 @@ test('a split vote', async () => {
   `)
 })
 
-test('by the rules of real tabs: who could win, who leaves, who comes back', async () => {
+test('narrates a pre-vote, a farewell, a restart and a pause under the rules of real tabs', async () => {
   const deeds = [at(450, { do: 'leave', node: 'ana' }), at(700, { do: 'open', node: 'ana' }), at(850, { do: 'pause', node: 'dov' })]
-  expect(await told({ rules: 'ours', deeds }, 850)).toMatchInlineSnapshot(`
+  expect(await narrate({ rules: 'ours', deeds }, 850)).toMatchInlineSnapshot(`
     [
       "Ana heard no leader before its election timer expired. It asks whether it could win term 1.",
       "Ana hears that a majority would vote for it. It asks for votes, term 1.",
@@ -159,7 +159,7 @@ test('by the rules of real tabs: who could win, who leaves, who comes back', asy
   `)
 })
 
-test('heartbeats name the members that they do not reach', async () => {
+test('a heartbeat sentence names the members that the heartbeats do not reach', async () => {
   const deeds = [at(300, { do: 'cut', some: ['ana', 'ben'], others: ['chi', 'dov', 'eve'] }), at(400, { do: 'crash', node: 'ben' })]
   const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds }, 450)
   const beats = tellAll(recording).flatMap(({ kind, text }) => (kind === 'heartbeat' && text.startsWith('Ana') ? [text] : []))
@@ -170,8 +170,8 @@ test('heartbeats name the members that they do not reach', async () => {
   ])
 })
 
-test('heartbeats of a leader whose term is over start nobody’s timer again', async () => {
-  const sentences = await toldOf('cut-in-two', 460, (leader, [companion, ...others]) => [
+test("a stale leader's heartbeat sentence names the members that will refuse them", async () => {
+  const sentences = await narrateScenario('cut-in-two', 460, (leader, [companion, ...others]) => [
     at(0, { do: 'cut', some: [leader, companion!], others }),
     at(400, { do: 'mend' }),
   ])
@@ -180,18 +180,18 @@ test('heartbeats of a leader whose term is over start nobody’s timer again', a
   expect(first?.text).toBe('Ana sends heartbeats. Chi, Dov and Eve will refuse them, being in a later term.')
 })
 
-test('a node that learns from outside that its leader is gone says so: it waits for less than a timeout', async () => {
-  const sentences = await told({ rules: 'ours', deeds: [at(400, { do: 'crash', node: 'ana' })] }, 700)
+test("a node that is notified of its leader's crash gives that as its reason to campaign", async () => {
+  const sentences = await narrate({ rules: 'ours', deeds: [at(400, { do: 'crash', node: 'ana' })] }, 700)
   const [asks] = sentences.filter((text) => text.includes('could win term 2'))
   expect(asks).toMatch(/^\w+ was told that Ana is gone\. It asks whether it could win term 2\.$/)
 })
 
-test('R5: an entry of an earlier term is told to be committed by one of the leader’s own term, not because a majority has it', async () => {
+test('R5: an entry of an earlier term is narrated as committed through an entry of the leader’s own term, not by its majority', async () => {
   const { recording, at: began } = await recorded('one-edit', 600, (leader, [other]) => [
     at(0, { do: 'add', node: other!, text: 'Rope' }),
     at(30, { do: 'crash', node: leader }),
   ])
-  const commits = withoutBeats(tellAll(recording)).filter((text) => text.includes('committed') && text.includes('“Rope”'))
+  const commits = withoutHeartbeats(tellAll(recording)).filter((text) => text.includes('committed') && text.includes('“Rope”'))
   expect(commits[0]).toMatch(
     /^\w+ knows that a majority has stored an entry of its own term\. So this one is committed, and all before it: “Rope”\.$/,
   )
@@ -200,16 +200,16 @@ test('R5: an entry of an earlier term is told to be committed by one of the lead
   expect(texts[3]).toBe(commits[0])
 })
 
-test('a cut between two nodes is not reported as a cut of the whole network', async () => {
-  const [cut] = (await told({ deeds: [at(300, { do: 'cut', some: ['ana'], others: ['ben'] })] }, 310)).slice(-1)
+test('a cut between two nodes is narrated as a cut link, not as a partition', async () => {
+  const [cut] = (await narrate({ deeds: [at(300, { do: 'cut', some: ['ana'], others: ['ben'] })] }, 310)).slice(-1)
   expect(cut).toBe('The link between Ana and Ben is cut.')
 })
 
-test('edits that are passed on at one moment are told at once', () => {
+test('edits that are forwarded at the same time share one sentence', () => {
   const said = [1, 2].map(
     (nth) => ({ type: 'Propose', from: 'ben', to: 'ana', term: 1, key: `s.${nth}`, entries: nth, yes: null }) as const,
   )
-  const events = said.map((note) => ({ is: 'turn', at: 5, node: 'ben', heard: [], said: [note], now: {} }) as const)
+  const events = said.map((message) => ({ is: 'turn', at: 5, node: 'ben', heard: [], said: [message], now: {} }) as const)
   const from = pictureOf({ nodes: [drawn('ana'), drawn('ben')], edits: [{ id: 's.1', text: 'Rope', askedOf: 'ben', agreed: false }] })
   const texts = tellAll({ version: 1, crew: CREW, from, events }).map(({ text }) => text)
   expect(texts).toEqual(['Ben sends “Rope” and 2 more to the leader, Ana.'])

@@ -1,11 +1,11 @@
-/** The reasons that sentences give, from turns made by hand. */
+/** Tests the reasons that the narration gives, with scripted events. */
 import { expect, test } from 'vitest'
 import { tellAll } from '../../support/told.ts'
 import type { Event, MessageSummary, NodeView } from '../../../shared/trace/types.ts'
 import { CREW } from '../../../client/visualizer/practice/simulation.ts'
 import { drawn, pictureOf } from '../fixture.ts'
 
-test('M9: a leader that is no voter any more is not said to be unanswered', () => {
+test('M9: a leader that steps down after its removal is narrated as removed, not as having lost its majority', () => {
   const ana = drawn('ana', { role: 'leader', leader: 'ana', deadline: null })
   const turn = (now: Partial<NodeView>): Event => ({ is: 'turn', at: 5, node: 'ana', heard: [], said: [], now })
   const textOf = (event: Event): string =>
@@ -14,14 +14,14 @@ test('M9: a leader that is no voter any more is not said to be unanswered', () =
   expect(textOf(turn({ role: 'follower', leader: null }))).toBe('Ana was not answered by a majority, and becomes a follower.')
 })
 
-test('L1: a leader that hands over says to whom', () => {
+test('L1: the narration of a leadership transfer names the target', () => {
   const asks = { type: 'TimeoutNow', from: 'ana', to: 'ben', term: 1, key: '', entries: 0, yes: null } as const
   const from = pictureOf({ nodes: [drawn('ana', { role: 'leader', deadline: null }), drawn('ben')] })
   const events = [{ is: 'turn', at: 5, node: 'ana', heard: [], said: [asks], now: {} }] as const
   expect(tellAll({ version: 1, crew: CREW, from, events }).map(({ text }) => text)).toEqual(['Ana asks Ben to lead next.'])
 })
 
-test('a learner that hears its leader again is mentioned once in a term, and a voter each time', () => {
+test('a learner that rediscovers its leader is narrated once per term, and a voter every time', () => {
   const nodes = [drawn('ana', { role: 'leader', deadline: null }), drawn('ben'), drawn('chi', { voters: ['ana', 'ben'] })]
   const turn = (at: number, node: string, leader: string | null, term = 1): Event => ({
     is: 'turn',
@@ -42,7 +42,7 @@ test('a learner that hears its leader again is mentioned once in a term, and a v
   ])
 })
 
-test('a leader that stepped down misses one since then, and asks again in vain once, also if it gives way in between', () => {
+test("a former leader's silence counts from its step-down, and only its first failed pre-vote retry is narrated", () => {
   const asks = { type: 'RequestVote', from: 'ana', to: 'ben', term: 2, key: 'pre 2', entries: 0, yes: null } as const
   const turn = (at: number, now: Partial<NodeView>, said: readonly MessageSummary[] = []): Event => ({
     is: 'turn',
@@ -65,16 +65,16 @@ test('a leader that stepped down misses one since then, and asks again in vain o
   ])
 })
 
-test('a node that is back has not missed a leader while it was away', () => {
+test("a restarted node's downtime is not narrated as silence from the leader", () => {
   const from = pictureOf({ nodes: [drawn('ana', { leader: 'ben' }), drawn('ben', { role: 'leader', deadline: null })] })
   const heard = { type: 'AppendEntries', from: 'ben', to: 'ana', term: 1, key: '1 0', entries: 0, yes: null } as const
   const asks = { type: 'RequestVote', from: 'ana', to: 'ben', term: 2, key: '2', entries: 0, yes: null } as const
-  const { id: _, timerSince: _since, state: _state, ...whole } = drawn('ana')
+  const { id: _, timerSince: _since, state: _state, ...fullView } = drawn('ana')
   const turn = { is: 'turn', node: 'ana', heard: [], said: [] } as const
   const events: readonly Event[] = [
     { ...turn, at: 10, heard: [heard], now: { deadline: 200 } },
     { is: 'gone', at: 20, node: 'ana' },
-    { ...turn, at: 5_000, now: whole },
+    { ...turn, at: 5_000, now: fullView },
     { ...turn, at: 5_200, said: [asks], now: { role: 'candidate', term: 2, votedFor: 'ana' } },
   ]
   expect(tellAll({ version: 1, crew: CREW, from, events }).at(-1)?.text).toBe(
@@ -82,7 +82,7 @@ test('a node that is back has not missed a leader while it was away', () => {
   )
 })
 
-test('nobody is said to have heard no leader for 0 ms', () => {
+test('the narration never reports a leader silence of 0 ms', () => {
   const asks = { type: 'RequestVote', from: 'ben', to: 'ana', term: 2, key: 'pre 2', entries: 0, yes: null } as const
   const turn = { is: 'turn', at: 5, node: 'ben', heard: [] } as const
   const events = [
@@ -93,7 +93,7 @@ test('nobody is said to have heard no leader for 0 ms', () => {
   expect(last?.text).toContain('Ben heard no leader before its election timer expired. It asks whether it could win term 2.')
 })
 
-test('a candidate that did not win says so when it asks whether it could win the next term', () => {
+test('a failed candidate gives its lost election as the reason for its next pre-vote', () => {
   const asks = { type: 'RequestVote', from: 'ana', to: 'ben', entries: 0, yes: null } as const
   const told = { type: 'TimeoutNow', from: 'ben', to: 'ana', term: 1, key: '', entries: 0, yes: null } as const
   const turn = { is: 'turn', node: 'ana' } as const
@@ -109,7 +109,7 @@ test('a candidate that did not win says so when it asks whether it could win the
   ])
 })
 
-test('who waits for its turn after the leader said farewell was told so, and did not miss it', () => {
+test("a node that campaigns after the leader's farewell gives the farewell as its reason, not a timeout", () => {
   const farewell = { type: 'Farewell', from: 'ana', to: 'ben', term: 1, key: '', entries: 0, yes: null } as const
   const asks = { type: 'RequestVote', from: 'ben', to: 'chi', term: 2, key: 'pre 2', entries: 0, yes: null } as const
   const turn = { is: 'turn', node: 'ben' } as const
@@ -123,14 +123,14 @@ test('who waits for its turn after the leader said farewell was told so, and did
   ])
 })
 
-test('what a tab had before somebody watched it is not told as if it happened then', () => {
+test('log entries in a full node view are not narrated as new events', () => {
   const rope = { term: 1, kind: 'command', edit: 's.1', text: 'Rope' } as const
   const from = pictureOf({ nodes: [drawn('ana', { role: 'leader', leader: 'ana', deadline: null }), drawn('ben')] })
-  const { id: _, timerSince: _since, state: _state, ...whole } = from.nodes[0]!
+  const { id: _, timerSince: _since, state: _state, ...fullView } = from.nodes[0]!
   const log = { first: 1, cells: [rope] }
   const turn = { is: 'turn', at: 5_000, node: 'ana', heard: [], said: [] } as const
   const textsOf = (now: Partial<NodeView>): readonly string[] =>
     tellAll({ version: 1, crew: CREW, from, events: [{ ...turn, now }] }).map(({ text }) => text)
-  expect(textsOf({ ...whole, log, commitIndex: 1 })).toEqual([])
+  expect(textsOf({ ...fullView, log, commitIndex: 1 })).toEqual([])
   expect(textsOf({ log, commitIndex: 1 })[0]).toContain('Ana writes “Rope” into its log')
 })

@@ -1,4 +1,4 @@
-/** A recording from anybody is read completely, or refused with a reason. */
+/** Checks that an untrusted recording file is either read completely or refused with a reason. */
 import { beforeAll, describe, expect, test } from 'vitest'
 import { LIMITS } from '../../../shared/limits.ts'
 import { readRecording, withoutWords, writeRecording } from '../../../client/visualizer/playback/recording-file.ts'
@@ -23,29 +23,29 @@ beforeAll(async () => {
   recording = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', deeds }, 500)
 })
 
-const whyNot = (value: unknown): string | null => {
+const refusalOf = (value: unknown): string | null => {
   const read = readRecording(typeof value === 'string' ? value : JSON.stringify(value))
   return read.ok ? null : read.why
 }
 
-test('a file is read as it was written', () => {
+test('a recording is unchanged by writing and reading it', () => {
   expect(readRecording(writeRecording(recording))).toEqual({ ok: true, recording })
 })
 
-describe('anything else is refused, and a person is told why', () => {
+describe('invalid recording files', () => {
   test.each<readonly [string, (good: Recording) => unknown, string]>([
-    ['nothing', () => '', 'This file is no recording, or only a part of one.'],
-    ['half of one', (good) => writeRecording(good).slice(0, 5_000), 'This file is no recording, or only a part of one.'],
-    ['another file', () => ({ items: [] }), 'This file is no recording: version is wrong.'],
-    ['no object', () => 7, 'This file is no recording.'],
-    ['a newer one', (good) => ({ ...good, version: 2, more: 1 }), 'A newer version of Flotilla wrote this recording.'],
-    ['one field more', (good) => ({ ...good, more: 1 }), 'This file is no recording: more is wrong.'],
-    ['no number', (good) => ({ ...good, from: { ...good.from, at: null } }), 'This file is no recording: from.at is wrong.'],
-    ['a role that there is not', (good) => withFirst(good, { role: 'king' }), 'This file is no recording: events.0.now.role is wrong.'],
-    ['events in disorder', (good) => ({ ...good, events: good.events.toReversed() }), 'This file is no recording: events is wrong.'],
-    ['an endless text', () => ' '.repeat(LIMITS.recordingText + 1), 'This file is too large for a recording.'],
-  ])('%s', (_, change, why) => {
-    expect(whyNot(change(recording))).toBe(why)
+    ['an empty file', () => '', 'This file is no recording, or only a part of one.'],
+    ['a truncated file', (good) => writeRecording(good).slice(0, 5_000), 'This file is no recording, or only a part of one.'],
+    ['JSON of another format', () => ({ items: [] }), 'This file is no recording: version is wrong.'],
+    ['JSON that is not an object', () => 7, 'This file is no recording.'],
+    ['a recording of a newer version', (good) => ({ ...good, version: 2, more: 1 }), 'A newer version of Flotilla wrote this recording.'],
+    ['an unknown field', (good) => ({ ...good, more: 1 }), 'This file is no recording: more is wrong.'],
+    ['a time that is not a number', (good) => ({ ...good, from: { ...good.from, at: null } }), 'This file is no recording: from.at is wrong.'],
+    ['an unknown role', (good) => withFirst(good, { role: 'king' }), 'This file is no recording: events.0.now.role is wrong.'],
+    ['events out of order', (good) => ({ ...good, events: good.events.toReversed() }), 'This file is no recording: events is wrong.'],
+    ['an oversized file', () => ' '.repeat(LIMITS.recordingText + 1), 'This file is too large for a recording.'],
+  ])('readRecording refuses %s, and gives the reason', (_, change, why) => {
+    expect(refusalOf(change(recording))).toBe(why)
   })
 })
 
@@ -54,7 +54,7 @@ function withFirst(good: Recording, now: unknown): unknown {
   return { ...good, events: [{ at, is: 'turn', node: 'ana', heard: [], said: [], now }, ...good.events] }
 }
 
-test('a damaged file is refused, or can be shown and told like any', () => {
+test('a randomly damaged recording is either refused, or can be drawn and narrated without errors', () => {
   const text = writeRecording(recording)
   const prng = new Prng(1, 'damage')
   let opened = 0
@@ -71,20 +71,20 @@ test('a damaged file is refused, or can be shown and told like any', () => {
   expect(opened).toBeGreaterThan(20)
 })
 
-test('a file for strangers holds nothing that people typed', () => {
-  const silent = withoutWords(recording)
-  const text = writeRecording(silent)
+test('an anonymized recording contains no item texts or names, and can still be narrated', () => {
+  const anonymized = withoutWords(recording)
+  const text = writeRecording(anonymized)
   expect(writeRecording(recording)).toMatch(/Rope|Ana/)
   expect(text).not.toMatch(/Rope|Ana/)
-  expect(readRecording(text)).toEqual({ ok: true, recording: silent })
-  expect(tellAll(silent).map((sentence) => sentence.text)).toContain('Node 2 is given an edit. Node 2 sends an edit to the leader, Node 1.')
+  expect(readRecording(text)).toEqual({ ok: true, recording: anonymized })
+  expect(tellAll(anonymized).map((sentence) => sentence.text)).toContain('Node 2 is given an edit. Node 2 sends an edit to the leader, Node 1.')
 })
 
-test('a simulated seed is recorded whole, and ends as it does when nobody looks', async () => {
+test('recording a simulation run does not change its result, and gives a valid recording file', async () => {
   const options = { seed: 5, profile: { chaos: 1_000, quiet: 1_000 } }
-  const { verdict, recording: wild } = await recordSeed(options)
+  const { verdict, recording: recorded } = await recordSeed(options)
   expect(verdict).toEqual(await runSeed(options))
-  expect(readRecording(writeRecording(wild))).toEqual({ ok: true, recording: wild })
-  expect(wild.crew.length).toBeGreaterThan(1)
-  expect(tellAll(wild).filter(({ kind }) => kind === 'elected').length).toBeGreaterThan(0)
+  expect(readRecording(writeRecording(recorded))).toEqual({ ok: true, recording: recorded })
+  expect(recorded.crew.length).toBeGreaterThan(1)
+  expect(tellAll(recorded).filter(({ kind }) => kind === 'elected').length).toBeGreaterThan(0)
 })

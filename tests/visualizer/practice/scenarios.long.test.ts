@@ -11,8 +11,8 @@ import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
 import type { Beginning } from '../../../client/visualizer/practice/find-seed.ts'
 import { recordPractice, withDeeds } from '../../../client/visualizer/practice/simulation.ts'
 
-/** How many runs are searched. Split votes are rare. */
-const TIMES: Readonly<Record<Scenario['id'], number>> = {
+/** How many seeds are played per scenario. Split votes are rare, so finding them is slow. */
+const RUNS: Readonly<Record<Scenario['id'], number>> = {
   election: 25,
   'one-edit': 25,
   'leader-gone': 25,
@@ -20,15 +20,15 @@ const TIMES: Readonly<Record<Scenario['id'], number>> = {
   'cut-in-two': 25,
   'kept-list': 5,
 }
-const LOOK_MS = 500
-const PATIENCE_MS = 5_000
+const CHECK_MS = 500
+const TIMEOUT_MS = 5_000
 
-/** Presses the first button of each text as soon as it appears. */
+/** Plays a scenario, pressing each step's first button as soon as it appears. */
 async function play(scenario: Scenario, { practice, at }: Beginning): Promise<readonly Stage[]> {
   let done = practice
   let pressed = 0
   let stages: readonly Stage[] = []
-  for (let until = at; until < at + PATIENCE_MS; until += LOOK_MS) {
+  for (let until = at; until < at + TIMEOUT_MS; until += CHECK_MS) {
     stages = stagesOf(scenario, await recordPractice(done, until), at)
     const { since, offers, isLast } = stages.at(-1)!
     if (isLast) return stages
@@ -42,24 +42,24 @@ async function play(scenario: Scenario, { practice, at }: Beginning): Promise<re
 
 const cases = SCENARIOS.flatMap((scenario) => (['paper', 'ours'] as const).map((rules) => [scenario.id, rules, scenario] as const))
 
-test.each(cases)('%s, by the rules of %s', async (id, rules, scenario) => {
-  const told = new Set<string>()
+test.each(cases)('the scenario %s reaches its last step under the %s rules when its buttons are pressed', async (id, rules, scenario) => {
+  const texts = new Set<string>()
   let from = 1
-  for (let time = 0; time < (rules === 'paper' ? TIMES[id] : 3); time++) {
+  for (let time = 0; time < (rules === 'paper' ? RUNS[id] : 3); time++) {
     const beginning = await findSeed(scenario, rules, from)
     if (scenario.isOnlyOnPaper === true && rules === 'ours') return expect(beginning).toBeNull()
     from = beginning!.practice.seed + 1
     const stages = await play(scenario, beginning!)
     expect(stages.length, `seed ${from - 1}: ${stages.at(-1)!.text}`).toBe(scenario.steps.length)
-    told.add(stages.map(({ text }) => text).join('\n'))
+    texts.add(stages.map(({ text }) => text).join('\n'))
   }
-  expect([...told].join('\n')).not.toMatch(/undefined|Nobody|Somebody/)
+  expect([...texts].join('\n')).not.toMatch(/undefined|Nobody|Somebody/)
 })
 
 interface Begun {
   readonly scenario: Scenario
   readonly beginning: Beginning
-  /** Who leads, if anybody does, comes first. */
+  /** All nodes, with the leader first if there is one. */
   readonly nodes: readonly NodeId[]
 }
 
@@ -71,31 +71,31 @@ async function begin(id: Scenario['id']): Promise<Begun> {
   return { scenario, beginning, nodes: inOrder.map((node) => node.id) }
 }
 
-/** The text of a scenario after something was done at its beginning, and then something else at other times. */
+/** The scenario's step and text after these user actions, each timed relative to its start. */
 async function textAfter(
   { scenario, beginning }: Begun,
   ...done: readonly (readonly [after: number, deed: UserAction])[]
 ): Promise<string> {
   const { practice, at } = beginning
-  const changed = done.reduce((sum, [after, deed]) => withDeeds(sum, at + after, [deed]), practice)
+  const changed = done.reduce((sum, [after, action]) => withDeeds(sum, at + after, [action]), practice)
   const { nth, text } = stagesOf(scenario, await recordPractice(changed, at + 1_000), at).at(-1)!
   return `${nth + 1}: ${text}`
 }
 
-test('a leader is gone however it went, and back however it came', async () => {
+test('the leader-gone scenario advances whether the leader is paused, leaves or is partitioned, and however it returns', async () => {
   const begun = await begin('leader-gone')
   const [node = '', ...others] = begun.nodes
   const cutOff: UserAction = { do: 'cut', some: [node], others }
   expect(await textAfter(begun, [0, { do: 'crash', node: others[0]! }])).toMatch(/^1: \w+ leads for/)
-  for (const deed of [{ do: 'pause', node }, { do: 'leave', node }, cutOff] as const)
-    expect(await textAfter(begun, [0, deed])).toMatch(/^4: \w+ leads term \d\. Bring \w+ back\.$/)
+  for (const action of [{ do: 'pause', node }, { do: 'leave', node }, cutOff] as const)
+    expect(await textAfter(begun, [0, action])).toMatch(/^4: \w+ leads term \d\. Bring \w+ back\.$/)
   expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(
     /^5: \w+ is a follower now, and gets what it missed\. Five nodes go on while three/,
   )
   expect(await textAfter(begun, [0, { do: 'pause', node }], [60, { do: 'resume', node }])).toMatch(/^5: \w+ is back before/)
 })
 
-test('a node that leaves in good order leaves no other waiting for a timer', async () => {
+test('the leader-gone scenario mentions the farewell when the leader leaves gracefully', async () => {
   const { scenario, beginning, nodes } = await begin('leader-gone')
   const { practice, at } = beginning
   const left = await recordPractice(withDeeds(practice, at, [{ do: 'leave', node: nodes[0]! }]), at + 100)
@@ -104,7 +104,7 @@ test('a node that leaves in good order leaves no other waiting for a timer', asy
   )
 })
 
-test('a vote that is not split after all, and a cut that is mended early, end their scenarios too', async () => {
+test('the split-vote and cut-in-two scenarios also end when the vote is not split or the cut is mended early', async () => {
   expect(await textAfter(await begin('split-vote'), [0, { do: 'crash', node: 'ben' }])).toMatch(/^4: \w+ won term 1 at once/)
   const begun = await begin('cut-in-two')
   const [leader = '', ...others] = begun.nodes
@@ -114,7 +114,7 @@ test('a vote that is not split after all, and a cut that is mended early, end th
   expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(/^7: All follow one leader again/)
 })
 
-test('the texts of a cut name who is concerned', async () => {
+test('the texts of the cut-in-two scenario name the nodes and edits involved', async () => {
   const scenario = SCENARIOS.find(({ id }) => id === 'cut-in-two')!
   const stages = await play(scenario, (await findSeed(scenario, 'paper'))!)
   const times = stages.map(({ since }) => since)

@@ -1,4 +1,4 @@
-/** Practice gives the same result each time, and matches its nodes. */
+/** Checks that the practice simulation is deterministic, and that its recording matches its nodes. */
 import { describe, expect, test } from 'vitest'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { leaderIn } from '../../../client/visualizer/playback/queries.ts'
@@ -10,8 +10,8 @@ import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
 import { CREW, PracticeSimulation, recordPractice, withDeeds, type Practice } from '../../../client/visualizer/practice/simulation.ts'
 import { drawnIn } from '../playback/events.ts'
 
-/** Anything that a person can do, to any node. */
-function drawDeed(prng: Prng): UserAction {
+/** A random user action on a random node. */
+function drawAction(prng: Prng): UserAction {
   const node = prng.pick(CREW).node
   const some = CREW.flatMap((one) => (prng.chance(0.5) ? [one.node] : []))
   return prng.pick<UserAction>([
@@ -33,12 +33,12 @@ function drawDeed(prng: Prng): UserAction {
 function drawPractice(seed: number): Practice {
   const prng = new Prng(seed, 'deeds')
   const times = Array.from({ length: 12 }, () => prng.between(0, 1_000)).toSorted((a, b) => a - b)
-  const deeds = times.map((at) => ({ at, deed: drawDeed(prng) }))
+  const deeds = times.map((at) => ({ at, deed: drawAction(prng) }))
   return { seed, nodes: 5, rules: prng.pick(['paper', 'ours']), deeds }
 }
 
-describe('a practice', () => {
-  test('E2: begins with whole election timeouts, as its first scenario says', async () => {
+describe('PracticeSimulation', () => {
+  test('E2: a practice starts with full election timeouts of 150 to 300 ms, as its first scenario says', async () => {
     for (let seed = 1; seed <= 20; seed++) {
       const { film } = await PracticeSimulation.begin({ seed, nodes: 5, rules: 'paper', deeds: [] })
       const left = film.pictureAt(0).nodes.map(({ deadline }) => deadline!)
@@ -48,8 +48,8 @@ describe('a practice', () => {
     }
   })
 
-  test('shows what its nodes are, whatever is done to them, and breaks no law', async () => {
-    let looks = 0
+  test("a practice's frames match its nodes and all invariants hold, under random user actions", async () => {
+    let checks = 0
     for (let seed = 1; seed <= 30; seed++) {
       const simulation = await PracticeSimulation.begin(drawPractice(seed))
       for (const at of [300, 700, 1_200]) {
@@ -57,15 +57,15 @@ describe('a practice', () => {
         expect(simulation.violation, `seed ${seed}`).toBeNull()
         const { portraits, film } = simulation
         const shown = film.pictureAt(film.ends)
-        for (const [node, portrait] of portraits) expect(drawnIn(shown, node), `seed ${seed} at ${film.ends}: ${node}`).toEqual(portrait)
+        for (const [node, view] of portraits) expect(drawnIn(shown, node), `seed ${seed} at ${film.ends}: ${node}`).toEqual(view)
         for (const { id, state } of shown.nodes) if (state !== 'up') expect(portraits.has(id), `${state} ${id}`).toBe(state === 'paused')
-        looks += portraits.size
+        checks += portraits.size
       }
     }
-    expect(looks).toBeGreaterThan(300)
+    expect(checks).toBeGreaterThan(300)
   })
 
-  test('is the same each time, and up to a deed the same as without it', async () => {
+  test('a practice is deterministic, and a user action changes nothing before its time', async () => {
     const practice = drawPractice(7)
     const recording = await recordPractice(practice, 1_000)
     expect(await recordPractice(practice, 1_000)).toEqual(recording)
@@ -78,7 +78,7 @@ describe('a practice', () => {
     expect(pictureAt(other, 1_000)).not.toEqual(pictureAt(recording, 1_000))
   })
 
-  test('A17: beside a server, a phone that is put away loses its vote before it sleeps, and the others vote as a pair', async () => {
+  test('A17: with a keeper, a hidden phone loses its vote before it sleeps, and two other phones then vote', async () => {
     const { practice, at } = (await findSeed(KEPT_LIST, 'ours'))!
     const recording = await recordPractice(withDeeds(practice, at, [{ do: 'pause', node: 'ana' }]), at + 1_500)
     const votersAt = (when: Millis): readonly NodeId[] | undefined => leaderIn(pictureAt(recording, when))?.voters.toSorted()
@@ -87,56 +87,56 @@ describe('a practice', () => {
     expect(votersAt(at + 1_500)).toEqual(['ben', 'chi', 'pharos'])
   })
 
-  test('forgets a deed once somebody goes back to its moment and does another', async () => {
+  test('a user action is dropped when the user goes back to its time and performs another', async () => {
     const crashed = withDeeds({ seed: 1, nodes: 5, rules: 'paper', deeds: [] }, 300, [{ do: 'crash', node: 'ana' }])
     const stateOfAna = async (practice: Practice): Promise<string | undefined> =>
       pictureAt(await recordPractice(practice, 400), 400).nodes.find(({ id }) => id === 'ana')?.state
     expect(await stateOfAna(crashed)).toBe('gone')
     const add: UserAction = { do: 'add', node: 'ben', text: 'Rope' }
     expect(await stateOfAna(withDeeds(crashed, 300, [add]))).toBe('up')
-    // The crash has happened at the moment at which it is shown.
+    // Once the crash is visible, another action at that time no longer undoes it.
     const seen = (await recordPractice(crashed, 400)).events.find(({ is }) => is === 'gone')!.at
     expect(await stateOfAna(withDeeds(crashed, seen, [add]))).toBe('gone')
   })
 })
 
-describe('changes to the network', () => {
-  /** The latency of messages sent in this time, and how many were lost, between Ana and the others and among the others. */
-  async function ways(deeds: Practice['deeds'], from: number, to: number): Promise<readonly [ana: string, others: string]> {
+describe('network faults in a practice', () => {
+  /** Summarizes loss and latency of the messages sent in this period, on Ana's links and on all others. */
+  async function linkSummary(deeds: Practice['deeds'], from: number, to: number): Promise<readonly [ana: string, others: string]> {
     const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds }, to)
     const flights = new Map<string, Flight>()
     for (let at = from; at < to; at += 2) for (const flight of pictureAt(recording, at).flights) flights.set(JSON.stringify(flight), flight)
-    const describeWays = (some: readonly Flight[]): string => {
+    const summarize = (some: readonly Flight[]): string => {
       const lost = some.filter(({ arrives }) => arrives === null).length
       const slowest = Math.max(...some.map(({ left, arrives }) => (arrives ?? left) - left))
       return `${lost === 0 ? 'none' : lost === some.length ? 'all' : 'some'} lost, ${slowest > 50 ? 'slow' : 'quick'}`
     }
     const isOfAna = (flight: Flight): boolean => flight.from === 'ana' || flight.to === 'ana'
     const all = [...flights.values()].filter(({ left }) => left > from)
-    return [describeWays(all.filter(isOfAna)), describeWays(all.filter((flight) => !isOfAna(flight)))]
+    return [summarize(all.filter(isOfAna)), summarize(all.filter((flight) => !isOfAna(flight)))]
   }
   const others = ['ben', 'chi', 'dov', 'eve']
   const cut = { at: 300, deed: { do: 'cut', some: ['ana'], others } } as const
   const slow = { at: 300, deed: { do: 'slow', node: 'ana', by: 60 } } as const
   const lose = { at: 300, deed: { do: 'lose', share: 0.5 } } as const
-  // Ana leads, so the others talk to each other only after she is gone.
+  // Ana is leader, so the others exchange messages only after she is gone.
   const elect = { at: 301, deed: { do: 'pause', node: 'ana' } } as const
   const mend = { at: 800, deed: { do: 'mend' } } as const
 
-  test('a cut stops everything between its sides, and nothing else, until it is mended', async () => {
-    expect(await ways([cut], 350, 700)).toEqual(['all lost, quick', 'none lost, quick'])
-    expect(await ways([cut, mend], 1_100, 1_300)).toEqual(['none lost, quick', expect.any(String)])
+  test('a partition drops all messages between its sides, and no others, until it is mended', async () => {
+    expect(await linkSummary([cut], 350, 700)).toEqual(['all lost, quick', 'none lost, quick'])
+    expect(await linkSummary([cut, mend], 1_100, 1_300)).toEqual(['none lost, quick', expect.any(String)])
   })
 
-  test('a slow node is slow until it is told otherwise, or all is mended', async () => {
-    expect((await ways([slow], 350, 700))[0]).toBe('none lost, slow')
-    expect((await ways([slow, { at: 400, deed: { ...slow.deed, by: 0 } }], 500, 700))[0]).toBe('none lost, quick')
-    expect((await ways([slow, mend], 950, 1_200))[0]).toBe('none lost, quick')
+  test('a slowed node stays slow until its delay is reset or the network is mended', async () => {
+    expect((await linkSummary([slow], 350, 700))[0]).toBe('none lost, slow')
+    expect((await linkSummary([slow, { at: 400, deed: { ...slow.deed, by: 0 } }], 500, 700))[0]).toBe('none lost, quick')
+    expect((await linkSummary([slow, mend], 950, 1_200))[0]).toBe('none lost, quick')
   })
 
-  test('messages are lost until none is to be', async () => {
-    expect((await ways([lose], 350, 700))[0]).toBe('some lost, quick')
-    expect((await ways([lose, { at: 400, deed: { do: 'lose', share: 0 } }], 410, 700))[0]).toBe('none lost, quick')
-    expect((await ways([lose, elect], 500, 900))[1]).toBe('some lost, quick')
+  test('random message loss affects all links until it is turned off', async () => {
+    expect((await linkSummary([lose], 350, 700))[0]).toBe('some lost, quick')
+    expect((await linkSummary([lose, { at: 400, deed: { do: 'lose', share: 0 } }], 410, 700))[0]).toBe('none lost, quick')
+    expect((await linkSummary([lose, elect], 500, 900))[1]).toBe('some lost, quick')
   })
 })
