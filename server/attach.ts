@@ -1,4 +1,4 @@
-/** The signaling server for rooms, as a part of an app's own HTTP server. The app's routes and sockets stay as they are. */
+/** Attaches the signaling server for rooms to an app's own HTTP server, without affecting the app's routes and sockets. */
 import { createServer, type IncomingMessage, type Server as HttpServer } from 'node:http'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
@@ -11,54 +11,56 @@ import type { SignalingHere } from './signaling/virtual-peers.ts'
 import { SocketServer } from './signaling/socket-server.ts'
 import { takeOff } from './http/listeners.ts'
 
-const OURS = [`${ROOMS}room.js`, `${ROOMS}socket.io/`]
+const SIGNALING_PATHS = [`${ROOMS}room.js`, `${ROOMS}socket.io/`]
 
 export interface SignalingOptions {
-  /** STUN and TURN servers, for tabs whose networks do not join. None by default, so that no outside server is used. */
+  /** STUN and TURN servers, for tabs on different networks. None by default, so that no outside server is used. */
   readonly ice?: readonly IceServer[]
-  /** Trust the last X-Forwarded-For. Only behind a proxy that sets it. */
+  /** Trust the last X-Forwarded-For entry. Enable this only behind a proxy that sets it. */
   readonly trustProxy?: boolean
 }
 
-/** Give it to `openRoom` as its `server`, and this process takes part in a room without a connection. */
+/** Pass this to `openRoom` as `server` to let this process join a room without a network connection. */
 export interface AttachedSignaling extends SignalingHere {
-  /** Disconnects the tabs of all rooms, which go on with each other. The HTTP server stays as it is. */
+  /** Disconnects all tabs from signaling; their peer connections keep working. The HTTP server keeps running. */
   close(): Promise<void>
 }
 
-/** Introduces the tabs of rooms to each other, and serves the library at `/flotilla/room.js`. */
+/** Provides WebRTC signaling for rooms, and serves the library at `/flotilla/room.js`. */
 export function attachSignaling(http: HttpServer, { ice = [], trustProxy = false }: SignalingOptions = {}): AttachedSignaling {
-  // It never listens. So neither side sees requests of the other, whoever adds listeners when.
-  const own = createServer()
+  // This inner server never listens. Requests are diverted to it, so neither it nor the app sees the other's requests, in whatever order
+  // listeners are added.
+  const inner = createServer()
   const library = readLibrary(join(createRequire(import.meta.url).resolve('flotilla/package.json'), '../dist'))
-  own.on('request', (request, response) => library.serve(request, response))
-  const switchboard = new SocketServer({ http: own, limits: SERVER_LIMITS, ice, stun: null, trustProxy, keeper: null, log: logNothing })
-  takeOff(ROOMS, own)
+  inner.on('request', (request, response) => library.serve(request, response))
+  const socketServer = new SocketServer({ http: inner, limits: SERVER_LIMITS, ice, stun: null, trustProxy, keeper: null, log: logNothing })
+  takeOff(ROOMS, inner)
   const emit = http.emit.bind(http)
   const divert = (event: string, ...args: unknown[]): boolean => {
-    const isOurs = (event === 'request' || event === 'upgrade') && OURS.some((path) => pathOf(args[0] as IncomingMessage).startsWith(path))
-    return isOurs ? own.emit(event, ...args) : emit(event, ...args)
+    const isOurs = (event === 'request' || event === 'upgrade') && SIGNALING_PATHS.some((path) => pathOf(args[0] as IncomingMessage).startsWith(path))
+    return isOurs ? inner.emit(event, ...args) : emit(event, ...args)
   }
   http.emit = divert as typeof http.emit
-  // Node emits upgrades only while somebody listens for them. Otherwise it treats them as ordinary requests.
-  const plain = createServer((request, response) => emit('request', request, response))
+  // Node emits `upgrade` only while there is a listener, and otherwise treats upgrades as ordinary requests. Preserve that fallback if the
+  // app has no listener.
+  const fallback = createServer((request, response) => emit('request', request, response))
   const upgrade = (request: IncomingMessage, socket: Duplex, body: Buffer): void => {
     if (http.listenerCount('upgrade') > 1) return
     socket.unshift(Buffer.concat([headOf(request), body]))
-    plain.emit('connection', socket)
+    fallback.emit('connection', socket)
   }
   http.on('upgrade', upgrade)
   return {
-    takeSeat: (request, hears) => switchboard.seat(request, hears),
+    takeSeat: (request, listener) => socketServer.seat(request, listener),
     close() {
       if (http.emit === divert) http.emit = emit
       http.off('upgrade', upgrade)
-      return switchboard.close()
+      return socketServer.close()
     },
   }
 }
 
-/** The request line and headers as bytes, to be parsed again. The connection ends with the response. */
+/** Serializes the request line and headers so that they can be parsed again. Adds `Connection: close`. */
 function headOf({ method, url, httpVersion, rawHeaders }: IncomingMessage): Buffer {
   const headers = rawHeaders.map((text, k) => (k % 2 === 0 ? `${text}: ` : `${text}\r\n`)).join('')
   return Buffer.from(`${method} ${url} HTTP/${httpVersion}\r\n${headers}Connection: close\r\n\r\n`, 'latin1')

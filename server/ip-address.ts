@@ -17,7 +17,7 @@ export function forwardedAddress(header: string | readonly string[] | undefined)
   return isIP(bare) === 0 ? null : bare
 }
 
-/** What counts as one address: an IPv4 address, or an IPv6 /64, which usually belongs to one subscriber. */
+/** The key for per-address limits: an IPv4 address, or an IPv6 /64, which usually belongs to one subscriber. */
 export function addressKey(address: string): string {
   if (isIP(address) !== 6) return address
   const bytes = addressBytes(address)

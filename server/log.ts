@@ -1,4 +1,7 @@
-/** Writes one JSON line for each event. Rooms and addresses are replaced by marks that are the same within one run of the server only. */
+/**
+ * Structured logging, one JSON line per event. Room ids and IP addresses are replaced by salted hashes that are stable only within one run
+ * of the server.
+ */
 import { createHash, randomBytes } from 'node:crypto'
 
 export type LogFields = Readonly<Record<string, string | number | boolean | null>>
@@ -16,7 +19,7 @@ export function reasonOf(error: unknown): string {
   return error.cause === undefined ? error.message : `${error.message}: ${reasonOf(error.cause)}`
 }
 
-/** A short mark for a secret, with a new salt at every start, so that a leaked log does not reveal any room. */
+/** Returns a function that maps a secret to a short hash. The salt is new at every start, so a leaked log reveals no room id. */
 export function marker(): (secret: string) => string {
   const salt = randomBytes(16)
   return (secret) => createHash('sha256').update(salt).update(secret).digest('base64url').slice(0, 8)

@@ -9,12 +9,12 @@ import { readSettings, type ServerSettings } from './settings.ts'
 import { closeOnSignals } from './shutdown.ts'
 import { whyNoPort } from './http/listeners.ts'
 
-// LevelDB creates its files with the default mode, and they hold the links of lists.
+// LevelDB creates its files with the default mode, and they contain the secrets of share links.
 process.umask(0o077)
 const settings = readSettings(process.env, join(import.meta.dirname, '../dist'))
 if ('wrong' in settings) fail(...settings.wrong)
 const { port, host, httpsPort, stunPort } = settings
-const https = httpsPort === 'off' ? undefined : { port: httpsPort, ...(settings.certificate ?? (await madeCertificate(settings))) }
+const https = httpsPort === 'off' ? undefined : { port: httpsPort, ...(settings.certificate ?? (await selfSignedCertificate(settings))) }
 if (https !== undefined) logToStdout('certificate', { fingerprint: new X509Certificate(https.cert).fingerprint256 })
 const server = await startServer({
   ...settings,
@@ -26,30 +26,30 @@ closeOnSignals(() => server.close())
 
 const others = server.addresses().filter((address) => address !== server.here)
 if (server.noHttps !== null) {
-  say(`There is no https: ${whyNoPort(server.noHttps, { setting: 'HTTPS_PORT', port: Number(httpsPort), host })}.`)
-  if (others.some((address) => address.startsWith('http:'))) say('Phones and other computers can read and edit, but they store nothing.')
+  print(`There is no https: ${whyNoPort(server.noHttps, { setting: 'HTTPS_PORT', port: Number(httpsPort), host })}.`)
+  if (others.some((address) => address.startsWith('http:'))) print('Phones and other computers can read and edit, but they store nothing.')
 }
 if (server.noKeeper !== null) {
-  say(`This server keeps no lists: ${settings.keep} cannot be used (${reasonOf(server.noKeeper)}).`)
-  say('It goes on trying. KEEP can name another folder.')
+  print(`This server keeps no lists: ${settings.keep} cannot be used (${reasonOf(server.noKeeper)}).`)
+  print('It goes on trying. KEEP can name another folder.')
 }
-say('On this computer:', `Flotilla is at ${server.here}`)
-if (others.length > 0) say('On phones and other computers:', ...others.map((address) => `Flotilla is at ${address}`))
+print('On this computer:', `Flotilla is at ${server.here}`)
+if (others.length > 0) print('On phones and other computers:', ...others.map((address) => `Flotilla is at ${address}`))
 
-/** Kept in a folder if possible, because browsers warn again for each new certificate. */
-async function madeCertificate({ certificates, ...outside }: ServerSettings): Promise<Certificate> {
+/** Gets a self-signed certificate. It is stored in a folder if possible, because browsers warn again for each new one. */
+async function selfSignedCertificate({ certificates, ...outside }: ServerSettings): Promise<Certificate> {
   const name = localName()
   const names = ['localhost', ...(name === null ? [] : [name])]
   if (certificates === 'off') return ownCertificate(null, names)
   return ownCertificate(certificates, names).catch((error: unknown) => {
-    say(`The certificate for https cannot be kept in ${certificates} (${String(error)}).`)
+    print(`The certificate for https cannot be kept in ${certificates} (${String(error)}).`)
     const isForPhones = addressesOutside({ ...outside, httpsPort: null }).length > 0
-    say(`${isForPhones ? 'Phones' : 'Browsers'} will warn again after each restart. CERTIFICATES can name another folder.`)
+    print(`${isForPhones ? 'Phones' : 'Browsers'} will warn again after each restart. CERTIFICATES can name another folder.`)
     return ownCertificate(null, names)
   })
 }
 
-function say(...lines: readonly string[]): void {
+function print(...lines: readonly string[]): void {
   for (const line of lines) process.stdout.write(`${line}\n`)
 }
 

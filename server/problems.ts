@@ -1,7 +1,7 @@
-/** What is wrong with a server right now. Each problem is logged when it begins and ends, and shown in `/healthz` and `/metrics`. */
+/** Tracks a server's current problems. Each is logged when it begins and ends, and shown in `/healthz` and `/metrics`. */
 import { marker, type Logger } from './log.ts'
 
-/** docs/running.md explains each. They are also the names of the log events. */
+/** Problem kinds, which are also the names of their log events. docs/running.md explains each. */
 export const PROBLEM_KINDS = ['no-keeper', 'disk-full', 'write-failed', 'folder-lost', 'damaged-folder', 'damaged-list'] as const
 export type ProblemKind = (typeof PROBLEM_KINDS)[number]
 
@@ -15,7 +15,7 @@ const FAILURE_EVENTS: readonly string[] = [
   ...PROBLEM_KINDS,
 ]
 
-/** A logger that also counts the events that are failures. They begin at 0, so that a monitor sees the first one as an increase. */
+/** Wraps a logger to count failure events. The counters start at 0, so that a monitor sees the first failure as an increase. */
 export function countingFailures(log: Logger): { readonly log: Logger; readonly failures: ReadonlyMap<string, number> } {
   const failures = new Map(FAILURE_EVENTS.map((event) => [event, 0]))
   const counting: Logger = (event, fields) => {
@@ -28,7 +28,7 @@ export function countingFailures(log: Logger): { readonly log: Logger; readonly 
 
 export class Problems {
   readonly #log: Logger
-  readonly #mark = marker()
+  readonly #anonymize = marker()
   /** The rooms that have each problem. The empty string stands for the whole server. */
   readonly #current = new Map<ProblemKind, Set<string>>()
   readonly #warned = new Set<string>()
@@ -49,7 +49,7 @@ export class Problems {
     if (this.#current.get(kind)?.delete(room) === true) this.#log('resolved', { problem: kind, ...this.#fieldsOf(room) })
   }
 
-  /** Logs something that needs no remedy or has no end, and only the first time. */
+  /** Logs a warning once. For conditions that need no remedy or never resolve. */
   warn(event: 'damaged-record' | 'not-private' | 'not-verified', why: string, room = ''): void {
     const key = `${event} ${room} ${why}`
     if (!this.#warned.has(key)) this.#log(event, { ...this.#fieldsOf(room), why })
@@ -61,12 +61,12 @@ export class Problems {
     return this.#current.get(kind)?.size ?? 0
   }
 
-  /** The counts that are not 0. */
+  /** The nonzero problem counts, by kind. */
   get current(): Readonly<Partial<Record<ProblemKind, number>>> {
     return Object.fromEntries(PROBLEM_KINDS.filter((kind) => this.count(kind) > 0).map((kind) => [kind, this.count(kind)]))
   }
 
   #fieldsOf(room: string): { readonly room?: string } {
-    return room === '' ? {} : { room: this.#mark(room) }
+    return room === '' ? {} : { room: this.#anonymize(room) }
   }
 }

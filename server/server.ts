@@ -24,34 +24,34 @@ export interface ServerOptions {
   readonly dist?: string
   /** Sent to every tab that joins. Empty by default, so that no outside server is used. */
   readonly ice?: readonly IceServer[]
-  /** The UDP port for STUN; 0 uses any free one. Without it there is no STUN. */
+  /** The UDP port for STUN; 0 uses any free one. STUN is disabled if omitted. */
   readonly stun?: number | undefined
-  /** Other origins to which the page may connect. The first one has the signaling server that the page uses. */
+  /** Other origins that the page may connect to. The page uses the first one as its signaling server. */
   readonly connectTo?: readonly string[]
-  /** If set, the server also listens by https. */
+  /** If set, the server also listens on https. */
   readonly https?: HttpsOptions | undefined
-  /** The address of the page at a proxy or tunnel, with a slash at the end. Its path is the folder there. */
+  /** The page's URL behind a proxy or tunnel, with a trailing slash. Its path is the prefix under which the page is served. */
   readonly publicUrl?: string | undefined
-  /** Trust the last X-Forwarded-For. Only behind a proxy that sets it. */
+  /** Trust the last X-Forwarded-For entry. Enable this only behind a proxy that sets it. */
   readonly trustProxy?: boolean
-  /** The folder for lists that people ask this server to keep. Without it there are none. */
+  /** The folder for lists that users ask this server to keep. The keeper is disabled if omitted. */
   readonly keep?: string | undefined
   readonly limits?: Partial<ServerLimits>
   readonly keeperLimits?: Partial<KeeperLimits>
-  /** Redis, over which servers behind one address find each other. */
+  /** The URL of the Redis through which servers behind one address share their rooms. */
   readonly redis?: string | undefined
   readonly log?: Logger
 }
 
 export interface RunningServer {
   readonly port: number
-  /** Where this computer opens the page. */
+  /** The page's URL on this computer. */
   readonly here: string
-  /** Why there is no https, although it was asked for. Otherwise null. */
+  /** The error if https was requested but could not be started. Otherwise null. */
   readonly noHttps: unknown
-  /** Why no lists are kept now, although a folder was named. Otherwise null. */
+  /** The error if a folder was configured but the keeper is not running. Otherwise null. */
   readonly noKeeper: unknown
-  /** Where other devices can open the page, the best address first. */
+  /** The URLs at which other devices can open the page, best first. */
   readonly addresses: () => readonly string[]
   /** How often each event happened, including every refusal. */
   readonly counts: () => Readonly<Record<string, number>>
@@ -59,7 +59,7 @@ export interface RunningServer {
   readonly close: () => Promise<void>
 }
 
-/** Longer than proxies and load balancers keep a connection. Otherwise they now and then send a request into one that is being closed. */
+/** Longer than the idle timeouts of proxies and load balancers, which would otherwise sometimes send a request on a closing connection. */
 const KEEP_ALIVE_MS = 620_000
 
 /** Rejects if the port is not available. */
@@ -67,27 +67,27 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const { ice = [], trustProxy = false, host } = options
   const { log, failures } = countingFailures(options.log ?? logNothing)
   const http = createServer({ keepAliveTimeout: KEEP_ALIVE_MS })
-  const hangUp = socketsOf(http)
+  const closeSockets = socketsOf(http)
   const limits = { ...SERVER_LIMITS, ...options.limits }
   const stun = await openStun(options, log)
-  const neighbours = await findNeighbours(options, log)
+  const bridge = await connectRedis(options, log)
   const problems = new Problems(log)
-  const service = await openKeeper(options, { log, problems, neighbours, switchboard: () => switchboard })
+  const service = await openKeeper(options, { log, problems, neighbours: bridge, switchboard: () => socketServer })
   // Requests can arrive as soon as https listens. There is no await before the handlers below are added, so none is missed.
   let noHttps: unknown = null
-  const https = await openHttpsToo(http, options, log).catch((error: unknown) => {
+  const https = await openOptionalHttps(http, options, log).catch((error: unknown) => {
     noHttps = error
     return null
   })
   const httpsPort = https?.port ?? null
   const publicUrl = noHttps !== null && isOwnPort(options) ? undefined : options.publicUrl
-  const switchboard: SocketServer = switchboardWith(service, { http, limits, ice, stun: stun?.port ?? null, trustProxy, neighbours, log })
+  const socketServer: SocketServer = createSocketServer(service, { http, limits, ice, stun: stun?.port ?? null, trustProxy, neighbours: bridge, log })
   let { port } = options
   const here = (): string => addressHere({ host, port })
   const addresses = (): readonly string[] => addressesOutside({ host, publicUrl, port, httpsPort })
   const folder = options.publicUrl === undefined ? '/' : new URL(options.publicUrl).pathname
-  const health = new Health({ switchboard, service, problems, failures })
-  serveHttp(http, switchboard, health, { ...options, publicUrl, folder, httpsPort, here, addresses })
+  const health = new Health({ switchboard: socketServer, service, problems, failures })
+  serveHttp(http, socketServer, health, { ...options, publicUrl, folder, httpsPort, here, addresses })
   port = await listen(http, options).catch(async (error: unknown) => {
     await Promise.all([https?.close(), stun?.close(), service?.close()])
     throw error
@@ -103,21 +103,21 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
       return service?.failure ?? null
     },
     addresses,
-    counts: () => switchboard.counts(),
+    counts: () => socketServer.counts(),
     close: () => {
       health.isEnding = true
       // The keeper hands its lists over while the tabs are still connected.
       closed ??= Promise.resolve(service?.close())
-        .then(() => Promise.all([hangUp(switchboard.close()), https?.close(), stun?.close()]))
-        .then(() => neighbours?.end())
+        .then(() => Promise.all([closeSockets(socketServer.close()), https?.close(), stun?.close()]))
+        .then(() => bridge?.end())
         .then(() => log('closed'))
       return closed
     },
   }
 }
 
-/** Another server on this computer may use the port. This one then goes on without https. */
-async function openHttpsToo(http: HttpServer, { https, host }: ServerOptions, log: Logger): Promise<SecureWay | null> {
+/** Another server on this computer may be using the port. The error is logged and rethrown, and the caller continues without https. */
+async function openOptionalHttps(http: HttpServer, { https, host }: ServerOptions, log: Logger): Promise<SecureWay | null> {
   if (https === undefined) return null
   return openHttps(http, https, host).catch((error: unknown) => {
     log('no-https', { port: https.port, why: String(error) })
@@ -132,53 +132,53 @@ function isOwnPort({ publicUrl, https }: ServerOptions): boolean {
   return protocol === 'https:' && Number(port || 443) === https?.port
 }
 
-async function findNeighbours({ redis }: ServerOptions, log: Logger): Promise<RedisBridge | null> {
+async function connectRedis({ redis }: ServerOptions, log: Logger): Promise<RedisBridge | null> {
   if (redis === undefined) return null
-  const { RedisBridge: Neighbours } = await import('./signaling/redis-bridge.ts')
-  return Neighbours.connect(redis, log)
+  const { RedisBridge } = await import('./signaling/redis-bridge.ts')
+  return RedisBridge.connect(redis, log)
 }
 
-/** The keeper may come later than the switchboard, when its folder has become usable. */
-function switchboardWith(
+/** Creates the socket server. The keeper may appear later, once its folder has become usable. */
+function createSocketServer(
   service: KeeperService | null,
   options: Omit<ConstructorParameters<typeof SocketServer>[0], 'keeper'>,
 ): SocketServer {
-  const switchboard = new SocketServer({
+  const socketServer = new SocketServer({
     ...options,
     get keeper() {
       return service?.keeper ?? null
     },
   })
   service?.start((keeper) => {
-    options.neighbours?.keepWith(keeper, switchboard)
-    for (const room of switchboard.rooms.keys()) keeper.entered(room)
+    options.neighbours?.keepWith(keeper, socketServer)
+    for (const room of socketServer.rooms.keys()) keeper.entered(room)
   })
-  return switchboard
+  return socketServer
 }
 
 interface KeeperContext {
   readonly log: Logger
   readonly problems: Problems
   readonly neighbours: RedisBridge | null
-  /** It is created after the keeper, which needs it only once a tab has come. */
+  /** A getter, because the socket server is created after the keeper, which needs it only once a tab has joined. */
   readonly switchboard: () => SocketServer
 }
 
-/** Its code is loaded only where a folder is named. */
+/** Opens the keeper. Its code is loaded only if a folder is configured. */
 async function openKeeper(
   { keep, publicUrl, keeperLimits }: ServerOptions,
-  { log, problems, neighbours, switchboard }: KeeperContext,
+  { log, problems, neighbours: bridge, switchboard: socketServer }: KeeperContext,
 ): Promise<KeeperService | null> {
   if (keep === undefined) return null
   const [{ KEEPER_LIMITS }, { KeeperService }] = await Promise.all([import('./keeper/keeper.ts'), import('./keeper/service.ts')])
   const name = publicUrl === undefined ? (localName() ?? 'localhost') : new URL(publicUrl).hostname
   const limits = { ...KEEPER_LIMITS, ...keeperLimits }
-  const takeSeat: TakeSeat = (request, hears) => switchboard().seat(request, hears)
-  const count = (event: string): void => switchboard().count(event)
-  return KeeperService.open({ folder: keep, name, limits, redis: neighbours?.redis ?? null, takeSeat, count, log, problems })
+  const takeSeat: TakeSeat = (request, listener) => socketServer().seat(request, listener)
+  const count = (event: string): void => socketServer().count(event)
+  return KeeperService.open({ folder: keep, name, limits, redis: bridge?.redis ?? null, takeSeat, count, log, problems })
 }
 
-/** In most networks tabs connect without STUN, so a port that is in use is no reason to stop. */
+/** Starts the STUN server. A port in use is not fatal, because tabs connect without STUN on most networks. */
 async function openStun({ stun, host }: ServerOptions, log: Logger): Promise<StunServer | null> {
   if (stun === undefined) return null
   return startStun(stun, host).catch((error: unknown) => {
@@ -187,15 +187,15 @@ async function openStun({ stun, host }: ServerOptions, log: Logger): Promise<Stu
   })
 }
 
-interface Served extends ServerOptions {
-  /** The folder of the page at its public address, with a slash at both ends. */
+interface ServeOptions extends ServerOptions {
+  /** The page's path prefix at its public URL, with a slash at both ends. */
   readonly folder: string
   readonly httpsPort: number | null
   readonly here: () => string
   readonly addresses: () => readonly string[]
 }
 
-function serveHttp(http: HttpServer, switchboard: SocketServer, health: Health, options: Served): void {
+function serveHttp(http: HttpServer, socketServer: SocketServer, health: Health, options: ServeOptions): void {
   const { dist = '', connectTo = [], publicUrl, folder, httpsPort, here, addresses } = options
   const secure = publicUrl?.startsWith('https:') === true ? publicUrl : httpsPort
   const site = readSite(dist, contentSecurityPolicy(connectTo), { signaling: originsOf(connectTo)[0] ?? null, secure })
@@ -205,20 +205,20 @@ function serveHttp(http: HttpServer, switchboard: SocketServer, health: Health, 
     if (health.answer(request, response)) return undefined
     if (path === '/addresses') {
       if (!isFromHere(request)) return void response.writeHead(204).end()
-      // Browsers keep the data of each address apart, so a page that was opened by another name wants to know this one, too.
-      const isAtHome = /^localhost(?::|$)/i.test(request.headers.host ?? '')
-      return answerJson(response, { addresses: isAtHome ? addresses() : [...addresses(), here()] })
+      // Browsers store data per origin, so a page opened under another host name is also given the localhost URL.
+      const isLocalhost = /^localhost(?::|$)/i.test(request.headers.host ?? '')
+      return answerJson(response, { addresses: isLocalhost ? addresses() : [...addresses(), here()] })
     }
-    // Without the slash of its folder, the page would look for its files outside.
+    // Redirect to add the prefix's trailing slash, or the page's relative URLs would resolve outside the prefix.
     const location = withItsHash(request.url ?? '', folder) ?? (`${path}/` === folder ? folder : null)
     if (location !== null) return void response.writeHead(308, { location, 'cache-control': 'no-store' }).end()
     return site.serve(request, response)
   })
-  // Rooms find library and signaling where an app of their own would have them (`attach.ts`).
+  // Serve the room library and signaling at the same paths as in an app's own server (`attach.ts`).
   takeOff(ROOMS, http)
   if (folder !== '/') takeOff(folder, http)
   http.on('clientError', (_error, socket) => {
-    switchboard.count('http-malformed')
+    socketServer.count('http-malformed')
     if (socket.writable) socket.end('HTTP/1.1 400 Bad Request\r\nconnection: close\r\n\r\n')
     else socket.destroy()
   })
@@ -229,7 +229,7 @@ function listen(http: HttpServer, { port, host }: ServerOptions): Promise<number
     http.once('error', reject)
     http.listen(port, host, () => {
       http.off('error', reject)
-      // It would be a string only for a pipe.
+      // `address()` returns a string only for a pipe.
       resolve((http.address() as AddressInfo).port)
     })
   })

@@ -1,6 +1,6 @@
-/** Ends a server or keeper process gracefully. */
+/** Graceful shutdown for a server or keeper process. */
 
-const END_WITHIN_MS = 4_500
+const SHUTDOWN_TIMEOUT_MS = 4_500
 
 /**
  * Calls `close` at the first signal, and exits when it is done or takes too long. Further signals are ignored: under npm one Ctrl-C arrives
@@ -11,10 +11,10 @@ export function closeOnSignals(close: () => Promise<void>): void {
   const handler = (): void => {
     if (isClosing) return
     isClosing = true
-    setTimeout(() => process.exit(0), END_WITHIN_MS)
+    setTimeout(() => process.exit(0), SHUTDOWN_TIMEOUT_MS)
     void close().then(() => process.exit(0))
   }
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, handler)
-  // After a hang-up, or when Ctrl-C has ended the other end of a pipe, each line of the log fails.
+  // Ignore write errors: after SIGHUP, or once Ctrl-C has killed the reader of a pipe, every log line fails.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {})
 }

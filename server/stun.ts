@@ -1,6 +1,6 @@
 /**
- * Answers STUN binding requests (RFC 8489) and nothing else: it tells a browser from which address its packets come. Devices without a
- * usable address of their own can then connect, without any outside server. It keeps no state and ignores all other packets.
+ * A minimal STUN server (RFC 8489): answers binding requests with the address that the browser's packets come from. Devices without a
+ * usable address of their own can then connect without any outside server. It is stateless and ignores all other packets.
  */
 import { createSocket, type Socket } from 'node:dgram'
 import { lookup } from 'node:dns/promises'
@@ -13,7 +13,9 @@ const BINDING_SUCCESS = 0x0101
 const COOKIE = 0x2112a442
 const XOR_MAPPED_ADDRESS = 0x0020
 const [IPV4, IPV6] = [1, 2]
-/** Attributes below this must be understood by the server. These can be ignored here: they belong to ICE and to credentials. */
+/**
+ * Attribute types below this are comprehension-required. Those in `UNDERSTOOD` belong to ICE and to credentials, and are safe to ignore.
+ */
 const OPTIONAL_FROM = 0x8000
 const UNDERSTOOD: ReadonlySet<number> = new Set([0x0006, 0x0008, 0x0014, 0x0015, 0x001c, 0x001e, 0x0024, 0x0025])
 
@@ -34,7 +36,7 @@ export async function startStun(port: number, host?: string): Promise<StunServer
   return { port: socket.address().port, close: () => new Promise((resolve) => socket.close(resolve)) }
 }
 
-/** Null for everything that is not a binding request. `from` is the address to put into the answer. */
+/** Builds the response to a binding request, or returns null for any other packet. `from` is the address to report. */
 export function answerTo(request: Buffer, from: { readonly address: string; readonly port: number }): Buffer | null {
   if (!isBindingRequest(request)) return null
   const address = addressBytes(from.address)
@@ -64,7 +66,7 @@ function isBindingRequest(packet: Buffer): boolean {
   return at === packet.length
 }
 
-/** One socket for IPv4 and IPv6, if the machine has both. */
+/** Binds one dual-stack socket if the host has IPv6, and otherwise an IPv4 socket. */
 async function bound(port: number, host: string | undefined): Promise<Socket> {
   if (host === undefined) return bind('udp6', port).catch(() => bind('udp4', port))
   const { address } = await lookup(host)

@@ -1,9 +1,9 @@
-/** Limits open TCP connections. Idle ones are kept for minutes, and each takes a file descriptor that the keeper's database may need. */
+/** Limits open TCP connections. Idle ones stay open for minutes, and each takes a file descriptor that the keeper's database may need. */
 import type { Server as HttpServer } from 'node:http'
 import type { Socket } from 'node:net'
 import { addressKey } from './ip-address.ts'
 
-/** The event by which the https server tells the http server of a TCP connection. */
+/** The event with which the https server reports a TCP connection to the http server. */
 export const HTTPS_CONNECTION = 'https-connection'
 
 export interface TcpLimits {

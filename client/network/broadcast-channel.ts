@@ -2,8 +2,8 @@
 import type { TabId } from '../../shared/host/ports.ts'
 import type { LocalChannel, NearEvents } from '../../shared/mesh/types.ts'
 
-/** A note without a piece asks whether a tab is there. With `isAnswer` it says so. */
-interface Note {
+/** A message with `piece` carries a frame fragment. One without is a presence probe, or the reply to one if `isAnswer` is set. */
+interface ChannelMessage {
   readonly from: TabId
   /** Null addresses all tabs. */
   readonly to: TabId | null
@@ -13,16 +13,16 @@ interface Note {
 
 export function openNear(room: string, tab: TabId, events: NearEvents): LocalChannel {
   const channel = new BroadcastChannel(`flotilla:room:${room}`)
-  const post = (note: Omit<Note, 'from'>): void => {
+  const post = (message: Omit<ChannelMessage, 'from'>): void => {
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel reaches its own origin only
-    channel.postMessage({ from: tab, ...note } satisfies Note)
+    channel.postMessage({ from: tab, ...message } satisfies ChannelMessage)
   }
   channel.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-    const note = readNote(data)
-    if (note === null || (note.to !== null && note.to !== tab)) return
-    if (note.piece !== null) return events.arrived(note.from, note.piece)
-    if (!note.isAnswer) post({ to: note.from, isAnswer: true, piece: null })
-    return events.here(note.from)
+    const message = parseMessage(data)
+    if (message === null || (message.to !== null && message.to !== tab)) return
+    if (message.piece !== null) return events.arrived(message.from, message.piece)
+    if (!message.isAnswer) post({ to: message.from, isAnswer: true, piece: null })
+    return events.here(message.from)
   })
   return {
     call: (to) => post({ to, isAnswer: false, piece: null }),
@@ -31,10 +31,10 @@ export function openNear(room: string, tab: TabId, events: NearEvents): LocalCha
   }
 }
 
-/** Other builds of the page may use the same channel. */
-function readNote(value: unknown): Note | null {
+/** Validates an incoming message, because other builds of the page may use the same channel. */
+function parseMessage(value: unknown): ChannelMessage | null {
   if (typeof value !== 'object' || value === null) return null
   const { from, to, isAnswer, piece } = value as Readonly<Record<string, unknown>>
-  const isNamed = typeof from === 'string' && (to === null || typeof to === 'string')
-  return isNamed && typeof isAnswer === 'boolean' && (piece === null || piece instanceof Uint8Array) ? { from, to, isAnswer, piece } : null
+  const hasAddresses = typeof from === 'string' && (to === null || typeof to === 'string')
+  return hasAddresses && typeof isAnswer === 'boolean' && (piece === null || piece instanceof Uint8Array) ? { from, to, isAnswer, piece } : null
 }

@@ -1,11 +1,11 @@
 /**
- * Finds out why no direct link comes up, as far as the browser tells: which addresses it has, and what the STUN and TURN servers answer.
- * It uses a connection of its own, because this takes longer than an attempt to link may take.
+ * Diagnoses why direct WebRTC connections fail, from the browser's ICE candidates and the replies of the STUN and TURN servers. Uses a
+ * separate RTCPeerConnection, because gathering can take longer than a connection attempt may.
  */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { IceServer } from '../../shared/signaling.ts'
 
-/** `server` is the name and port in its URL. */
+/** Why direct connections fail. `server` is the host and port from the STUN or TURN URL. */
 export type IceProblem =
   /** `off`: there is no WebRTC. `hidden`: the browser reports no address, perhaps because of a setting, an add-on or a VPN. */
   | { readonly is: 'off' | 'hidden' }
@@ -13,41 +13,44 @@ export type IceProblem =
   | { readonly is: 'udp' | 'turn-refused' | 'turn-away'; readonly server: string }
 
 export interface Gathered {
-  /** In the format of SDP. */
+  /** ICE candidates in SDP format. */
   readonly candidates: readonly string[]
   readonly errors: readonly { readonly code: number; readonly url: string }[]
-  /** Gathering has ended, so no more answers will come. */
+  /** ICE gathering is complete, so no more candidates will arrive. */
   readonly isOver: boolean
 }
 
 /** Servers that are available answer within this time, even over slow connections. Browsers themselves wait for 10 to 40 seconds. */
-const ANSWER_WITHIN: Millis = 8_000
-const LOOK_EVERY: Millis = 60_000
-/** STUN errors begin here. 701 means that there was no answer. */
+const GATHER_TIMEOUT: Millis = 8_000
+const DIAGNOSE_INTERVAL: Millis = 60_000
+/** The range of STUN error codes that are refusals. Code 701 means that the server did not answer. */
 const REFUSED = { from: 400, below: 700 } as const
 
 export class Obstacles {
   readonly #clock: Clock
-  readonly #found: () => void
+  readonly #onChange: () => void
   #last: IceProblem | null = null
-  #lookedAt: Millis = -Infinity
+  #diagnosedAt: Millis = -Infinity
 
-  constructor(clock: Clock, found: () => void) {
+  constructor(clock: Clock, onChange: () => void) {
     this.#clock = clock
-    this.#found = found
+    this.#onChange = onChange
   }
 
-  /** Call this while a tab has no direct link. `found` is called when the result may have changed. */
+  /**
+   * Returns the latest diagnosis and starts a new one at most once a minute. Call it while a peer has no direct connection. `onChange`
+   * fires when the result may have changed.
+   */
   look(ice: readonly IceServer[]): IceProblem | null {
     const now = this.#clock.now()
-    if (now - this.#lookedAt >= LOOK_EVERY) {
-      this.#lookedAt = now
+    if (now - this.#diagnosedAt >= DIAGNOSE_INTERVAL) {
+      this.#diagnosedAt = now
       gather(ice, this.#clock).then(
         (gathered) => {
           this.#last = obstacleIn(gathered, ice)
-          this.#found()
+          this.#onChange()
         },
-        () => {}, // In that case nothing is known.
+        () => {}, // Keep the previous diagnosis if gathering fails.
       )
     }
     return this.#last
@@ -57,22 +60,22 @@ export class Obstacles {
 export function obstacleIn({ candidates, errors, isOver }: Gathered, ice: readonly IceServer[]): IceProblem | null {
   const urls = ice.flatMap((server) => server.urls)
   const turn = urls.find(isTurn)
-  const stun = urls.find((url) => !isTurn(url) && !isThisComputer(url))
+  const stun = urls.find((url) => !isTurn(url) && !isLocalhost(url))
   const has = (type: string): boolean => candidates.some((candidate) => candidate.includes(` typ ${type}`))
   if (has('relay')) return null
   const refusal = errors.find(({ code, url }) => isTurn(url) && code >= REFUSED.from && code < REFUSED.below)
-  if (refusal !== undefined) return { is: 'turn-refused', server: serverIn(refusal.url) }
+  if (refusal !== undefined) return { is: 'turn-refused', server: hostOf(refusal.url) }
   if (isOver && candidates.length === 0) return { is: 'hidden' }
-  // If the browser reports an address directly, the STUN server has nothing to add.
-  const isPlain = candidates.some((candidate) => candidate.includes(' typ host') && !candidate.includes('.local '))
-  if (stun !== undefined && !has('srflx') && !isPlain) return { is: 'udp', server: serverIn(stun) }
-  return turn === undefined ? null : { is: 'turn-away', server: serverIn(turn) }
+  // If the browser exposes a host address (not an mDNS name), a missing STUN candidate does not indicate a problem.
+  const hasHostAddress = candidates.some((candidate) => candidate.includes(' typ host') && !candidate.includes('.local '))
+  if (stun !== undefined && !has('srflx') && !hasHostAddress) return { is: 'udp', server: hostOf(stun) }
+  return turn === undefined ? null : { is: 'turn-away', server: hostOf(turn) }
 }
 
 const isTurn = (url: string): boolean => /^turns?:/.test(url)
-/** Requests to this computer do not reveal an outside address. */
-const isThisComputer = (url: string): boolean => /^stuns?:(?:localhost|127\.|\[::1\])/.test(url)
-const serverIn = (url: string): string => url.replace(/^\w+:/, '').replace(/\?.*$/, '')
+/** A STUN server on localhost cannot reveal a public address. */
+const isLocalhost = (url: string): boolean => /^stuns?:(?:localhost|127\.|\[::1\])/.test(url)
+const hostOf = (url: string): string => url.replace(/^\w+:/, '').replace(/\?.*$/, '')
 
 async function gather(ice: readonly IceServer[], clock: Clock): Promise<Gathered> {
   const candidates: string[] = []
@@ -86,7 +89,7 @@ async function gather(ice: readonly IceServer[], clock: Clock): Promise<Gathered
     connection.createDataChannel('look')
     await connection.setLocalDescription()
     const isOver = await new Promise<boolean>((resolve) => {
-      clock.wake(clock.now() + ANSWER_WITHIN, () => resolve(false))
+      clock.wake(clock.now() + GATHER_TIMEOUT, () => resolve(false))
       connection.addEventListener('icegatheringstatechange', () => connection.iceGatheringState === 'complete' && resolve(true))
     })
     return { candidates, errors, isOver }

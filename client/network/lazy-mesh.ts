@@ -1,6 +1,6 @@
 /**
- * A mesh whose code is loaded later. A stored list is shown without any connection, so this code is loaded while the disk is read. Until
- * it is there, no other tab is known.
+ * A mesh whose code is loaded lazily. A stored list can be shown without a connection, so the mesh code loads while the disk is read. Until
+ * it has loaded, no peers are known.
  */
 import type { Clock, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
 import type { IceServer, KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
@@ -14,16 +14,16 @@ import type { PeerPath } from '../../shared/mesh/types.ts'
 
 export type OpenMesh = (options: OpenMeshOptions) => Promise<Mesh>
 
-/** The mesh of this page. It tries again at once when the browser reports that the network is back. */
+/** Opens the page's mesh, and retries connections at once when the browser comes back online or the page becomes visible. */
 export function openMeshLater(options: OpenMeshOptions, open: OpenMesh): LazyMesh {
-  const unheard = new AbortController()
+  const listeners = new AbortController()
   const mesh = new LazyMesh(
     () => open(options),
     options.clock,
-    () => unheard.abort(),
+    () => listeners.abort(),
   )
   const retryNow = () => mesh.retryNow()
-  const { signal } = unheard
+  const { signal } = listeners
   addEventListener('online', retryNow, { signal })
   addEventListener('pageshow', retryNow, { signal })
   document.addEventListener('visibilitychange', () => document.visibilityState === 'visible' && retryNow(), { signal })
@@ -34,23 +34,23 @@ export class LazyMesh implements Transport {
   onKeepStatus = (): void => {}
   readonly #load: () => Promise<Mesh>
   readonly #clock: Clock
-  readonly #closed: () => void
+  readonly #onClosed: () => void
   #mesh: Mesh | null = null
   #hello: Uint8Array | null = null
   #listener: TransportListener | null = null
-  /** What was cut and healed before the mesh is there. */
+  /** Injected faults (`cut`, `part`, `heal`) to replay once the mesh has loaded. */
   readonly #faults: ((mesh: Mesh) => void)[] = []
   #votes = false
   #failures = 0
   #cancelRetry: (() => void) | null = null
   #isClosed = false
 
-  /** `load` is repeated if it fails, because the server may be unavailable. `closed` is called once the page has left. */
-  constructor(load: () => Promise<Mesh>, clock: Clock, closed = (): void => {}) {
+  /** `load` is retried if it fails, because the server may be unavailable. `onClosed` is called when the mesh is closed. */
+  constructor(load: () => Promise<Mesh>, clock: Clock, onClosed = (): void => {}) {
     this.#load = load
     this.#clock = clock
-    this.#closed = closed
-    this.#attempt()
+    this.#onClosed = onClosed
+    this.#tryLoad()
   }
 
   get counts(): Mesh['counts'] {
@@ -84,13 +84,13 @@ export class LazyMesh implements Transport {
     this.#mesh?.listen(listener)
   }
   cut(tabs: readonly TabId[]): void {
-    this.#fault((mesh) => mesh.cut(tabs))
+    this.#injectFault((mesh) => mesh.cut(tabs))
   }
   part(tabs: readonly TabId[]): void {
-    this.#fault((mesh) => mesh.part(tabs))
+    this.#injectFault((mesh) => mesh.part(tabs))
   }
   heal(): void {
-    this.#fault((mesh) => mesh.heal())
+    this.#injectFault((mesh) => mesh.heal())
   }
 
   send(tab: TabId, message: Uint8Array, mayBeLost = false): void {
@@ -111,7 +111,7 @@ export class LazyMesh implements Transport {
     this.#isClosed = true
     this.#cancelRetry?.()
     this.#mesh?.farewell(frames)
-    this.#closed()
+    this.#onClosed()
   }
   close(): void {
     this.farewell([])
@@ -119,15 +119,15 @@ export class LazyMesh implements Transport {
 
   retryNow(): void {
     if (this.#mesh !== null) this.#mesh.retryNow()
-    else if (this.#cancelRetry !== null) this.#attempt()
+    else if (this.#cancelRetry !== null) this.#tryLoad()
   }
 
-  #fault(make: (mesh: Mesh) => void): void {
-    if (this.#mesh === null) this.#faults.push(make)
-    else make(this.#mesh)
+  #injectFault(inject: (mesh: Mesh) => void): void {
+    if (this.#mesh === null) this.#faults.push(inject)
+    else inject(this.#mesh)
   }
 
-  #attempt(): void {
+  #tryLoad(): void {
     this.#cancelRetry?.()
     this.#cancelRetry = null
     this.#load().then(
@@ -135,20 +135,20 @@ export class LazyMesh implements Transport {
         if (this.#isClosed) return
         this.#mesh = mesh
         mesh.onKeepStatus = () => this.onKeepStatus()
-        for (const make of this.#faults) make(mesh)
+        for (const inject of this.#faults) inject(mesh)
         if (this.#votes) mesh.vote(true)
         if (this.#hello !== null) mesh.setHello(this.#hello)
         if (this.#listener !== null) mesh.listen(this.#listener)
       },
       () => {
         if (this.#isClosed) return
-        this.#cancelRetry = this.#clock.wake(this.#clock.now() + retryDelay(this.#failures++, this.#clock.random()), () => this.#attempt())
+        this.#cancelRetry = this.#clock.wake(this.#clock.now() + retryDelay(this.#failures++, this.#clock.random()), () => this.#tryLoad())
       },
     )
   }
 }
 
-/** The id of this page among the tabs in a room. */
+/** Generates this page's tab id for a signaling room. */
 export function newTab({ signalKey }: ListKeys): TabId {
   return mintTab(signalKey, crypto.getRandomValues(new Uint8Array(12)))
 }

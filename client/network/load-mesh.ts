@@ -1,13 +1,13 @@
-/** Loads the code of the mesh when it is needed. */
+/** Loads the mesh code on demand. */
 import type { OpenMesh } from './lazy-mesh.ts'
 
-export const openLoaded: OpenMesh = async (options) => (await repeatable(() => import('./open-mesh.ts'))).openMesh(options)
+export const openLoaded: OpenMesh = async (options) => (await importWithRetry(() => import('./open-mesh.ts'))).openMesh(options)
 
 /**
- * Firefox before 155 remembers that an import failed, and never asks the server again. With another parameter it is another file for the
- * browser. Its error names the file.
+ * Firefox before 155 caches a failed dynamic import and never requests the file again. This retries with a cache-busting parameter, taking
+ * the URL from the error message.
  */
-async function repeatable<T>(load: () => Promise<T>): Promise<T> {
+async function importWithRetry<T>(load: () => Promise<T>): Promise<T> {
   try {
     return await load()
   } catch (error) {

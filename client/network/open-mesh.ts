@@ -1,4 +1,4 @@
-/** The mesh of this page: simple-peer links, introduced over socket.io. */
+/** Builds the page's mesh: WebRTC connections through simple-peer, with signaling over socket.io. */
 import type { Clock, TabId } from '../../shared/host/ports.ts'
 import type { ListKeys } from '../../shared/wire/keys.ts'
 import { mintSecret } from '../../shared/wire/share-link.ts'
@@ -12,16 +12,16 @@ export interface OpenMeshOptions {
   /** New for each page load (`newTab`). */
   readonly tab: TabId
   readonly keys: ListKeys
-  /** Should use timers of a Worker, because those of a hidden page run only once a second. */
+  /** Should use a Worker's timers, because a hidden page's timers fire only once a second. */
   readonly clock: Clock
-  /** Whether a tab without proof of the link's secret may be answered, judged by its HELLO. */
+  /** Decides from its HELLO whether to answer a tab that has not proved it knows the share link's secret. */
   readonly admits: (hello: Uint8Array) => boolean
-  /** The address of the signaling server. By default, the one that the page's server named, or that server itself. */
+  /** The signaling server's URL. Defaults to the page's `signaling` meta tag, or else the server that served the page. */
   readonly signalingUrl?: string
 }
 
-/** See `keyedMesh`. */
-export function openMesh({ tab, keys, clock, admits, signalingUrl = signalingFolder() }: OpenMeshOptions): Mesh {
+/** Calls `keyedMesh` with the browser's adapters. */
+export function openMesh({ tab, keys, clock, admits, signalingUrl = defaultSignalingUrl() }: OpenMeshOptions): Mesh {
   const request = { room: keys.room, tab, token: mintSecret(crypto.getRandomValues(new Uint8Array(16))) }
   return keyedMesh({
     tab,
@@ -34,7 +34,7 @@ export function openMesh({ tab, keys, clock, admits, signalingUrl = signalingFol
   })
 }
 
-/** The server of the page may name another origin (`server/http/static-site.ts`). */
-function signalingFolder(): string {
+/** The page's server may name another origin in a meta tag (`server/http/static-site.ts`). */
+function defaultSignalingUrl(): string {
   return document.querySelector<HTMLMetaElement>('meta[name=signaling]')?.content ?? new URL('.', location.href).href
 }

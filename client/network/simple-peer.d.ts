@@ -1,4 +1,4 @@
-/** The types of simple-peer 9.11.1 that channel.ts uses. The package has none. */
+/** The types of simple-peer 9.11.1 that webrtc-channel.ts uses. The package ships none. */
 declare module 'simple-peer' {
   export interface PeerOptions {
     readonly initiator: boolean
@@ -9,9 +9,9 @@ declare module 'simple-peer' {
 
   export default class Peer {
     constructor(options: PeerOptions)
-    /** Its data channel. Null if the connection could not be made. A private field, so the version is fixed. */
+    /** The data channel, or null if the connection could not be created. This is a private field, so the package version is pinned. */
     readonly _channel: RTCDataChannel | null
-    /** Its connection, likewise. */
+    /** The peer connection. Also a private field. */
     readonly _pc: RTCPeerConnection | null
     readonly destroyed: boolean
     readonly destroying: boolean

@@ -17,48 +17,48 @@ interface Options {
   readonly ice: readonly IceServer[]
 }
 
-const FINISH_WITHIN = 1_000
+const FLUSH_TIMEOUT = 1_000
 
 export function openChannel({ initiator, ice }: Options, events: ChannelEvents): Channel {
   const iceServers = ice.map((server) => ({ ...server, urls: [...server.urls] }))
   const peer = openPeer({ initiator, trickle: true, config: { iceServers }, channelConfig: { negotiated: true, id: 0 } })
   if (peer === null) return neverOpens({ initiator, ice }, events)
 
-  const loose = openLoose(peer, events)
-  let isOver = false
+  const sendUnreliable = openUnreliable(peer, events)
+  let isClosed = false
   let iceState: RTCIceConnectionState = 'new'
   const close = () => {
-    if (!isOver) events.closed()
-    isOver = true
+    if (!isClosed) events.closed()
+    isClosed = true
   }
-  // simple-peer would throw an error without a listener. A `close` event always follows.
+  // Without an error listener, simple-peer would throw. A `close` event always follows an error.
   peer.on('error', () => {})
   peer.on('close', close)
   peer.on('iceStateChange', (state) => (iceState = state))
   peer.on('signal', (signal) => {
-    const read = isOver ? null : readOwnSignal(signal)
+    const read = isClosed ? null : toChannelSignal(signal)
     if (read !== null) events.signal(read)
   })
-  // oxlint-disable-next-line no-underscore-dangle -- the only way to its channel
+  // oxlint-disable-next-line no-underscore-dangle -- simple-peer has no public accessor
   const channel = peer._channel
-  if (channel !== null) takeFrames(channel, () => !isOver, events)
+  if (channel !== null) receiveFrames(channel, () => !isClosed, events)
 
   return {
     capacity: DIRECT_CAPACITY,
-    send: (frame, mayBeLost = false) => (mayBeLost && loose(frame)) || (attempt(() => peer.send(frame)) && channel?.readyState === 'open'),
+    send: (frame, mayBeLost = false) => (mayBeLost && sendUnreliable(frame)) || (attempt(() => peer.send(frame)) && channel?.readyState === 'open'),
     buffered: () => channel?.bufferedAmount ?? 0,
     signal: (signal) => void attempt(() => peer.signal(signal)),
     isConnected: () => iceState === 'connected' || iceState === 'completed',
     destroy: () => {
-      isOver = true
+      isClosed = true
       peer.destroy()
     },
     finish: () => {
-      isOver = true
+      isClosed = true
       if (channel === null || channel.bufferedAmount === 0) return peer.destroy()
       channel.bufferedAmountLowThreshold = 0
       channel.addEventListener('bufferedamountlow', () => peer.destroy())
-      setTimeout(() => peer.destroy(), FINISH_WITHIN)
+      setTimeout(() => peer.destroy(), FLUSH_TIMEOUT)
     },
   }
 }
@@ -67,43 +67,46 @@ function openPeer(options: ConstructorParameters<typeof Peer>[0]): Peer | null {
   try {
     return new Peer(options)
   } catch {
-    // There is no WebRTC.
+    // simple-peer throws if the browser has no WebRTC.
     return null
   }
 }
 
-function takeFrames(channel: RTCDataChannel, isLive: () => boolean, events: ChannelEvents): void {
+function receiveFrames(channel: RTCDataChannel, isLive: () => boolean, events: ChannelEvents): void {
   channel.bufferedAmountLowThreshold = DRAINED_BYTES
   channel.addEventListener('open', () => isLive() && events.opened())
   channel.addEventListener('bufferedamountlow', () => isLive() && events.drained())
-  // oxlint-disable-next-line unicorn/prefer-add-event-listener -- replaces simple-peer's own, whose stream nobody would drain
+  // oxlint-disable-next-line unicorn/prefer-add-event-listener -- replaces simple-peer's handler, whose stream is never read
   channel.onmessage = ({ data }: MessageEvent<unknown>) => {
     if (isLive()) events.frame(data instanceof ArrayBuffer ? new Uint8Array(data) : null)
   }
 }
 
 /**
- * A second data channel (id 1) for frames that may be lost: nothing is sent again or waits for earlier frames. Older builds do not have
- * it, so it is used once a frame has come over it. The function returns false until then.
+ * Opens a second, unreliable and unordered data channel (id 1) for frames that may be lost. Older builds do not have it, so it is used only
+ * after a frame has arrived on it. Until then the returned send function returns false.
  */
-function openLoose(peer: Peer, events: ChannelEvents): (frame: Uint8Array) => boolean {
+function openUnreliable(peer: Peer, events: ChannelEvents): (frame: Uint8Array) => boolean {
   // oxlint-disable-next-line no-underscore-dangle -- simple-peer opens only one channel
   const [connection, ordered] = [peer._pc, peer._channel]
   const channel = connection?.createDataChannel('loose', { negotiated: true, id: 1, ordered: false, maxRetransmits: 0 }) ?? null
-  let isKnown = false
+  let isSupported = false
   if (channel === null) return () => false
   channel.binaryType = 'arraybuffer'
   const send = (frame: Uint8Array): boolean => channel.readyState === 'open' && attempt(() => channel.send(Uint8Array.from(frame)))
   channel.addEventListener('open', () => send(encodeFrame({ type: 'ping' })))
   channel.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-    isKnown = true
+    isSupported = true
     if (ordered?.readyState === 'open') events.frame(data instanceof ArrayBuffer ? new Uint8Array(data) : null)
   })
-  return (frame) => isKnown && send(frame)
+  return (frame) => isSupported && send(frame)
 }
 
-/** Candidates are sent in the form that the other side accepts. Others, such as an empty last one, are dropped. */
-function readOwnSignal(signal: unknown): ChannelSignal | null {
+/**
+ * Converts a simple-peer signal to the wire format. Drops candidates that the remote side would reject, such as the empty end-of-candidates
+ * marker.
+ */
+function toChannelSignal(signal: unknown): ChannelSignal | null {
   const { type, sdp, candidate } = signal as { readonly type?: unknown; readonly sdp?: unknown; readonly candidate?: unknown }
   if ((type === 'offer' || type === 'answer') && typeof sdp === 'string') return { type, sdp }
   const read = readCandidate(candidate)

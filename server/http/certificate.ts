@@ -1,5 +1,5 @@
 /**
- * Creates a certificate for https at home. Browsers warn once, because it is self-signed. It provides a secure context, without which a
+ * Creates a self-signed certificate for https on a home network. Browsers warn about it once. It provides a secure context, without which a
  * tab cannot vote or store anything.
  */
 import { X509Certificate } from 'node:crypto'
@@ -14,28 +14,28 @@ export interface Certificate {
 
 const FILE = 'https.pem'
 const DAY = 24 * 60 * 60 * 1_000
-/** In days. Apple's browsers accept at most 825. */
-const DAYS = 800
+/** Validity in days. Apple's browsers accept at most 825. */
+const VALID_DAYS = 800
 
 /**
- * The certificate in this folder. A new one is created if it is missing or expired. It is kept when the computer's address changes,
+ * Returns the certificate stored in `folder`, creating one if it is missing or expired. It is reused when the computer's address changes,
  * because browsers warn again for each new certificate. Without a folder it is not stored.
  */
 export async function ownCertificate(folder: string | null, names: readonly string[], now = Date.now()): Promise<Certificate> {
   if (folder === null) {
-    const made = await make(names, now)
-    return { cert: made, key: made }
+    const generated = await generatePem(names, now)
+    return { cert: generated, key: generated }
   }
   const path = join(folder, FILE)
-  const kept = await readFile(path, 'utf8').catch(() => null)
-  if (kept !== null && isCurrent(kept, now)) return { cert: kept, key: kept }
-  const made = await make(names, now)
+  const stored = await readFile(path, 'utf8').catch(() => null)
+  if (stored !== null && isCurrent(stored, now)) return { cert: stored, key: stored }
+  const generated = await generatePem(names, now)
   await mkdir(folder, { recursive: true, mode: 0o700 })
   // Write to a temporary file and rename it, because another server may start at the same time.
-  const draft = `${path}.${process.pid}`
-  await writeFile(draft, made, { mode: 0o600 })
-  await rename(draft, path)
-  return { cert: made, key: made }
+  const tempPath = `${path}.${process.pid}`
+  await writeFile(tempPath, generated, { mode: 0o600 })
+  await rename(tempPath, path)
+  return { cert: generated, key: generated }
 }
 
 function isCurrent(pem: string, now: number): boolean {
@@ -46,14 +46,14 @@ function isCurrent(pem: string, now: number): boolean {
   }
 }
 
-async function make(names: readonly string[], now: number): Promise<string> {
-  // Loaded only when a certificate is created.
+async function generatePem(names: readonly string[], now: number): Promise<string> {
+  // Imported lazily, because only creating a certificate needs the package.
   const { generate } = await import('selfsigned')
-  const made = await generate([{ name: 'commonName', value: 'Flotilla' }], {
+  const generated = await generate([{ name: 'commonName', value: 'Flotilla' }], {
     keyType: 'ec',
     algorithm: 'sha256',
     notBeforeDate: new Date(now - DAY),
-    notAfterDate: new Date(now + (DAYS - 1) * DAY),
+    notAfterDate: new Date(now + (VALID_DAYS - 1) * DAY),
     extensions: [
       { name: 'basicConstraints', cA: false, critical: true },
       { name: 'keyUsage', digitalSignature: true, critical: true },
@@ -61,5 +61,5 @@ async function make(names: readonly string[], now: number): Promise<string> {
       { name: 'subjectAltName', altNames: names.map((value) => ({ type: 2, value })) },
     ],
   })
-  return `${made.cert.trim()}\n${made.private.trim()}\n`
+  return `${generated.cert.trim()}\n${generated.private.trim()}\n`
 }

@@ -1,4 +1,4 @@
-/** What programs ask that watch the server: `/healthz` whether it runs, `/readyz` whether it takes new tabs, `/metrics` for Prometheus. */
+/** Monitoring endpoints: `/healthz` (liveness), `/readyz` (whether the server accepts new tabs) and `/metrics` (Prometheus). */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { metricsOf, type MetricSources, type Metrics } from './metrics.ts'
 import { tabCount } from '../signaling/rooms.ts'
@@ -13,22 +13,22 @@ export class Health {
   readonly #options: HealthOptions
   readonly #metrics: Metrics
   readonly #startedAt = Date.now()
-  /** The server is ending, and its tabs go to another one. */
+  /** True while the server shuts down and its tabs move to another server. */
   isEnding = false
 
   constructor(options: HealthOptions) {
-    const { switchboard } = options
+    const { switchboard: socketServer } = options
     this.#options = options
-    this.#metrics = metricsOf({ ...options, rooms: switchboard.rooms, counts: () => switchboard.counts() })
+    this.#metrics = metricsOf({ ...options, rooms: socketServer.rooms, counts: () => socketServer.counts() })
   }
 
   /**
-   * Returns false for any other path. A problem changes the status only with `?strict`: a restart cures none of them, and a probe that
-   * fails would take signaling away from every list.
+   * Serves the monitoring endpoints, and returns false for any other path. Problems affect the HTTP status only with `?strict`: a restart
+   * fixes none of them, and a failing probe would take signaling away from every list.
    */
   answer(request: IncomingMessage, response: ServerResponse): boolean {
     const path = pathOf(request)
-    if (path === '/metrics') void this.#tellMetrics(response)
+    if (path === '/metrics') void this.#serveMetrics(response)
     else if (path === '/healthz' || path === '/readyz') {
       const problems = this.#options.problems.current
       const ok = Object.keys(problems).length === 0
@@ -41,14 +41,14 @@ export class Health {
   }
 
   #state(): object {
-    const { switchboard } = this.#options
-    const { rooms } = switchboard
+    const { switchboard: socketServer } = this.#options
+    const { rooms } = socketServer
     const seconds = Math.floor((Date.now() - this.#startedAt) / 1_000)
     const failures = Object.fromEntries([...this.#options.failures].filter(([, count]) => count > 0))
-    return { rooms: rooms.size, tabs: tabCount(rooms), seconds, counts: switchboard.counts(), failures }
+    return { rooms: rooms.size, tabs: tabCount(rooms), seconds, counts: socketServer.counts(), failures }
   }
 
-  async #tellMetrics(response: ServerResponse): Promise<void> {
+  async #serveMetrics(response: ServerResponse): Promise<void> {
     const text = await this.#metrics.text()
     response.writeHead(200, { 'content-type': this.#metrics.contentType, 'cache-control': 'no-store' }).end(text)
   }

@@ -1,4 +1,4 @@
-/** Additional ways to reach the HTTP server: by https, and in a folder of a proxy. */
+/** Helpers for the HTTP server's listeners: an https port, closing sockets at shutdown, a proxy's path prefix, and listen errors. */
 import type { Server as HttpServer, IncomingMessage } from 'node:http'
 import { createServer } from 'node:https'
 import type { AddressInfo, Server as TcpServer, Socket } from 'node:net'
@@ -18,7 +18,7 @@ export interface HttpsOptions extends Certificate {
 /** Passes all https requests to `http`. Rejects if the port is not available or the certificate is invalid. */
 export async function openHttps(http: HttpServer, { port, cert, key }: HttpsOptions, host: string | undefined): Promise<SecureWay> {
   const https = createServer({ cert, key, keepAliveTimeout: http.keepAliveTimeout })
-  const hangUp = socketsOf(https)
+  const closeSockets = socketsOf(https)
   for (const event of ['request', 'upgrade', 'clientError']) https.on(event, (...args) => void http.emit(event, ...args))
   https.on('connection', (socket) => void http.emit(HTTPS_CONNECTION, socket))
   await new Promise<void>((resolve, reject) => {
@@ -31,18 +31,18 @@ export async function openHttps(http: HttpServer, { port, cert, key }: HttpsOpti
   const close = async (): Promise<void> => {
     const ended = new Promise<void>((resolve) => void https.close(() => resolve()))
     https.closeAllConnections()
-    await hangUp(ended)
+    await closeSockets(ended)
   }
-  // It would be a string only for a pipe.
+  // `address()` returns a string only for a pipe.
   return { port: (https.address() as AddressInfo).port, close }
 }
 
-/** WebSockets say goodbye within this time. */
-const GOODBYE_MS = 1_000
+/** How long WebSockets get to close gracefully. */
+const CLOSE_TIMEOUT_MS = 1_000
 
 /**
- * Returns a function that waits until the server has ended, and closes its sockets if that takes too long: a phone that sleeps does not
- * answer.
+ * Tracks the server's sockets. The returned function waits for the server to close, and destroys the sockets if that takes too long: a
+ * sleeping phone never answers the close handshake.
  */
 export function socketsOf(server: TcpServer): (ended: Promise<void>) => Promise<void> {
   const sockets = new Set<Socket>()
@@ -53,30 +53,30 @@ export function socketsOf(server: TcpServer): (ended: Promise<void>) => Promise<
   return async (ended) => {
     const timer = setTimeout(() => {
       for (const socket of sockets) socket.destroy()
-    }, GOODBYE_MS)
+    }, CLOSE_TIMEOUT_MS)
     await ended
     clearTimeout(timer)
   }
 }
 
-/** Removes the folder from the path of requests. Some proxies have already done that. `folder` ends in a slash. */
+/** Strips the path prefix `folder`, which ends in a slash, from requests. Some proxies have already stripped it. */
 export function takeOff(folder: string, http: HttpServer): void {
-  const shorten = (request: IncomingMessage): void => {
+  const strip = (request: IncomingMessage): void => {
     if (request.url?.startsWith(folder) === true) request.url = request.url.slice(folder.length - 1)
   }
-  http.prependListener('request', shorten)
-  http.prependListener('upgrade', shorten)
+  http.prependListener('request', strip)
+  http.prependListener('upgrade', strip)
 }
 
-interface Wanted {
-  /** The name of the setting that gave the port. */
+interface ListenTarget {
+  /** The name of the setting that the port came from. */
   readonly setting: string
   readonly port: number
   readonly host: string | undefined
 }
 
-/** Why a server cannot listen, in words. */
-export function whyNoPort(error: unknown, { setting, port, host }: Wanted): string {
+/** Explains a listen error to the operator. */
+export function whyNoPort(error: unknown, { setting, port, host }: ListenTarget): string {
   const code = error instanceof Error && 'code' in error ? error.code : null
   if (code === 'EADDRINUSE') return `another program uses port ${port}. ${setting} can name another one`
   if (code === 'EACCES') return `this user may not open port ${port}. ${setting} can name one from 1024 on`

@@ -1,13 +1,13 @@
-/** What `GET /metrics` answers, for Prometheus. Only this file uses prom-client. */
+/** The Prometheus metrics behind `GET /metrics`. Only this file uses prom-client. */
 import { Counter, Gauge, Registry } from 'prom-client'
 import { PROBLEM_KINDS, type Problems } from '../problems.ts'
 import { tabCount, type Rooms } from '../signaling/rooms.ts'
 
 export interface MetricSources {
   readonly rooms: Rooms
-  /** How often each event happened. Refusals begin with `refused:`. */
+  /** Event counters by name. The names of refusals begin with `refused:`. */
   readonly counts: () => Readonly<Record<string, number>>
-  /** Null if this server is not meant to keep lists. Its keeper is null while the folder cannot be used. */
+  /** Null if the keeper is disabled on this server. `keeper` is null while the keeper's folder is unusable. */
   readonly service: { readonly keeper: { readonly size: number; readonly open: number } | null } | null
   readonly problems: Problems
   /** How often each failure was logged. */
@@ -19,7 +19,7 @@ export interface Metrics {
   text(): Promise<string>
 }
 
-/** Everything is read when somebody asks. */
+/** All values are read from their sources at scrape time. */
 export function metricsOf({ rooms, service, problems, failures, ...measured }: MetricSources): Metrics {
   const registry = new Registry()
   const gauge = (name: string, help: string, value: () => number): void => {

@@ -4,13 +4,13 @@ import type { IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'
 import { hostname, networkInterfaces, type NetworkInterfaceInfo } from 'node:os'
 
-/** Networks of containers, virtual machines and tunnels, by the names that their programs give them. Other devices cannot reach them. */
+/** Default interface names of containers, virtual machines and tunnels. Other devices cannot reach these networks. */
 const VIRTUAL =
   /^(?:docker|podman|br-|cni|cali|flannel|kube|lxc|lxd|incus|veth|virbr|vnet|vmnet|vmenet|vboxnet|bridge\d{3}|tun|tap|utun|wg|tailscale|zt|feth)|virtualbox|vmware|vethernet|hyper-v|wsl|tailscale|zerotier|wireguard|openvpn|loopback/i
-/** The same by the first half of the hardware address, for Windows, where people rename networks: VirtualBox, VMware, Hyper-V, Docker. */
+/** MAC prefixes of VirtualBox, VMware, Hyper-V and Docker. Needed on Windows, where users rename interfaces. */
 const VIRTUAL_HARDWARE = /^(?:0a:00:27|00:50:56|00:15:5d|02:42)/
 
-/** The name that the computer has in its network. On macOS it differs from the host name. */
+/** The computer's name on the local network. On macOS it differs from the host name. */
 function networkName(): string {
   if (process.platform !== 'darwin') return hostname()
   try {
@@ -20,36 +20,42 @@ function networkName(): string {
   }
 }
 
-/** `<computer>.local`, which stays the same when the router assigns another address. Null if the computer's name is not valid for this. */
+/**
+ * The mDNS name `<computer>.local`, which stays the same when the router assigns a new address. Null if the computer's name is not a valid
+ * label.
+ */
 export function localName(computer = networkName()): string | null {
   const name = computer.split('.')[0]!.toLowerCase()
   return /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(name) && name !== 'localhost' ? `${name}.local` : null
 }
 
-interface Outside {
+interface ListenAddress {
   readonly host: string | undefined
   readonly publicUrl: string | undefined
   readonly port: number
   readonly httpsPort: number | null
 }
 
-/** Where other devices can open the page, the best address first. Ask again each time, because the computer may have changed networks. */
-export function addressesOutside({ host, publicUrl, port, httpsPort }: Outside): readonly string[] {
+/** The URLs at which other devices can open the page, best first. Do not cache the result: the computer may change networks. */
+export function addressesOutside({ host, publicUrl, port, httpsPort }: ListenAddress): readonly string[] {
   if (publicUrl !== undefined) return [publicUrl]
-  return hostsOutside(host).map((name) => (httpsPort === null ? `http://${name}:${port}/` : `https://${name}:${httpsPort}/`))
+  return publicHosts(host).map((name) => (httpsPort === null ? `http://${name}:${port}/` : `https://${name}:${httpsPort}/`))
 }
 
-const isEverywhere = (host: string | undefined): boolean => host === undefined || host === '0.0.0.0' || host === '::'
+const isWildcard = (host: string | undefined): boolean => host === undefined || host === '0.0.0.0' || host === '::'
 const inUrl = (host: string): string => (isIP(host) === 6 ? `[${host}]` : host)
 
-/** Where this computer opens the page: as localhost if possible, the only secure context without a certificate. */
-export function addressHere({ host, port }: Pick<Outside, 'host' | 'port'>): string {
-  return `http://${host === undefined || isEverywhere(host) ? 'localhost' : inUrl(host)}:${port}/`
+/** The URL for this computer. Prefers localhost, the only secure context without a certificate. */
+export function addressHere({ host, port }: Pick<ListenAddress, 'host' | 'port'>): string {
+  return `http://${host === undefined || isWildcard(host) ? 'localhost' : inUrl(host)}:${port}/`
 }
 
-/** The name comes first. If the server listens on one address, only that one. Empty if only this computer can reach it. */
-function hostsOutside(host: string | undefined): readonly string[] {
-  if (host === undefined || isEverywhere(host)) {
+/**
+ * Hosts that other devices can use, the mDNS name first. If the server listens on one address, only that one. Empty if it listens on
+ * loopback only.
+ */
+function publicHosts(host: string | undefined): readonly string[] {
+  if (host === undefined || isWildcard(host)) {
     const name = localName()
     return [...(name === null ? [] : [name]), ...reachable(interfaces())]
   }
@@ -58,7 +64,7 @@ function hostsOutside(host: string | undefined): readonly string[] {
 
 type Interfaces = Readonly<Record<string, readonly NetworkInterfaceInfo[] | undefined>>
 
-/** Some systems do not tell an ordinary program. */
+/** Some systems deny unprivileged programs the list of network interfaces. */
 function interfaces(): Interfaces {
   try {
     return networkInterfaces()
@@ -67,7 +73,10 @@ function interfaces(): Interfaces {
   }
 }
 
-/** The IPv4 addresses that other devices may reach, the most likely first. In a virtual machine, all hardware is virtual. */
+/**
+ * The IPv4 addresses that other devices may reach, the most likely first. Virtual MACs only lower the rank, because inside a virtual
+ * machine every MAC is virtual.
+ */
 export function reachable(networks: Interfaces): readonly string[] {
   const found = Object.entries(networks)
     .flatMap(([name, own = []]) => (VIRTUAL.test(name) ? [] : own))
@@ -78,8 +87,8 @@ export function reachable(networks: Interfaces): readonly string[] {
 }
 
 /**
- * True if the request comes from a page that was opened on this computer, by one of its own names. False for requests through a proxy on
- * this computer, and for other sites whose name was made to point here.
+ * True if the request comes from a page that was opened on this computer under one of its own names. False for requests through a local
+ * proxy, and for other sites whose name points here (DNS rebinding).
  */
 export function isFromHere({ socket, headers }: IncomingMessage): boolean {
   const { localPort, remoteAddress = '' } = socket
@@ -89,14 +98,14 @@ export function isFromHere({ socket, headers }: IncomingMessage): boolean {
   const [, name, port = 'encrypted' in socket ? '443' : '80'] = /^(\[[\da-f:]+\]|[^:]+)(?::(\d+))?$/i.exec(headers.host ?? '') ?? []
   if (name === undefined || Number(port) !== localPort) return false
   const host = name.toLowerCase()
-  return !isPassedOn(headers) && (host === 'localhost' || isLoopback(host) || host === localName() || own.map(inUrl).includes(host))
+  return !isProxied(headers) && (host === 'localhost' || isLoopback(host) || host === localName() || own.map(inUrl).includes(host))
 }
 
 /**
- * Many proxies say for whom they ask. The others are recognised by `Connection`, which is meant for the next server only: every browser
- * asks to keep the connection, and proxies replace that by a wish of their own (RFC 9110, 7.6.1).
+ * Many proxies add a forwarding header. The others are recognised by the hop-by-hop `Connection` header: every browser sends `keep-alive`,
+ * and proxies replace it with their own value (RFC 9110, 7.6.1).
  */
-function isPassedOn(headers: IncomingMessage['headers']): boolean {
+function isProxied(headers: IncomingMessage['headers']): boolean {
   const names = Object.keys(headers)
   return (
     headers.connection?.toLowerCase() !== 'keep-alive' || names.some((name) => /^(?:x-forwarded-.*|x-real-ip|forwarded|via)$/.test(name))

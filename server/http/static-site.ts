@@ -1,7 +1,6 @@
 /**
- * Serves the built page. All files under `dist` are read once at the start, so a running server stays whole while a build replaces them.
- * Paths that were not read cannot be requested, however they are written. (`sirv` opens a file at each request, and ends the server if it is
- * gone.)
+ * Serves the built page. All files under `dist` are read once at startup, so a running server stays consistent while a build replaces them,
+ * and no spelling of a path can reach another file. (`sirv` opens a file on each request, and crashes the server if it is gone.)
  */
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
@@ -9,20 +8,20 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { extname, join, relative, sep } from 'node:path'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
 
-/** Each as the header `accept-encoding` calls it, the smallest first. */
+/** Encodings by their `accept-encoding` names, the one with the smallest output first. */
 const ENCODINGS = ['br', 'gzip'] as const
 
 interface Asset {
   readonly body: Buffer
   readonly encoded: { readonly [encoding in (typeof ENCODINGS)[number]]?: Buffer }
-  /** Of its content. */
+  /** A hash of `body`, for the ETag. */
   readonly hash: string
   readonly headers: Readonly<Record<string, string>>
-  /** What the policy says of the scripts in a page. */
+  /** For HTML pages: the Content-Security-Policy directives that allow their inline scripts. */
   readonly scripts?: string
 }
 
-/** Answers requests for the library for rooms, which lies in this folder. */
+/** Serves the room library (`room.js`) from `dist`. */
 export function readLibrary(dist: string): Site {
   const file = join(dist, ROOM)
   const asset = readAsset(readFileSync(file), ROOM, statSync(file + BROTLI, { throwIfNoEntry: false }) === undefined ? null : file + BROTLI)
@@ -30,7 +29,7 @@ export function readLibrary(dist: string): Site {
 }
 
 export interface Site {
-  /** Answers every request. */
+  /** Always sends a response, if only an error. */
   serve(request: IncomingMessage, response: ServerResponse): void
 }
 
@@ -49,25 +48,25 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 /** The library for rooms. Pages of other origins may import it. */
 const ROOM = '/room.js'
-const ANYWHERE = { 'access-control-allow-origin': '*' }
+const CORS_HEADERS = { 'access-control-allow-origin': '*' }
 const COMPRESSED = /^(?:text\/|application\/|image\/svg)/
-/** The build writes files with this ending beside large ones (`scripts/compressed.ts`). */
+/** The build writes precompressed files with this suffix beside large ones (`scripts/compressed.ts`). */
 const BROTLI = '.br'
-/** Compressing more than this by Brotli would delay the start. */
+/** Brotli-compressing larger files at startup would take too long. */
 const SMALL_BYTES = 10_000
 /** Files whose names contain a hash of their content, so they never change. */
 const HASHED = /^\/assets\/.*-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/
 
-/** The http and https origins among these words. WebSockets use the same ones. */
-export function originsOf(words: readonly string[]): readonly string[] {
-  return words.flatMap((word) => (URL.canParse(word) && /^(?:https?|wss?):$/.test(new URL(word).protocol) ? [httpOrigin(word)] : []))
+/** The http and https origins of the URLs among `sources`. `ws` and `wss` URLs count as http and https. */
+export function originsOf(sources: readonly string[]): readonly string[] {
+  return sources.flatMap((word) => (URL.canParse(word) && /^(?:https?|wss?):$/.test(new URL(word).protocol) ? [httpOrigin(word)] : []))
 }
 
 const httpOrigin = (url: string): string => new URL(url).origin.replace(/^ws/, 'http')
 
 /**
- * Allows only this server. `connectTo` adds the origin of another signaling server, for http and for WebSockets, because one does not
- * include the other.
+ * A policy that allows only this server. `connectTo` adds another signaling server's origin, for both http and WebSockets, because allowing
+ * one does not allow the other.
  */
 export function contentSecurityPolicy(connectTo: readonly string[] = []): string {
   const origins = originsOf(connectTo)
@@ -86,16 +85,16 @@ export function contentSecurityPolicy(connectTo: readonly string[] = []): string
   ].join('; ')
 }
 
-/** What the page is told by its server, each as a `<meta>` of that name. Null is left out. */
+/** Settings that the server passes to the page, each as a `<meta>` tag of that name. Null values are omitted. */
 interface PageSettings {
-  /** The origin of the signaling server, if it is another one. */
+  /** The origin of the signaling server, if that is not the page's own server. */
   readonly signaling: string | null
   /** The https address of this page, or an https port of the same host. */
   readonly secure: string | number | null
 }
 
-export function readSite(dist: string, policy: string, told: PageSettings): Site {
-  const assets = readAssets(dist, told)
+export function readSite(dist: string, policy: string, settings: PageSettings): Site {
+  const assets = readAssets(dist, settings)
   return {
     serve(request, response) {
       const asset = assets.get(pathOf(request))
@@ -109,8 +108,11 @@ export function readSite(dist: string, policy: string, told: PageSettings): Site
   }
 }
 
-/** Allows the scripts that stand in a page itself, and no others, by the hashes of their texts. Rooms have a Worker without a file. */
-function ownScripts(page: string): string {
+/**
+ * CSP directives that allow the page's inline scripts by hash, and no other inline scripts. Pages that use rooms also need `blob:` for the
+ * library's Worker.
+ */
+function inlineScriptPolicy(page: string): string {
   const scripts = [...page.matchAll(/<script(?: type="module")?>([^]*?)<\/script>/g)]
   const hashes = scripts.map(([, script]) => `'sha256-${createHash('sha256').update(script!).digest('base64')}'`)
   const workers = page.includes(`flotilla${ROOM}`) ? `; worker-src 'self' blob:` : ''
@@ -121,14 +123,14 @@ function securityHeaders(policy: string): Readonly<Record<string, string>> {
   return { flotilla: 'page', 'content-security-policy': policy, 'x-content-type-options': 'nosniff', 'referrer-policy': 'no-referrer' }
 }
 
-function readAssets(dist: string, told: PageSettings): ReadonlyMap<string, Asset> {
+function readAssets(dist: string, settings: PageSettings): ReadonlyMap<string, Asset> {
   const assets = new Map<string, Asset>()
   const files = filesUnder(dist)
   for (const file of files) {
     const path = `/${relative(dist, file).split(sep).join('/')}`
     if (path.endsWith(BROTLI)) continue
     const body = readFileSync(file)
-    const asset = readAsset(path === '/index.html' ? telling(body, told) : body, path, files.includes(file + BROTLI) ? file + BROTLI : null)
+    const asset = readAsset(path === '/index.html' ? injectSettings(body, settings) : body, path, files.includes(file + BROTLI) ? file + BROTLI : null)
     assets.set(path, asset)
     if (path.endsWith('/index.html')) assets.set(path.slice(0, -'index.html'.length), asset)
   }
@@ -142,9 +144,9 @@ function filesUnder(folder: string): readonly string[] {
     .map((entry) => join(entry.parentPath, entry.name))
 }
 
-/** Read by `client/network/open-mesh.ts` and `client/state/notices.ts`. */
-function telling(page: Buffer, told: PageSettings): Buffer {
-  const metas = Object.entries(told).flatMap(([name, content]) =>
+/** Inserts the settings as `<meta>` tags, which `client/network/open-mesh.ts` and `client/state/notices.ts` read. */
+function injectSettings(page: Buffer, settings: PageSettings): Buffer {
+  const metas = Object.entries(settings).flatMap(([name, content]) =>
     // In a normalised address, `&` is the only character that HTML treats specially.
     content === null ? [] : [`<meta name="${name}" content="${String(content).replaceAll('&', '&amp;')}" />`],
   )
@@ -152,7 +154,7 @@ function telling(page: Buffer, told: PageSettings): Buffer {
   return Buffer.from(page.toString('utf8').replace(start, (head) => head + metas.join('')))
 }
 
-/** `compressed`: the file with the body as Brotli, if there is one. */
+/** `compressed` is the path of a precompressed Brotli file, if there is one. */
 function readAsset(body: Buffer, path: string, compressed: string | null): Asset {
   const type = TYPES[extname(path)] ?? 'application/octet-stream'
   const cache = HASHED.test(path) ? 'public, max-age=31536000, immutable' : 'no-cache'
@@ -160,8 +162,8 @@ function readAsset(body: Buffer, path: string, compressed: string | null): Asset
     body,
     encoded: COMPRESSED.test(type) ? encodings(body, compressed) : {},
     hash: createHash('sha256').update(body).digest('base64url').slice(0, 22),
-    headers: { 'content-type': type, 'cache-control': cache, vary: 'accept-encoding', ...(path === ROOM && ANYWHERE) },
-    ...(path.endsWith('.html') && { scripts: ownScripts(body.toString('utf8')) }),
+    headers: { 'content-type': type, 'cache-control': cache, vary: 'accept-encoding', ...(path === ROOM && CORS_HEADERS) },
+    ...(path.endsWith('.html') && { scripts: inlineScriptPolicy(body.toString('utf8')) }),
   }
 }
 
@@ -173,11 +175,11 @@ function encodings(body: Buffer, compressed: string | null): Asset['encoded'] {
 
 function serveAsset(request: IncomingMessage, response: ServerResponse, asset: Asset): void {
   for (const [name, value] of Object.entries(asset.headers)) response.setHeader(name, value)
-  const accepted = acceptedBy(request)
+  const accepted = acceptedEncodings(request)
   const encoding = ENCODINGS.find((encoding) => accepted.includes(encoding) && asset.encoded[encoding] !== undefined)
   const etag = `"${asset.hash}${encoding === undefined ? '' : `-${encoding}`}"`
   response.setHeader('etag', etag)
-  if (isKnown(request, etag)) {
+  if (matchesEtag(request, etag)) {
     response.writeHead(304).end()
     return
   }
@@ -187,34 +189,34 @@ function serveAsset(request: IncomingMessage, response: ServerResponse, asset: A
   response.end(request.method === 'HEAD' ? undefined : body)
 }
 
-/** A proxy that compresses marks the tag as weak, which does not matter here (RFC 9110, 13.1.2). */
-function isKnown({ headers }: IncomingMessage, etag: string): boolean {
+/** Whether If-None-Match matches the ETag. A compressing proxy marks the tag as weak, which does not matter here (RFC 9110, 13.1.2). */
+function matchesEtag({ headers }: IncomingMessage, etag: string): boolean {
   const tags = (headers['if-none-match'] ?? '').split(',').map((tag) => tag.trim().replace(/^W\//, ''))
   return tags.includes(etag) || tags.includes('*')
 }
 
-/** The names of encodings. One with the quality 0 is not accepted. */
-function acceptedBy({ headers }: IncomingMessage): readonly string[] {
+/** The encodings in Accept-Encoding, except those with `q=0`. */
+function acceptedEncodings({ headers }: IncomingMessage): readonly string[] {
   const offers = (headers['accept-encoding'] ?? '').split(',')
   return offers.flatMap((offer) => (/;\s*q=0(?:\.0*)?\s*$/.test(offer) ? [] : [offer.split(';', 1)[0]!.trim().toLowerCase()]))
 }
 
 /**
- * Where a link leads whose `#` some program has encoded. Browsers then send the secret, so this answer is not stored, and the server writes
- * the secret nowhere. Null for all other addresses. `folder` ends in a slash.
+ * The redirect target for a share link whose `#` was percent-encoded, or null for any other URL. Browsers send the secret in such a URL, so
+ * the response is not cached and the server writes the secret nowhere. `folder` ends in a slash.
  */
 export function withItsHash(url: string, folder: string): string | null {
   const hash = /%(?:25)*23/.exec(url)
   if (hash === null) return null
   const before = url.slice(0, hash.index)
   const secret = url.slice(hash.index + hash[0].length)
-  // Parameters may have other texts with a `#`.
+  // A query parameter may contain an encoded `#` for other reasons.
   if (before.includes('?') && !/^[\w-]{22}/.test(secret)) return null
-  // Relative, because a proxy may have taken the folder off.
+  // Relative, because a proxy may have stripped the path prefix.
   return `${`${before}/` === folder ? folder : './'}#${secret}`
 }
 
-/** Null bytes, `..` and percent signs need no checks, because only files that were read can be found. */
+/** The request's path. Null bytes, `..` and percent signs need no checks, because paths are only looked up among the preloaded files. */
 export function pathOf(request: IncomingMessage): string {
   return (request.url ?? '/').split(/[?#]/, 1)[0]!
 }

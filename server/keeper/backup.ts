@@ -18,8 +18,8 @@ const TRAILER_BYTES = trailerOf('').length + 64
 const CHUNK_LENGTH = 1024 * 1024
 
 /**
- * Works while another process uses the folder. An earlier backup at `file` is replaced only after the new one was read back. Returns the
- * damage in the folder that could be corrected, and rejects if there is other damage.
+ * Writes a backup, even while another process uses the folder. An earlier backup at `file` is replaced only after the new one was read
+ * back. Returns descriptions of the correctable damage in the folder, and rejects if any damage is uncorrectable.
  */
 export function writeBackup(folder: string, file: string): Promise<readonly string[]> {
   return readFolder(folder, async (snapshot) => {

@@ -13,11 +13,11 @@ import { Keeper, KEEPER_LIMITS } from './keeper.ts'
 import { FolderInUse, isInUse } from './leveldb/database.ts'
 import { repairFolder } from './salvage.ts'
 
-/** A server looks for requests every second. */
+/** A running server polls for delete requests every second. */
 const REQUEST_TIMEOUT_MS = 5_000
 
 interface OperatorCommand {
-  /** Begins the message if it fails. The folder follows. */
+  /** The start of the error message if the command fails. The folder's path follows it. */
   readonly failure: string
   readonly run: (folder: string, argument: string) => Promise<void>
 }
@@ -34,12 +34,12 @@ async function showLists(folder: string): Promise<void> {
   const { lists, damage } = await inventoryOf(folder)
   const row = (id: string, since: string, entries: string, size: string, state: string): string =>
     `${id.padEnd(22)}  ${since.padEnd(16)}  ${entries.padStart(8)}  ${size.padStart(9)}  ${state}`
-  if (lists.length > 0) say(row('ID', 'SINCE (UTC)', 'ENTRIES', 'SIZE', 'STATE'))
+  if (lists.length > 0) print(row('ID', 'SINCE (UTC)', 'ENTRIES', 'SIZE', 'STATE'))
   for (const { id, since, entries, bytes, isDamaged } of lists) {
     const time = since === null ? '?' : new Date(since).toISOString().slice(0, 16).replace('T', ' ')
-    say(row(id, time, String(entries), `${Math.ceil(bytes / 1024)} KB`, isDamaged ? 'damaged' : 'ok'))
+    print(row(id, time, String(entries), `${Math.ceil(bytes / 1024)} KB`, isDamaged ? 'damaged' : 'ok'))
   }
-  say(`${countOf(lists)} in ${folder}.`)
+  print(`${countOf(lists)} in ${folder}.`)
   if (damage.length > 0) throw new Error(`it is damaged (${damage.join('; ')}). The server's next start or \`flotilla repair\` rebuilds it`)
 }
 
@@ -54,7 +54,7 @@ async function deleteList(folder: string, idOrLink: string): Promise<void> {
     if (!isTaken) throw new Error('a process that takes no requests is using it, such as an app or `flotilla keep`. Stop that first')
     if ((await find()) !== undefined) throw new Error('the server could not delete it. Its log says why')
   } else await deleteOffline(folder, id)
-  say(`Deleted the list ${id} from ${folder}. Browsers and backups keep their copies.`)
+  print(`Deleted the list ${id} from ${folder}. Browsers and backups keep their copies.`)
 }
 
 async function deleteOffline(folder: string, id: string): Promise<void> {
@@ -74,24 +74,24 @@ async function backUp(folder: string, file: string): Promise<void> {
   const { lists } = await inventoryOf(folder)
   for (const damage of await writeBackup(folder, file)) warn(`${damage}. The backup has the corrected records.`)
   for (const { id } of lists.filter(({ isDamaged }) => isDamaged)) warn(`The list ${id} is damaged, and is so in the backup.`)
-  say(`Backed up ${countOf(lists)} from ${folder} to ${file}, and verified it. Whoever has this file can open them.`)
+  print(`Backed up ${countOf(lists)} from ${folder} to ${file}, and verified it. Whoever has this file can open them.`)
 }
 
 async function restore(folder: string, file: string): Promise<void> {
   const previous = await restoreBackup(folder, file)
-  say(`Restored ${countOf((await inventoryOf(folder)).lists)} from ${file} to ${folder}, and verified them.`)
-  if (previous !== null) say(`The previous contents are in ${previous}. Remove that folder when you no longer need it.`)
-  // A server that has never kept a list has not opened its folder, so it could not be noticed.
-  else say('Start the server now, or restart it if it is running.')
+  print(`Restored ${countOf((await inventoryOf(folder)).lists)} from ${file} to ${folder}, and verified them.`)
+  if (previous !== null) print(`The previous contents are in ${previous}. Remove that folder when you no longer need it.`)
+  // A running server that has never kept a list holds no lock on its folder, so the restore could not detect it.
+  else print('Start the server now, or restart it if it is running.')
 }
 
 async function repair(folder: string): Promise<void> {
   if ((await inspectFolder(folder)).database === 'none') throw new Error('nothing was ever kept there. --keep can name another folder')
-  say(`${(await repairFolder(folder, 'all')) ?? `The files in ${folder} are not damaged`}.`)
+  print(`${(await repairFolder(folder, 'all')) ?? `The files in ${folder} are not damaged`}.`)
 }
 
 const countOf = ({ length }: readonly InventoryEntry[]): string => (length === 1 ? '1 list' : `${length} lists`)
-const say = (line: string): void => void process.stdout.write(`${line}\n`)
+const print = (line: string): void => void process.stdout.write(`${line}\n`)
 const warn = (line: string): void => void process.stderr.write(`${line}\n`)
 
 async function main([name = '', argument = '']: readonly string[]): Promise<number> {
@@ -115,6 +115,6 @@ async function main([name = '', argument = '']: readonly string[]): Promise<numb
 }
 
 process.umask(0o077)
-// As in `flotilla lists | head`.
+// Ignore a closed pipe, as in `flotilla lists | head`.
 process.stdout.on('error', () => {})
 process.exitCode = await main(process.argv.slice(2))

@@ -1,4 +1,4 @@
-/** The newest Keep or Stop of each list, in the keeper's folder (K11). A record names the room, and never the secret. */
+/** Persists each list's latest Keep or Stop decision in the keeper's folder (K11). A record contains the room id, never the secret. */
 import type { Millis } from '../../shared/host/ports.ts'
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import { isDecisionNumber } from '../../shared/signaling.ts'
@@ -6,16 +6,16 @@ import { STOP_LASTS } from '../signaling/virtual-peers.ts'
 import type { KeeperStorage, KeyChange } from './storage.ts'
 
 /**
- * What is left of a stopped list on this server. `pending`: its bytes may still be in the folder. `erased`: they are gone. `none`: this
- * server never had it, and only passes the Stop on.
+ * The state of a stopped list's data on this server. `pending`: it may still be in the folder. `erased`: it is gone. `none`: this server
+ * never had the list, and only forwards the Stop.
  */
-type Remains = 'pending' | 'erased' | 'none'
+type DataState = 'pending' | 'erased' | 'none'
 
 interface StoredDecision extends KeepDecision {
-  /** By this server's wall clock. */
+  /** When the decision was stored, by this server's wall clock. */
   readonly storedAt: Millis
-  /** Missing for a Keep. */
-  readonly remains?: Remains
+  /** Absent for a Keep decision. */
+  readonly remains?: DataState
 }
 
 const PREFIX = 'decision/'
@@ -30,7 +30,7 @@ export class DecisionStore {
     this.#stopsMax = stopsMax
   }
 
-  /** By room. */
+  /** All decisions, by room id. */
   get all(): ReadonlyMap<string, StoredDecision> {
     return this.#decisions
   }
@@ -47,13 +47,13 @@ export class DecisionStore {
     }
   }
 
-  /** For a list that was kept without a record. Nothing is written. */
+  /** Assumes a Keep for a list that has no decision record. Nothing is written. */
   assumeKept(room: string, at: number): void {
     this.#decisions.set(room, { on: true, at, storedAt: at })
   }
 
-  /** The decision counts only once it is durable. */
-  async put(room: string, { on, at }: KeepDecision, remains?: Remains): Promise<void> {
+  /** Stores a decision. It takes effect only once it is durable. */
+  async put(room: string, { on, at }: KeepDecision, remains?: DataState): Promise<void> {
     const decision: StoredDecision = { on, at, storedAt: Date.now(), ...(remains === undefined ? {} : { remains }) }
     await this.#storage.write([{ type: 'put', key: PREFIX + room, value: new TextEncoder().encode(JSON.stringify(decision)) }])
     this.#decisions.set(room, decision)
@@ -66,8 +66,8 @@ export class DecisionStore {
   }
 
   /**
-   * The Stops that are too old or too many. Those of lists that this server never had go first, because anybody can invent them. One whose
-   * deletion is pending stays.
+   * The Stop records to evict because they are too old or too many. Those for lists that this server never had go first, because any client
+   * can invent them. A Stop whose deletion is pending is never evicted.
    */
   surplus(): readonly (readonly [room: string, stop: StoredDecision])[] {
     const stops = [...this.#decisions]

@@ -1,6 +1,6 @@
 /**
  * How `flotilla delete` reaches a running server: it creates the empty file `delete-<id>` in the folder. The server renames it to
- * `deleting-<id>`, deletes the list, and removes the file. So exactly those may delete a list who could delete the folder.
+ * `deleting-<id>`, deletes the list, and removes the file. So deleting a list takes the same permissions as deleting the folder.
  */
 import { rename, rm, unlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -8,10 +8,10 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { namesIn } from './folder-files.ts'
 
 const POLL_MS = 100
-/** The hand-over to the tabs, and a purge of the largest folder. */
+/** Long enough for the hand-over to the tabs plus a purge of the largest folder. */
 const DONE_WITHIN_MS = 300_000
 
-/** False if no server has taken the request within `timeout`. True says only that one has tried. */
+/** Returns false if no server has picked up the request within `timeout`. True means only that a server tried to delete the list. */
 export async function requestDeletion(folder: string, id: string, timeout: number): Promise<boolean> {
   const isGoneWithin = async (name: string, ms: number): Promise<boolean> => {
     for (const end = performance.now() + ms; performance.now() < end; await delay(POLL_MS)) {
@@ -27,7 +27,7 @@ export async function requestDeletion(folder: string, id: string, timeout: numbe
   return true
 }
 
-/** Carries out the requests among these names of files in the folder. */
+/** Executes the delete requests among `names`, the files in the folder. */
 export async function serveDeletions(folder: string, names: readonly string[], remove: (id: string) => Promise<void>): Promise<void> {
   const serve = async (id: string): Promise<void> => {
     const taken = join(folder, `deleting-${id}`)

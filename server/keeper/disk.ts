@@ -25,7 +25,7 @@ export class KeeperDisk implements Disk {
   }
 
   create(node: NodeId, ...records: readonly Uint8Array[]): Promise<Result<Journal, SaveError>> {
-    return this.#inTurn<Result<Journal, SaveError>>(node, async () => {
+    return this.#serialized<Result<Journal, SaveError>>(node, async () => {
       if ((await this.#storage.keysUnder(journalOf(node))).length > 0) return COLLISION
       await this.#storage.write(put(node, 1, records))
       return { ok: true, value: new KeeperJournal(this.#storage, node, 1) }
@@ -33,11 +33,11 @@ export class KeeperDisk implements Disk {
   }
 
   open<E>(node: NodeId, begin: (records: readonly JournalRecord[]) => Result<JournalStart, E>): Promise<OpenedJournal<E>> {
-    return this.#inTurn<OpenedJournal<E>>(node, async () => {
+    return this.#serialized<OpenedJournal<E>>(node, async () => {
       const stored = await this.#storage.under(journalOf(node))
       if (stored.length === 0) return { ok: false, error: { type: 'missing' } }
       const records = stored.map(([key, bytes]) => ({ number: Number(key), bytes }))
-      const began = attempt(() => begin(records))
+      const began = runCallback(() => begin(records))
       if (!began.ok) return { ok: false, error: { type: 'refused', error: began.error } }
       const { records: added, replace } = began.value
       const first = records.at(-1)!.number + 1
@@ -54,39 +54,39 @@ export class KeeperDisk implements Disk {
     })
   }
 
-  /** Errors of the database become results, those of a broken program do not. */
-  #inTurn<R>(node: NodeId, run: () => Promise<R>): Promise<R | Failed> {
+  /** Runs `run` in the node's queue. Database errors become results; exceptions from the caller's callback are rethrown. */
+  #serialized<R>(node: NodeId, run: () => Promise<R>): Promise<R | Failed> {
     const failed = (error: unknown): Failed => {
-      if (error instanceof Broken) throw error.cause
+      if (error instanceof CallbackError) throw error.cause
       return { ok: false, error: saveErrorOf(error) }
     }
     return this.#storage.inTurn(node, () => run().catch(failed))
   }
 }
 
-class Broken extends Error {}
+class CallbackError extends Error {}
 
-function attempt<T>(run: () => T): T {
+function runCallback<T>(run: () => T): T {
   try {
     return run()
   } catch (cause) {
-    throw new Broken('the caller failed', { cause })
+    throw new CallbackError('the caller failed', { cause })
   }
 }
 
 class KeeperJournal implements Journal {
   readonly #storage: KeeperStorage
   readonly #node: NodeId
-  /** The number of the first record that this opening added. */
-  readonly #begun: number
+  /** The number of the first record added when the journal was opened. Compaction never deletes it. */
+  readonly #openingRecord: number
   /** The last write failed, so its records may be stored already. */
-  #isUnsure = false
+  #lastWriteFailed = false
   #isOpen = true
 
-  constructor(storage: KeeperStorage, node: NodeId, begun: number) {
+  constructor(storage: KeeperStorage, node: NodeId, openingRecord: number) {
     this.#storage = storage
     this.#node = node
-    this.#begun = begun
+    this.#openingRecord = openingRecord
   }
 
   append(number: number, record: Uint8Array): Promise<Result<null, SaveError>> {
@@ -98,7 +98,7 @@ class KeeperJournal implements Journal {
     return this.#add(
       first,
       records,
-      keys.map(Number).filter((number) => number < first && number !== this.#begun),
+      keys.map(Number).filter((number) => number < first && number !== this.#openingRecord),
     )
   }
 
@@ -112,16 +112,16 @@ class KeeperJournal implements Journal {
     return this.#storage.inTurn(this.#node, async () => {
       try {
         const stored = await Promise.all(records.map((_, k) => this.#storage.get(keyOf(this.#node, first + k))))
-        const isStored = this.#isUnsure && stored.every((one, k) => one !== undefined && isSame(one, records[k]!))
+        const isStored = this.#lastWriteFailed && stored.every((one, k) => one !== undefined && isSame(one, records[k]!))
         if (!isStored && stored.some((one) => one !== undefined)) return COLLISION
         const isGone = (await this.#storage.keysUnder(journalOf(this.#node), 1)).length === 0
         if (isGone) return { ok: false, error: { type: 'aborted', why: 'the journal is gone' } }
         const old = outdated.map((number): KeyChange => ({ type: 'del', key: keyOf(this.#node, number) }))
         if (!isStored) await this.#storage.write([...old, ...put(this.#node, first, records)])
-        this.#isUnsure = false
+        this.#lastWriteFailed = false
         return OK
       } catch (error) {
-        this.#isUnsure = true
+        this.#lastWriteFailed = true
         return { ok: false, error: saveErrorOf(error) }
       }
     })

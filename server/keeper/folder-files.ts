@@ -1,52 +1,58 @@
-/** Which files in a keeper's folder are its own, who may read them, and how all of them are replaced. */
+/** Manages the files in a keeper's folder: tells the database's files from foreign ones, sets permissions, and replaces the database. */
 import { chmod, lchown, mkdir, mkdtemp, open, readdir, realpath, rename, rm, stat } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { createDatabase, FolderInUse, isInUse } from './leveldb/database.ts'
 import { isMissing, type StoredRecord } from './leveldb/snapshot.ts'
 
 /** LevelDB deletes or overwrites every file with such a name. */
-const CLAIMED = /^(?:CURRENT|LOCK|LOG|LOG\.old|MANIFEST-\d+|\d+\.(?:log|ldb|sst|dbtmp))$/
-/** What is left if the creation of a database fails. */
+const LEVELDB_NAMES = /^(?:CURRENT|LOCK|LOG|LOG\.old|MANIFEST-\d+|\d+\.(?:log|ldb|sst|dbtmp))$/
+/** The files that a failed database creation leaves behind. */
 const UNFINISHED = /^(?:LOCK|LOG|LOG\.old|MANIFEST-000001|000001\.dbtmp)$/
-/** What systems put into any folder, the server's certificate, requests of `flotilla delete`, and folders that were set aside. */
-const HARMLESS =
+/**
+ * Files to ignore: those that systems add to any folder, the server's certificate, `flotilla delete` requests, and folders that were moved
+ * aside.
+ */
+const IGNORED =
   /^(?:lost\+found|\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.gitkeep|\.gitignore|\.keep|\.nfs\w+|https\.pem|delet(?:e|ing)-[\w-]{16,}|(?:damaged|before-restore)-\d{8}T.*)$/
 const STAGING = 'flotilla-staging-'
-/** LevelDB numbers its files in order, so a name such as 20261224.log is not one of them. */
+/** LevelDB numbers its files sequentially, so a number this far ahead, as in 20261224.log, belongs to a foreign file. */
 const NUMBERS_AHEAD = 1_000_000
 
 export interface FolderContents {
-  /** `incomplete`: there are files of a database, but not CURRENT, which says which of them count. */
+  /** `incomplete`: database files exist, but CURRENT, which identifies the live ones, is missing. */
   readonly database: 'none' | 'present' | 'incomplete'
   readonly own: readonly string[]
   readonly foreign: readonly string[]
 }
 
-/** Writes nothing. Rejects if a database would be created among foreign files, or if LevelDB would delete one. */
+/**
+ * Classifies the folder's files without writing. Rejects if a database would be created among foreign files, or if LevelDB would delete
+ * one.
+ */
 export async function inspectFolder(folder: string): Promise<FolderContents> {
-  const names = (await namesIn(folder)).filter((name) => !HARMLESS.test(name))
+  const names = (await namesIn(folder)).filter((name) => !IGNORED.test(name))
   const firstLog = Math.min(...names.filter((name) => /^\d{6,}\.log$/.test(name)).map((name) => Number.parseInt(name, 10)))
   const hasTraces = names.some((name) => /^(?:CURRENT|MANIFEST-\d+|\d+\.ldb)$/.test(name))
   const isOwn = (name: string): boolean => {
-    if (!CLAIMED.test(name)) return name.startsWith(STAGING)
+    if (!LEVELDB_NAMES.test(name)) return name.startsWith(STAGING)
     const [digits] = /^\d+/.exec(name) ?? []
     return digits === undefined || (hasTraces && digits.length >= 6 && Number(digits) < firstLog + NUMBERS_AHEAD)
   }
   const [own, foreign] = [names.filter(isOwn), names.filter((name) => !isOwn(name))]
   const database = own.includes('CURRENT') ? 'present' : own.every((name) => UNFINISHED.test(name)) ? 'none' : 'incomplete'
   // Earlier releases created their database beside other files, and such a folder must still open.
-  const refused = database === 'none' ? foreign : foreign.filter((name) => CLAIMED.test(name))
-  if (refused.length > 0) throw new Error(`it has files that are not Flotilla's (${someOf(refused)}). Move them, or name an empty folder`)
+  const refused = database === 'none' ? foreign : foreign.filter((name) => LEVELDB_NAMES.test(name))
+  if (refused.length > 0) throw new Error(`it has files that are not Flotilla's (${listFirstFew(refused)}). Move them, or name an empty folder`)
   return { database, own, foreign }
 }
 
-/** Creates the folder if it is missing, and closes it to other users. Returns why it stays open to them, or null. */
+/** Creates the folder if it is missing, and denies other users access. Returns null, or the reason why the folder stays accessible. */
 export async function makePrivate(folder: string, { own, foreign }: FolderContents): Promise<string | null> {
   await mkdir(folder, { recursive: true, mode: 0o700 })
   if (foreign.length === 0) return chmod(folder, 0o700).then(() => null, String)
   // Other programs may depend on this folder's mode.
-  await Promise.allSettled(own.filter((name) => CLAIMED.test(name)).map((name) => chmod(join(folder, name), 0o600)))
-  return `the folder keeps its mode, because it has files that are not Flotilla's (${someOf(foreign)})`
+  await Promise.allSettled(own.filter((name) => LEVELDB_NAMES.test(name)).map((name) => chmod(join(folder, name), 0o600)))
+  return `the folder keeps its mode, because it has files that are not Flotilla's (${listFirstFew(foreign)})`
 }
 
 /** Removes what an interrupted restore or repair has left. Call it only with the database open. */
@@ -55,8 +61,8 @@ export async function removeStaging(folder: string, { own }: FolderContents): Pr
 }
 
 /**
- * Replaces the database by one with these records. Returns the folder to which the previous files were moved, or null if there were none.
- * CURRENT leaves first and arrives last, so a folder with files of both is never opened, wherever this is interrupted.
+ * Replaces the database with one that holds `records`. Returns the folder to which the previous files were moved, or null if there were
+ * none. CURRENT is removed first and added last, so a mix of old and new files is never opened after an interruption.
  */
 export async function replaceDatabase(
   folder: string,
@@ -85,12 +91,12 @@ export async function replaceDatabase(
   }
 }
 
-/** LOCK stays, so that all processes go on locking the same file. */
+/** Moves the database files to a new folder. LOCK stays, so that all processes keep locking the same file. */
 async function setAside(folder: string, reason: string): Promise<string> {
   const time = new Date().toISOString().replaceAll(/[-:]|\..*/g, '')
   const inside = await mkdtemp(join(folder, `${reason}-${time}-`))
   const beside = `${await realpath(folder)}.${basename(inside)}`
-  // The folder may be a mount point, or its parent read-only.
+  // Stay inside the folder if the rename fails: it may be a mount point, or its parent may be read-only.
   const aside = await rename(inside, beside).then(
     () => beside,
     () => inside,
@@ -103,7 +109,7 @@ async function setAside(folder: string, reason: string): Promise<string> {
     await rm(aside, { recursive: true })
     throw new FolderInUse()
   }
-  for (const name of await readdir(folder)) if (CLAIMED.test(name) && name !== 'LOCK') await rename(join(folder, name), join(aside, name))
+  for (const name of await readdir(folder)) if (LEVELDB_NAMES.test(name) && name !== 'LOCK') await rename(join(folder, name), join(aside, name))
   await syncFolder(aside)
   return aside
 }
@@ -134,9 +140,9 @@ export async function syncFolder(folder: string): Promise<void> {
   await handle.sync().finally(() => handle.close())
 }
 
-/** None if the folder does not exist. */
+/** The file names in a folder. Empty if the folder does not exist. */
 export function namesIn(folder: string): Promise<readonly string[]> {
   return readdir(folder).catch((error: unknown) => (isMissing(error) ? [] : Promise.reject(error)))
 }
 
-const someOf = (names: readonly string[]): string => names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '')
+const listFirstFew = (names: readonly string[]): string => names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '')

@@ -1,4 +1,6 @@
-/** A member on a server. It is one like any other, without a page: the same life, with its links over the signaling server. */
+/**
+ * A cluster member on a server. It runs the same supervisor as a tab, but has no page, and its peer links go through the signaling server.
+ */
 import { meshInNode } from '../../shared/adapters/headless-mesh.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
 import { mintKeeper } from '../../shared/mesh/tab-id.ts'
@@ -12,12 +14,12 @@ import type { OpenPorts } from './ports.ts'
 
 export { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/headless-member.ts'
 
-interface OpeningOnServer extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'shows'>, Pick<HeadlessPorts, 'inTrouble'> {
+interface ServerMemberOptions extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'shows'>, Pick<HeadlessPorts, 'inTrouble'> {
   readonly opening: OpenPorts
   readonly introduceBy: (request: JoinRequest) => Introduce
-  /** See MeshOptions. */
+  /** See `MeshOptions.isInServer`. */
   readonly isInServer: boolean
-  /** True for a keeper: it stores everything, and is there for a long time. */
+  /** True for a keeper, which persists everything and is long-lived. */
   readonly keeps: boolean
 }
 
@@ -29,9 +31,9 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
     this.room = room
   }
 
-  /** `begin` calls `changed` whenever something may have changed. */
+  /** Opens the member. `begin` creates its client, and must call `changed` whenever the client's state may have changed. */
   static async open<L extends HeadlessClient & RunningMember>(
-    { opening, introduceBy, isInServer, keeps, inTrouble, ...about }: OpeningOnServer,
+    { opening, introduceBy, isInServer, keeps, inTrouble, ...rest }: ServerMemberOptions,
     begin: (options: SupervisorOptions, changed: () => void) => Promise<L>,
   ): Promise<ServerMember<L>> {
     const { ports } = opening
@@ -39,7 +41,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
     let isLeaving = false
     const opened = await openLink<Mesh, L>(
       {
-        ...about,
+        ...rest,
         ports,
         newTab: ({ signalKey }) => mintKeeper(signalKey, crypto.getRandomValues(new Uint8Array(12)), !isInServer),
         connect: (tab, keys) => meshInNode(tab, keys, { clock: ports.clock, introduceBy, isInServer }),

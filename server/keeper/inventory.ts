@@ -1,4 +1,4 @@
-/** What a keeper's folder holds. It is read from the files, so another process may be using the folder. */
+/** Lists the contents of a keeper's folder. It reads the files directly, so it works while another process uses the folder. */
 import { decodeRecord } from '../../shared/wire/journal-record.ts'
 import { inspectFolder } from './folder-files.ts'
 import { withSnapshot, type DatabaseSnapshot } from './leveldb/snapshot.ts'
@@ -6,20 +6,20 @@ import { readListRecord, readNodeRecord } from './registry.ts'
 import { checkVersion, INCOMPLETE, VERSION_KEY } from './storage.ts'
 
 export interface InventoryEntry {
-  /** Its signaling room, which does not open the list. */
+  /** The list's signaling room id, which is not enough to open the list. */
   readonly id: string
-  /** When somebody asked to keep it, or when a room was last opened. Null if that record is damaged. */
+  /** When a user asked to keep the list, or when a room was last opened. Null if that record is damaged. */
   readonly since: number | null
-  /** The length of its log, as last noted. */
+  /** The last recorded length of the Raft log. */
   readonly entries: number
   readonly bytes: number
   readonly isDamaged: boolean
 }
 
 export interface Inventory {
-  /** The oldest first. */
+  /** Sorted by `since`, oldest first. */
   readonly lists: readonly InventoryEntry[]
-  /** A phrase for each damaged file. */
+  /** A description of each damaged file. */
   readonly damage: readonly string[]
 }
 

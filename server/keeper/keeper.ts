@@ -1,6 +1,6 @@
 /**
- * Keeps lists for people who never have them open at the same time (K10). It stores each Keep and Stop before it acts on it (K11), and
- * opens a list while tabs are in its room. A list that nobody has open costs its link in memory.
+ * Keeps lists on the server for users who never have them open at the same time (K10). Persists each Keep and Stop decision before acting
+ * on it (K11), and opens a list while tabs are in its room. A closed list costs only its secret in memory.
  */
 import type { Millis } from '../../shared/host/ports.ts'
 import { decideOn, isNewer, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
@@ -23,17 +23,17 @@ import { KeeperRegistry } from './registry.ts'
 import { KeeperStorage } from './storage.ts'
 
 export interface KeeperLimits extends OpenListLimits {
-  /** The most lists. */
+  /** The maximum number of kept lists. */
   readonly lists: number
-  /** New ones an hour from one address. */
+  /** The maximum number of new lists per hour from one IP address. */
   readonly newAnHour: number
-  /** With so many bytes in its folder, it takes no new ones. Those that it has may grow, within the limits of open lists. */
+  /** The folder size at which new lists are refused. Existing lists may still grow, within the limits for open lists. */
   readonly bytes: number
-  /** The most Stops that are stored. */
+  /** The maximum number of stored Stop decisions. */
   readonly stops: number
-  /** A list that has not arrived this long after its Keep is forgotten. */
+  /** A list whose data has not arrived this long after its Keep is forgotten. */
   readonly arrivesWithin: Millis
-  /** How often such lists are looked for, and failed deletions are tried again. */
+  /** The interval for dropping lists that never arrived and for retrying failed deletions. */
   readonly sweepEvery: Millis
 }
 
@@ -50,12 +50,12 @@ export const KEEPER_LIMITS: KeeperLimits = {
 }
 
 interface KeeperOptions {
-  /** Created when the first list is kept. */
+  /** The storage folder. It is created when the first list is kept. */
   readonly folder: string
-  /** What people call it: the name of the server. */
+  /** The keeper's display name, which is the server's name. */
   readonly name: string
   readonly limits: KeeperLimits
-  /** A connection to Redis, on which several servers count new lists together. Null: only this one. */
+  /** A Redis connection, so that several servers share the rate limit on new lists. Null limits this server alone. */
   readonly redis: object | null
   readonly takeSeat: TakeSeat
   readonly log: Logger
@@ -72,20 +72,20 @@ export class Keeper implements ListKeeper {
   readonly #disk: KeeperDisk
   readonly #decisions: DecisionStore
   readonly #secrets = new Map<string, EditSecret>()
-  /** When each list was asked for that is not known to have arrived, the oldest first. */
+  /** The time of the Keep for each list whose data is not known to have arrived, oldest first. */
   readonly #awaited = new Map<string, Millis>()
-  /** Everything that changes whether a list is kept, by its room. */
+  /** Serializes, per room, every operation that changes whether a list is kept. */
   readonly #requests = new Queues()
   readonly #watchers = new Map<string, Set<(status: KeepStatus) => void>>()
   readonly #newLists: AddressRate
-  /** Stops of lists that no server is known to keep. */
+  /** Rate-limits Stops for lists that no server is known to keep. */
   readonly #unknownStops: AddressRate
   readonly #openLists: OpenLists
   #others: SharedDecisions | null = null
-  #sweeps: NodeJS.Timeout | undefined
-  /** Lists that never arrived are purged together, by the next sweep. */
+  #sweepTimer: NodeJS.Timeout | undefined
+  /** Set when a list that never arrived was deleted. The next sweep purges all such lists at once. */
   #needsPurge = false
-  /** Even reading would create the folder. */
+  /** True until the folder exists. Reads are skipped meanwhile, because even a read would create it. */
   #isNew: boolean
 
   private constructor(options: KeeperOptions, isNew: boolean) {
@@ -102,7 +102,9 @@ export class Keeper implements ListKeeper {
     this.#openLists = new OpenLists({ count() {}, ...options, storage: this.#storage, secretOf: (room) => this.#secrets.get(room) })
   }
 
-  /** `isNew`: the folder does not exist yet, and nothing is written. Rejects if another process uses the folder, or it cannot be read. */
+  /**
+   * With `isNew`, the folder does not exist yet and nothing is written. Rejects if the folder is unreadable or another process is using it.
+   */
   static async open(options: KeeperOptions, isNew: boolean): Promise<Keeper> {
     const keeper = new Keeper(options, isNew)
     try {
@@ -112,11 +114,11 @@ export class Keeper implements ListKeeper {
       throw error
     }
     await keeper.#sweep()
-    keeper.#sweeps = setInterval(() => void keeper.#sweep(), options.limits.sweepEvery).unref()
+    keeper.#sweepTimer = setInterval(() => void keeper.#sweep(), options.limits.sweepEvery).unref()
     return keeper
   }
 
-  /** The secret of each list, by its room. */
+  /** The secret of each kept list, by room id. */
   get lists(): ReadonlyMap<string, EditSecret> {
     return this.#secrets
   }
@@ -125,12 +127,12 @@ export class Keeper implements ListKeeper {
     return this.#decisions.all
   }
 
-  /** The number of lists. */
+  /** The number of kept lists. */
   get size(): number {
     return this.#secrets.size
   }
 
-  /** How many of them are open. */
+  /** The number of kept lists that are open. */
   get open(): number {
     return this.#openLists.size
   }
@@ -184,9 +186,9 @@ export class Keeper implements ListKeeper {
     })
   }
 
-  /** Lets the tabs that are there go on by themselves. */
+  /** Hands the open lists over to their connected tabs, and closes the storage. */
   async close(): Promise<void> {
-    clearInterval(this.#sweeps)
+    clearInterval(this.#sweepTimer)
     await this.#openLists.closeAll()
     await this.#requests.settled()
     await this.#storage.close()
@@ -197,14 +199,14 @@ export class Keeper implements ListKeeper {
     for (const { room, secret, visitedAt } of (await this.#registry.lists()).toReversed()) {
       const decision = this.#decisions.get(room)
       if (decision?.remains === 'pending') continue
-      // A server that does not store decisions has begun to keep it, perhaps after a Stop that is still stored.
+      // A server version that stores no decisions started keeping this list, perhaps after a Stop that is still stored.
       if (decision?.on !== true) this.#decisions.assumeKept(room, Math.max(Math.floor(visitedAt), (decision?.at ?? 0) + 1))
       this.#secrets.set(room, secret)
       this.#awaited.set(room, visitedAt)
     }
   }
 
-  /** Makes a decision on this server. */
+  /** Turns a Keep or Stop request into a decision, applies it, and publishes it to the other servers. */
   async #decide(room: string, request: Omit<KeepRequest, 'secret'>, secret: EditSecret | null, address: string | null): Outcome {
     const known = newest((await this.#others?.newest(room)) ?? null, this.#decisions.get(room))
     const decision = decideOn(request, known, Date.now())
@@ -215,9 +217,9 @@ export class Keeper implements ListKeeper {
       if (refusal === null) publish()
       return refusal
     }
-    if (known?.on !== true && this.#decisions.get(room) === null && !(await this.#hasRemains(room))) {
+    if (known?.on !== true && this.#decisions.get(room) === null && !(await this.#hasStoredData(room))) {
       if (this.#others === null) return null
-      // Another server may keep it, while Redis is away.
+      // Store the Stop anyway: another server may keep the list while Redis is unreachable.
       if (address !== null && !(await this.#unknownStops.take(address))) return 'too-fast'
     }
     if (request.repeats !== undefined && this.keeps(room)) this.#options.log('forgotten', { why: 'a browser has repeated an earlier Stop' })
@@ -227,12 +229,12 @@ export class Keeper implements ListKeeper {
   async #keep(room: string, decision: KeepDecision, secret: EditSecret | null, address: string | null): Outcome {
     const unerased = await this.#finishStop(room)
     if (unerased !== null) return unerased
-    if (this.keeps(room)) return this.#attempt('not-kept', room, () => this.#decisions.put(room, decision))
-    // Other servers keep it again, so the Stop that is stored here has had its effect.
-    if (secret === null) return this.#attempt('not-kept', room, () => this.#decisions.remove(room))
+    if (this.keeps(room)) return this.#tryChange('not-kept', room, () => this.#decisions.put(room, decision))
+    // Other servers keep the list again, so the Stop stored here is obsolete.
+    if (secret === null) return this.#tryChange('not-kept', room, () => this.#decisions.remove(room))
     const refusal = await this.#reserve(room, secret, address)
     if (refusal !== null) return refusal
-    const failure = await this.#attempt('not-kept', room, async () => {
+    const failure = await this.#tryChange('not-kept', room, async () => {
       try {
         await this.#decisions.put(room, decision)
         await this.#registry.setPersonName(this.#options.name)
@@ -249,7 +251,9 @@ export class Keeper implements ListKeeper {
     return null
   }
 
-  /** Takes one of the places for lists. If none is free, the oldest list that has never arrived gives way: anybody can invent those. */
+  /**
+   * Reserves a slot for a list. If none is free, evicts the oldest list whose data never arrived, because any client can invent such lists.
+   */
   async #reserve(room: string, secret: EditSecret, address: string | null): Outcome {
     const { limits } = this.#options
     this.#isNew = false
@@ -268,10 +272,10 @@ export class Keeper implements ListKeeper {
     return null
   }
 
-  /** `stored` is called once the decision is durable. If that fails, the list stays as it is. */
+  /** Stops keeping a list. `stored` is called once the decision is durable. If storing fails, the list is unchanged. */
   async #stop(room: string, decision: KeepDecision, stored = (): void => {}): Outcome {
-    const failure = await this.#attempt('not-forgotten', room, async () => {
-      const remains = (await this.#hasRemains(room)) ? 'pending' : (this.#decisions.get(room)?.remains ?? 'none')
+    const failure = await this.#tryChange('not-forgotten', room, async () => {
+      const remains = (await this.#hasStoredData(room)) ? 'pending' : (this.#decisions.get(room)?.remains ?? 'none')
       await this.#decisions.put(room, decision, remains)
       this.#isNew = false
       this.#secrets.delete(room)
@@ -282,13 +286,13 @@ export class Keeper implements ListKeeper {
     return this.#finishStop(room)
   }
 
-  /** Hands the list over and erases it, if its Stop is stored and that is not done yet. */
+  /** Hands the list over to its tabs and erases it, if its Stop is stored and the deletion is still pending. */
   async #finishStop(room: string): Outcome {
     const stop = this.#decisions.get(room)
     if (stop?.remains !== 'pending') return null
-    return this.#attempt('not-forgotten', null, async () => {
+    return this.#tryChange('not-forgotten', null, async () => {
       await this.#openLists.close(room, STOP_WITHIN)
-      // A node that was being created when the list closed is noted late.
+      // A node that was being created when the list closed is registered late, so repeat until no record is left.
       do {
         await this.#delete(room)
         await this.#storage.purge()
@@ -297,22 +301,22 @@ export class Keeper implements ListKeeper {
     })
   }
 
-  /** The list must be closed. Its bytes stay in the folder's files until the next purge. */
+  /** Deletes the records of a list, which must be closed. The bytes stay in the folder's files until the next purge. */
   async #delete(room: string): Promise<void> {
-    // The list has just noted where its log ends.
+    // Wait for the registry write that the list made when it closed.
     await this.#storage.settled()
     for (const { node } of await this.#registry.nodes(room)) await this.#disk.remove(node)
     await this.#registry.forgetList(room)
   }
 
-  /** Also true for a list whose record is damaged, so that its secret is unknown. */
-  async #hasRemains(room: string): Promise<boolean> {
+  /** Whether any data of the list may be stored. Also true if its record is damaged and its secret therefore unknown. */
+  async #hasStoredData(room: string): Promise<boolean> {
     const decision = this.#decisions.get(room)
     if (decision !== null) return decision.on || decision.remains === 'pending'
     return !this.#isNew && this.#registry.hasRecords(room).catch(() => true)
   }
 
-  /** Finishes Stops that failed or were interrupted, and forgets lists that nobody has brought. Never rejects. */
+  /** Finishes failed or interrupted Stops, and forgets lists whose data never arrived. Never rejects. */
   async #sweep(): Promise<void> {
     for (const [room, { remains }] of this.#decisions.all)
       if (remains === 'pending') await this.#requests.run(room, () => this.#finishStop(room))
@@ -324,17 +328,17 @@ export class Keeper implements ListKeeper {
     await this.#dropSurplusStops()
     if (!this.#needsPurge) return
     this.#needsPurge = false
-    if ((await this.#attempt('not-forgotten', null, () => this.#storage.purge())) !== null) this.#needsPurge = true
+    if ((await this.#tryChange('not-forgotten', null, () => this.#storage.purge())) !== null) this.#needsPurge = true
   }
 
   async #dropSurplusStops(): Promise<void> {
     for (const [room, stop] of this.#decisions.surplus())
       await this.#requests.run(room, async () => {
-        if (this.#decisions.get(room) === stop) await this.#attempt('not-forgotten', null, () => this.#decisions.remove(room))
+        if (this.#decisions.get(room) === stop) await this.#tryChange('not-forgotten', null, () => this.#decisions.remove(room))
       })
   }
 
-  /** Forgets a list of which nothing is stored but its link. That is no Stop: other servers may have the list. */
+  /** Forgets a list for which only the secret is stored. This is not a Stop, because other servers may have the list. */
   async #forgetIfAwaited(room: string, why: string): Promise<boolean> {
     const secret = this.#secrets.get(room)
     if (secret === undefined || (await this.#hasArrived(room))) return false
@@ -342,14 +346,14 @@ export class Keeper implements ListKeeper {
     await this.#openLists.close(room, 0)
     await this.#storage.settled()
     if (await this.#hasArrived(room)) {
-      // It came while the list was being closed.
+      // The data arrived while the list was being closed.
       this.#secrets.set(room, secret)
       void this.#openLists.open(room)
       return false
     }
     this.#awaited.delete(room)
     this.#options.log('forgotten', { why })
-    await this.#attempt('not-forgotten', room, async () => {
+    await this.#tryChange('not-forgotten', room, async () => {
       await this.#delete(room)
       this.#needsPurge = true
       await this.#decisions.remove(room)
@@ -371,8 +375,8 @@ export class Keeper implements ListKeeper {
     return false
   }
 
-  /** Runs a change of the folder, and logs its failure as `event`. The tabs in `room` are then told its status. */
-  async #attempt(event: 'not-kept' | 'not-forgotten', room: string | null, change: () => Promise<void>): Outcome {
+  /** Runs a storage change and logs a failure as `event`. Then notifies the tabs in `room` of the list's status. */
+  async #tryChange(event: 'not-kept' | 'not-forgotten', room: string | null, change: () => Promise<void>): Outcome {
     try {
       await change()
       return null

@@ -1,17 +1,17 @@
-/** Runs asynchronous tasks one after the other for each topic. Tasks of different topics run side by side. */
+/** Runs asynchronous tasks sequentially per key. Tasks with different keys run concurrently. */
 export class Queues {
   readonly #last = new Map<string | symbol, Promise<unknown>>()
 
-  /** Begins when the topic's earlier tasks have ended, also if they failed. */
-  run<T>(topic: string | symbol, task: () => Promise<T>): Promise<T> {
-    const result = (this.#last.get(topic) ?? Promise.resolve()).then(task, task)
-    this.#last.set(topic, result)
-    const end = (): void => void (this.#last.get(topic) === result && this.#last.delete(topic))
+  /** Starts `task` once the key's earlier tasks have settled, even if they failed. */
+  run<T>(key: string | symbol, task: () => Promise<T>): Promise<T> {
+    const result = (this.#last.get(key) ?? Promise.resolve()).then(task, task)
+    this.#last.set(key, result)
+    const end = (): void => void (this.#last.get(key) === result && this.#last.delete(key))
     result.then(end, end)
     return result
   }
 
-  /** Resolves when all tasks that were given so far have ended. */
+  /** Resolves when all tasks queued so far have settled. */
   async settled(): Promise<void> {
     await Promise.allSettled(this.#last.values())
   }

@@ -1,4 +1,4 @@
-/** One kept list while tabs have it open. */
+/** Runs the keeper's member for one list while tabs have the list open. */
 import type { Introduce } from '../../shared/mesh/types.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
@@ -13,26 +13,26 @@ import { ServerMember, type ReasonToClose } from './headless-member.ts'
 export type ServedList = ServerMember<ListClient>
 
 /**
- * Opens the list, and repairs it if it is damaged. `isInServer`: see MeshOptions. `inTrouble`: see ServerMember. `beforeLoad` is called
- * when the journals have been checked, and may throw to refuse the list.
+ * Opens the list, and repairs it if it is damaged. For `isInServer` see `MeshOptions`. `onFailure` reports why the member must be closed.
+ * `beforeLoad` is called once the journals have been checked, and may throw to refuse the list.
  */
 export async function serveList(
   opening: KeeperPorts,
   secret: EditSecret,
-  introduceBy: (request: JoinRequest) => Introduce,
+  signalingFor: (request: JoinRequest) => Introduce,
   isInServer: boolean,
-  inTrouble: (trouble: ReasonToClose) => void = () => {},
+  onFailure: (reason: ReasonToClose) => void = () => {},
   beforeLoad: () => void = () => {},
 ): Promise<ServedList> {
   const repair = new ListRepair(opening.ports, opening.problems, keysOf(secret).room)
   await repair.inspect()
   beforeLoad()
-  const about = { replication: REPLICA, settings: SETTINGS, keeps: true, inTrouble }
+  const common = { replication: REPLICA, settings: SETTINGS, keeps: true, inTrouble: onFailure }
   let list: ServedList | null = null
-  list = await ServerMember.open({ ...about, opening, secret, introduceBy, isInServer }, (options, changed) =>
+  list = await ServerMember.open({ ...common, opening, secret, introduceBy: signalingFor, isInServer }, (options, changed) =>
     ListClient.open(options, () => {
       changed()
-      // Later, because the repair may force a new cluster, which must not happen within a node's turn.
+      // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
       queueMicrotask(() => list !== null && repair.update(list))
     }),
   )

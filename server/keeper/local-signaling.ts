@@ -1,4 +1,4 @@
-/** How a keeper in the process of the signaling server takes part in a room: without a socket. */
+/** In-process signaling, which lets a keeper inside the signaling server join a room without a socket. */
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import type { Introduce } from '../../shared/mesh/types.ts'
 import type { Clock } from '../../shared/host/ports.ts'
@@ -6,15 +6,15 @@ import type { JoinRequest } from '../../shared/signaling.ts'
 import type { TakeSeat } from '../signaling/virtual-peers.ts'
 
 /**
- * `alone` is called if nobody else is in the room, and whenever the last other tab has left it. The mesh is told after it has begun, as
- * over a socket.
+ * `onAlone` is called if the room has no browser tab, and whenever the last one leaves. As with a socket, the `up` event is asynchronous,
+ * so it arrives after the mesh has been constructed.
  */
-export function seatedBy(takeSeat: TakeSeat, request: JoinRequest, clock: Clock, alone: () => void): Introduce {
+export function seatedBy(takeSeat: TakeSeat, request: JoinRequest, clock: Clock, onAlone: () => void): Introduce {
   return (events) => {
     const others = new Set<string>()
-    // Two keepers would keep each other company for ever.
-    const areAlone = (): boolean => ![...others].some((tab) => !isKeeper(tab))
-    const seated = takeSeat(request, {
+    // Other keepers do not count, or two keepers would hold a list open for each other forever.
+    const isAlone = (): boolean => ![...others].some((tab) => !isKeeper(tab))
+    const slot = takeSeat(request, {
       joined({ tab }) {
         others.add(tab)
         events.joined(tab)
@@ -22,14 +22,14 @@ export function seatedBy(takeSeat: TakeSeat, request: JoinRequest, clock: Clock,
       left({ tab }) {
         others.delete(tab)
         events.left(tab)
-        if (areAlone()) alone()
+        if (isAlone()) onAlone()
       },
       signal: ({ from, bytes }) => events.signal(from, bytes),
       replaced() {},
     })
-    for (const tab of seated.joined.tabs) others.add(tab)
-    if (areAlone()) alone()
-    clock.wake(clock.now(), () => events.up({ ...seated.joined, tabs: [...others] }))
-    return { signal: (to, bytes) => seated.signal(to, bytes), retryNow() {}, close: () => seated.leave() }
+    for (const tab of slot.joined.tabs) others.add(tab)
+    if (isAlone()) onAlone()
+    clock.wake(clock.now(), () => events.up({ ...slot.joined, tabs: [...others] }))
+    return { signal: (to, bytes) => slot.signal(to, bytes), retryNow() {}, close: () => slot.leave() }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * `npx flotilla keep LINK`: keeps lists of somebody else's server on this computer. It is a member that is always there, and reaches the
- * others over that server.
+ * `npx flotilla keep LINK`: runs a keeper on this computer for lists on another server. It is an always-on member that reaches its peers
+ * through that server.
  */
 import { hostname } from 'node:os'
 import { systemClock } from '../../shared/adapters/clock.ts'
@@ -21,7 +21,7 @@ const links = [
   ...new Map(
     process.argv
       .slice(2)
-      .map(readAddress)
+      .map(parseShareLink)
       .map((link) => [link.secret, link]),
   ).values(),
 ]
@@ -49,9 +49,9 @@ if (lists.every((list) => list.hasGivenUp)) {
 function show(state: RemoteListState, url: string, prefix: string): void {
   switch (state.is) {
     case 'kept':
-      return say(`${prefix}This computer keeps a list of ${url} in ${folder}, as long as this program runs.`)
+      return print(`${prefix}This computer keeps a list of ${url} in ${folder}, as long as this program runs.`)
     case 'waiting':
-      return say(`${prefix}Connected to ${url}. There is no copy here yet: it arrives when a device with the list has it open.`)
+      return print(`${prefix}Connected to ${url}. There is no copy here yet: it arrives when a device with the list has it open.`)
     case 'unreachable':
       return warn(`${prefix}Cannot connect to ${url}: ${state.why}`)
     case 'failed':
@@ -59,8 +59,8 @@ function show(state: RemoteListState, url: string, prefix: string): void {
   }
 }
 
-/** The address of the server, with a slash at the end, and the secret. */
-function readAddress(link: string): { readonly url: string; readonly secret: string } {
+/** Splits a share link into the server's URL, with a trailing slash, and the secret. */
+function parseShareLink(link: string): { readonly url: string; readonly secret: string } {
   const [address = ''] = link.split('#')
   const read = readLink(link, { host: '' })
   const isWebAddress = /^\s*https?:/i.test(address) && URL.canParse(address)
@@ -69,13 +69,13 @@ function readAddress(link: string): { readonly url: string; readonly secret: str
   return { url: origin + pathname.replace(/[^/]*$/, ''), secret: read.link.secret }
 }
 
-/** The tabs that are there go on. */
+/** Hands the lists over to the connected tabs, and closes the storage. */
 async function close(): Promise<void> {
   await Promise.all(lists.map((list) => list.close()))
   await storage.close()
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`)
 }
 

@@ -1,20 +1,20 @@
-/** A Disk for one opening of a list, which knows the size of every journal that was read or written through it. */
+/** A Disk wrapper for one open list. Tracks the size of every journal that is read or written through it. */
 import type { Disk, Journal, JournalRecord, JournalStart, NodeId, OpenError, Result, SaveError } from '../../shared/host/ports.ts'
 
-/** About what a record takes besides its bytes, mostly for its key. */
+/** A record's approximate overhead in bytes, mostly its key. */
 const RECORD_OVERHEAD = 64
 
 const sizeOf = (records: readonly Uint8Array[]): number => records.reduce((sum, { length }) => sum + RECORD_OVERHEAD + length, 0)
 
 export class MeteredDisk implements Disk {
   readonly #disk: Disk
-  readonly #written: () => void
+  readonly #onWrite: () => void
   readonly #sizes = new Map<NodeId, number>()
 
-  /** `written` is called after each successful write. */
-  constructor(disk: Disk, written: () => void) {
+  /** `onWrite` is called after each successful write. */
+  constructor(disk: Disk, onWrite: () => void) {
     this.#disk = disk
-    this.#written = written
+    this.#onWrite = onWrite
   }
 
   get bytes(): number {
@@ -24,7 +24,7 @@ export class MeteredDisk implements Disk {
   async create(node: NodeId, ...records: readonly Uint8Array[]): Promise<Result<Journal, SaveError>> {
     const created = await this.#disk.create(node, ...records)
     if (!created.ok) return created
-    this.#wrote(node, sizeOf(records))
+    this.#recordSize(node, sizeOf(records))
     return { ok: true, value: this.#metered(node, created.value) }
   }
 
@@ -41,7 +41,7 @@ export class MeteredDisk implements Disk {
       return began
     })
     if (!opened.ok) return opened
-    this.#wrote(node, size)
+    this.#recordSize(node, size)
     return { ok: true, value: { ...opened.value, journal: this.#metered(node, opened.value.journal) } }
   }
 
@@ -54,20 +54,20 @@ export class MeteredDisk implements Disk {
     return {
       append: async (number, record) => {
         const saved = await journal.append(number, record)
-        if (saved.ok) this.#wrote(node, (this.#sizes.get(node) ?? 0) + sizeOf([record]))
+        if (saved.ok) this.#recordSize(node, (this.#sizes.get(node) ?? 0) + sizeOf([record]))
         return saved
       },
       compact: async (first, records) => {
         const saved = await journal.compact(first, records)
-        if (saved.ok) this.#wrote(node, sizeOf(records))
+        if (saved.ok) this.#recordSize(node, sizeOf(records))
         return saved
       },
       close: () => journal.close(),
     }
   }
 
-  #wrote(node: NodeId, size: number): void {
+  #recordSize(node: NodeId, size: number): void {
     this.#sizes.set(node, size)
-    this.#written()
+    this.#onWrite()
   }
 }

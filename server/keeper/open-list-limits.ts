@@ -1,17 +1,17 @@
-/** How many lists a keeper opens at a time, how large they may be, and which one is closed to make space for another (K21). */
+/** Limits on the number and size of a keeper's open lists, and the policy for which list to evict (K21). */
 import { LIMITS } from '../../shared/limits.ts'
 import { MEGABYTE } from '../signaling/limits.ts'
 
 export interface OpenListLimits {
-  /** The most lists that are open at a time. */
+  /** The maximum number of lists open at a time. */
   readonly openLists: number
-  /** The size of one list: its journals, and the memory of its unfinished unions. */
+  /** The maximum size of one list: its journals plus the memory of its unfinished unions. */
   readonly listBytes: number
-  /** The size of all open lists together. */
+  /** The maximum total size of all open lists. */
   readonly openBytes: number
-  /** The binary buffers of the whole process. They include what no journal shows yet, such as snapshots that are half received. */
+  /** The limit on the process's ArrayBuffer memory. It covers data that is in no journal yet, such as partly received snapshots. */
   readonly bufferBytes: number
-  /** With this many bytes in the folder, `smallListBytes` takes the place of `listBytes`. */
+  /** Once the folder has this many bytes, `smallListBytes` applies instead of `listBytes`. */
   readonly fullFolderBytes: number
   readonly smallListBytes: number
 }
@@ -28,18 +28,18 @@ export const OPEN_LIST_LIMITS: OpenListLimits = {
 
 export interface ListUsage {
   readonly room: string
-  /** Of the tab that caused the list to open. Null if it is unknown. */
+  /** The IP address of the tab that caused the list to open. Null if unknown. */
   readonly address: string | null
   readonly bytes: number
-  /** No tab is in its room. */
+  /** No tab is in the list's room. */
   readonly isIdle: boolean
-  /** It has not arrived, and no tab with its link is connected. */
+  /** The list's data has not arrived, and no tab with its share link is connected. */
   readonly isEmpty: boolean
 }
 
 /**
- * The list to close so that a tab from this address can open another: an idle one, an empty one, or the newest of the address that has the
- * most. Null if every list has a better claim. `open` is in the order of opening.
+ * Picks the list to close so that a tab from `address` can open another: an idle one, an empty one, or the newest of the address with the
+ * most open lists. Null if no eviction would be fair. `open` must be in order of opening.
  */
 export function listToEvict(open: readonly ListUsage[], address: string | null): string | null {
   const unused = open.find(({ isIdle }) => isIdle) ?? open.find(({ isEmpty }) => isEmpty)
@@ -68,7 +68,7 @@ const VALUE_BYTES = 8
 const OBJECT_BYTES = 64
 const knownSizes = new WeakMap<object, number>()
 
-/** About how much memory these immutable values take. Decoded data can be sixty times as large as its bytes in a journal. */
+/** Estimates the memory that these immutable values use. Decoded data can be sixty times as large as its bytes in a journal. */
 export function memoryOf(values: readonly object[]): number {
   return values.reduce((sum, value) => {
     if (!knownSizes.has(value)) knownSizes.set(value, estimate(value))

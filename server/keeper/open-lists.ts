@@ -34,10 +34,10 @@ interface OpenList {
   readonly openedAt: Millis
   /** Resolves to null if the list could not be loaded. */
   readonly loaded: Promise<ServedList | null>
-  /** Null until it is loaded. */
+  /** Null until the list is loaded. */
   member: ServedList | null
   bytes: number
-  /** The bytes of all signals since it was opened: an upper bound of what it holds in unfinished messages. */
+  /** Total bytes of signals received since the list was opened: an upper bound on the memory held by incomplete messages. */
   received: number
   /** Set while no tab is in the room. */
   cancelIdleClose: (() => void) | null
@@ -45,10 +45,10 @@ interface OpenList {
 
 type LimitRefusal = 'too-many-open-lists' | 'open-lists-too-large' | 'list-too-large'
 
-/** How long a list stays open after the last tab has left: a reload, or a phone that looks something up. */
+/** How long a list stays open after the last tab has left, to cover a reload or a brief app switch on a phone. */
 const CLOSE_AFTER: Millis = 60_000
 const RETRY: Delays = { first: 2_000, max: 60_000 }
-/** Each attempt reads the whole list. */
+/** Oversized lists are retried less often, because each attempt reads the whole list. */
 const RETRY_LARGE: Delays = { first: 30_000, max: 600_000 }
 /** A list that was open for this long has recovered from its earlier failures. */
 const STABLE_AFTER: Millis = 600_000
@@ -66,13 +66,13 @@ export class OpenLists {
   readonly #clock: Clock & { close(): void }
   readonly #openPorts: ReturnType<typeof portsOn>
   readonly #open = new Map<string, OpenList>()
-  /** The lists that are being closed. Each opens again only after that. */
-  readonly #ending = new Map<string, Promise<void>>()
+  /** Pending closes, by room id. A list is reopened only after its close has finished. */
+  readonly #closing = new Map<string, Promise<void>>()
   /** Lists are loaded one at a time, because the size of each is known only once it has been read. */
   readonly #loading = new Queues()
   readonly #backoff: Backoff
   readonly #buffers: BufferGuard
-  /** Lists that were closed for their size. A tab that enters does not open them before their next retry. */
+  /** Lists that were closed for their size. A joining tab does not reopen them before their next retry. */
   readonly #oversized = new Map<string, LimitRefusal>()
   #folder: { readonly bytes: number; readonly at: Millis } = { bytes: 0, at: -Infinity }
   #isClosed = false
@@ -89,7 +89,7 @@ export class OpenLists {
     return this.#open.size
   }
 
-  /** A tab from this address has entered the room. */
+  /** Opens the room's list, if it is kept, when a tab from `address` joins the room. */
   entered(room: string, address: string | null = null): void {
     const list = this.#open.get(room)
     if (list !== undefined) cancelIdleClose(list)
@@ -101,7 +101,7 @@ export class OpenLists {
     return this.size < this.#options.limits.openLists || listToEvict(this.#usage(), address) !== null
   }
 
-  /** True while a member that has the list's link is connected to this server's member, or that is still being loaded. */
+  /** True while the list is still loading, or while a peer that has its share link is connected to this server's member. */
   isReceiving(room: string): boolean {
     const list = this.#open.get(room)
     return list !== undefined && (list.member === null || list.member.client.host.routes.peers.length > 0)
@@ -110,15 +110,15 @@ export class OpenLists {
   /** Hands every list over to its tabs. Nothing is opened afterwards. */
   async closeAll(): Promise<void> {
     this.#isClosed = true
-    await Promise.all([...this.#open.keys(), ...this.#ending.keys()].map((room) => this.close(room, HAND_OVER_WITHIN)))
+    await Promise.all([...this.#open.keys(), ...this.#closing.keys()].map((room) => this.close(room, HAND_OVER_WITHIN)))
     this.#clock.close()
   }
 
-  /** Resolves to null if the list cannot be opened now. It is then tried again, with backoff. */
+  /** Resolves to null if the list cannot be opened now. Opening is then retried with backoff. */
   open(room: string, address: string | null = null): Promise<ServedList | null> {
     const known = this.#open.get(room)?.loaded
     if (known !== undefined || this.#isClosed) return known ?? Promise.resolve(null)
-    const ending = this.#ending.get(room)
+    const ending = this.#closing.get(room)
     if (ending !== undefined) return ending.then(() => (this.#keeps(room) ? this.open(room, address) : null))
     const refusal = this.#oversized.get(room) ?? (this.#takeSlot(address) ? null : 'too-many-open-lists')
     if (refusal !== null) {
@@ -141,7 +141,7 @@ export class OpenLists {
     return loaded
   }
 
-  /** Waits up to `timeout` for the connected tabs to take over. With 0 nothing is handed over. The list is not retried. */
+  /** Closes a list without scheduling a retry. Waits up to `timeout` for the connected tabs to take over; 0 skips the hand-over. */
   close(room: string, timeout: Millis): Promise<void> {
     this.#backoff.reset(room)
     this.#oversized.delete(room)
@@ -155,9 +155,9 @@ export class OpenLists {
     const opening = this.#openPorts()
     const measure = (): void => this.#resize(list, disk.bytes + memoryOf(list.member?.client.replica.unfinishedParts ?? []))
     const disk: MeteredDisk = new MeteredDisk(opening.ports.disk, measure)
-    const introduceBy = (request: JoinRequest): Introduce =>
-      seatedBy(this.#meteredSeat(list), request, this.#clock, () => this.#closeWhenIdle(list))
-    const inTrouble = (trouble: ReasonToClose): void => void this.#giveUp(list, trouble)
+    const signalingFor = (request: JoinRequest): Introduce =>
+      seatedBy(this.#meteredJoin(list), request, this.#clock, () => this.#closeWhenIdle(list))
+    const onFailure = (reason: ReasonToClose): void => void this.#handleFailure(list, reason)
     const beforeLoad = (): void => {
       measure()
       if (!this.#isOpen(list)) throw new Error('the list was closed')
@@ -165,7 +165,7 @@ export class OpenLists {
     try {
       if (!(await storage.hasRoom())) throw new Error('the disk is nearly full')
       await this.#measureFolder()
-      list.member = await serveList({ ...opening, ports: { ...opening.ports, disk } }, secret, introduceBy, true, inTrouble, beforeLoad)
+      list.member = await serveList({ ...opening, ports: { ...opening.ports, disk } }, secret, signalingFor, true, onFailure, beforeLoad)
       measure()
       return this.#isOpen(list) ? list.member : null
     } catch (error) {
@@ -177,19 +177,19 @@ export class OpenLists {
     }
   }
 
-  #meteredSeat(list: OpenList): TakeSeat {
-    return (request, hears) =>
+  #meteredJoin(list: OpenList): TakeSeat {
+    return (request, listener) =>
       this.#options.takeSeat(request, {
-        ...hears,
+        ...listener,
         signal: (signal) => {
           list.received += signal.bytes.byteLength
-          hears.signal(signal)
+          listener.signal(signal)
           this.#free(this.#buffers.excess(this.#clock.now()))
         },
       })
   }
 
-  /** Closes lists until they may have held this many bytes together. */
+  /** Evicts lists until their estimated memory use adds up to `bytes`. */
   #free(bytes: number): void {
     const weigh = (list: OpenList): number => list.bytes + list.received
     for (let left = bytes; left > 0 && this.size > 0;) {
@@ -199,7 +199,7 @@ export class OpenLists {
     }
   }
 
-  /** Closes another list if that is necessary and fair. */
+  /** Returns whether another list may open. Evicts an open one if that is necessary and fair. */
   #takeSlot(address: string | null): boolean {
     if (this.size < this.#options.limits.openLists) return true
     const room = listToEvict(this.#usage(), address)
@@ -217,7 +217,7 @@ export class OpenLists {
       this.#evict(this.#open.get(listToShed(this.#usage()))!, 'open-lists-too-large')
   }
 
-  /** Everything that the list has stored stays. A list that is too large is not handed over, because it would grow meanwhile. */
+  /** Closes a list that is over a limit; its stored data stays. An oversized list is not handed over, because it would grow meanwhile. */
   #evict(list: OpenList, refusal: LimitRefusal): void {
     if (list.cancelIdleClose !== null && refusal !== 'list-too-large') return void this.close(list.room, 0)
     this.#options.count(`refused:${refusal}`)
@@ -227,17 +227,20 @@ export class OpenLists {
     void this.#suspend(list, refusal === 'list-too-large' ? 0 : HAND_OVER_WITHIN, RETRY_LARGE)
   }
 
-  /** Without this node, the tabs can go on: a pair by itself, one tab when its user decides so. */
-  async #giveUp(list: OpenList, trouble: ReasonToClose): Promise<void> {
+  /**
+   * Closes a list whose member has failed. The tabs can continue without this node: two tabs automatically, a single tab once its user
+   * forces a new cluster.
+   */
+  async #handleFailure(list: OpenList, reason: ReasonToClose): Promise<void> {
     if (!this.#isOpen(list)) return
     const { room, address } = list
-    this.#options.log(trouble === 'copied' ? 'restored' : 'not-stored', { why: TROUBLES[trouble] })
-    if (trouble !== 'copied') return this.#suspend(list, 0, RETRY)
+    this.#options.log(reason === 'copied' ? 'restored' : 'not-stored', { why: TROUBLES[reason] })
+    if (reason !== 'copied') return this.#suspend(list, 0, RETRY)
     await this.#end(room, 0)
     if (this.#keeps(room)) (await this.open(room, address))?.goOn()
   }
 
-  /** Closes the list, and tries it again later. */
+  /** Closes the list and schedules a retry. */
   #suspend({ room, address, openedAt }: OpenList, timeout: Millis, delays: Delays): Promise<void> {
     if (this.#clock.now() - openedAt >= STABLE_AFTER) this.#backoff.reset(room)
     this.#retryLater(room, address, delays)
@@ -259,11 +262,11 @@ export class OpenLists {
 
   async #end(room: string, timeout: Millis): Promise<void> {
     const list = this.#open.get(room)
-    if (list === undefined) return this.#ending.get(room)
+    if (list === undefined) return this.#closing.get(room)
     this.#open.delete(room)
     cancelIdleClose(list)
-    const ended = list.loaded.then(() => list.member?.close(timeout)).finally(() => this.#ending.delete(room))
-    this.#ending.set(room, ended)
+    const ended = list.loaded.then(() => list.member?.close(timeout)).finally(() => this.#closing.delete(room))
+    this.#closing.set(room, ended)
     return ended
   }
 
@@ -284,7 +287,7 @@ export class OpenLists {
     }))
   }
 
-  /** False once this opening has ended, also if the list was opened again. */
+  /** False once this instance has been closed, even if the same list was reopened since. */
   #isOpen(list: OpenList): boolean {
     return this.#open.get(list.room) === list
   }

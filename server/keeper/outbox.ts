@@ -1,14 +1,15 @@
 /**
- * The Outbox adapter of a keeper. It gives no commands of its own, but it brings what another cluster of a list has (G7), and that must
- * survive a stop, too. Commands are stored as `outbox/<room>/<session>/<seq>`, and `…/settled` has the last seq with a known result.
+ * The keeper's Outbox adapter. A keeper issues no commands of its own, but it submits those that reconcile another cluster's changes (G7),
+ * and they must survive a restart. Commands are stored as `outbox/<room>/<session>/<seq>`; `…/settled` holds the last seq with a known
+ * result.
  */
 import type { Outbox, OutboxSession } from '../../shared/supervisor/ports.ts'
 import type { KeyChange, KeeperStorage } from './storage.ts'
 
 const DIGITS = 12
 const SETTLED = 'settled'
-const sessionsOf = (room: string): string => `outbox/${room}/`
-const placeOf = (room: string, session: string): string => `${sessionsOf(room)}${session}/`
+const roomPrefix = (room: string): string => `outbox/${room}/`
+const sessionPrefix = (room: string, session: string): string => `${roomPrefix(room)}${session}/`
 
 export class KeeperOutbox implements Outbox {
   readonly #storage: KeeperStorage
@@ -19,7 +20,7 @@ export class KeeperOutbox implements Outbox {
 
   async sessions(room: string): Promise<readonly OutboxSession[]> {
     const found = new Map<string, { settled: number; commands: { readonly seq: number; readonly command: Uint8Array }[] }>()
-    for (const [key, value] of await this.#storage.under(sessionsOf(room))) {
+    for (const [key, value] of await this.#storage.under(roomPrefix(room))) {
       const [session = '', place = ''] = key.split('/')
       const of = found.get(session) ?? { settled: 0, commands: [] }
       found.set(session, of)
@@ -33,12 +34,12 @@ export class KeeperOutbox implements Outbox {
   }
 
   put(room: string, session: string, seq: number, command: Uint8Array): Promise<void> {
-    const key = placeOf(room, session) + String(seq).padStart(DIGITS, '0')
+    const key = sessionPrefix(room, session) + String(seq).padStart(DIGITS, '0')
     return this.#storage.write([{ type: 'put', key, value: command.slice() }])
   }
 
   settle(room: string, session: string, settled: number): Promise<void> {
-    const place = placeOf(room, session)
+    const place = sessionPrefix(room, session)
     return this.#storage.inTurn(place, async () => {
       const before = await this.#storage.get(place + SETTLED)
       const upTo = Math.max(settled, before === undefined ? 0 : numberIn(before))
@@ -51,13 +52,13 @@ export class KeeperOutbox implements Outbox {
   }
 
   async drop(room: string, session: string): Promise<void> {
-    const place = placeOf(room, session)
+    const place = sessionPrefix(room, session)
     const keys = await this.#storage.keysUnder(place)
     await this.#storage.write(keys.map((key) => ({ type: 'del', key: place + key })))
   }
 }
 
-/** A damaged number counts as 0. Commands that are sent again are still applied once. */
+/** A damaged number counts as 0. This is safe, because resent commands are still applied only once. */
 function numberIn(value: Uint8Array): number {
   const number = Number(new TextDecoder().decode(value))
   return Number.isSafeInteger(number) ? number : 0

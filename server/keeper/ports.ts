@@ -1,4 +1,4 @@
-/** What a life needs from its surroundings, on a server: storage in one folder, and locks within this process. */
+/** The supervisor's ports on a server: storage in one folder, and in-process locks. */
 import { randomId } from '../../shared/adapters/random-id.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 import type { Clock } from '../../shared/host/ports.ts'
@@ -9,10 +9,10 @@ import { KeeperOutbox } from './outbox.ts'
 import { KeeperRegistry } from './registry.ts'
 import type { KeeperStorage } from './storage.ts'
 
-/** The ports of one opening of a list. */
+/** The ports for one open instance of a list. */
 export interface OpenPorts {
   readonly ports: SupervisorPorts
-  /** Its locks are free from then on. */
+  /** Releases all locks taken through these ports. */
   readonly release: () => void
 }
 
@@ -20,7 +20,7 @@ export interface KeeperPorts extends OpenPorts {
   readonly problems: Problems
 }
 
-/** The function is called for each opening of a list. */
+/** Returns a factory to call each time a list is opened. */
 export function portsOn(storage: KeeperStorage, clock: Clock): () => KeeperPorts {
   const machine = new MemoryMachine(clock)
   const shared = {
@@ -29,7 +29,7 @@ export function portsOn(storage: KeeperStorage, clock: Clock): () => KeeperPorts
     registry: new KeeperRegistry(storage),
     outbox: new KeeperOutbox(storage),
     randomId,
-    // Each opening is like a new tab: it takes the node with the newest log.
+    // No node is remembered, so each open behaves like a new tab and takes the node with the newest log.
     remembered: { get: () => null, set() {} },
   }
   return () => {

@@ -1,4 +1,6 @@
-/** The Registry adapter of a keeper. Records are JSON. The lists are those that it keeps. A damaged record affects only its own list. */
+/**
+ * The keeper's Registry adapter, which indexes the kept lists and their nodes as JSON records. A damaged record affects only its own list.
+ */
 import { randomId } from '../../shared/adapters/random-id.ts'
 import { conflictsOf } from '../../shared/recovery/node-records.ts'
 import type { MachineId, NodeId } from '../../shared/host/ports.ts'
@@ -11,7 +13,7 @@ type Unchecked<T> = { readonly [K in keyof T]?: unknown }
 
 const LISTS = 'list/'
 const nodesOf = (room: string): string => `node/${room}/`
-/** Where the record of a node is. */
+/** The key of the reverse index from a node to its room. */
 const roomOf = (node: NodeId): string => `room-of/${node}`
 
 export class KeeperRegistry implements Registry {
@@ -22,11 +24,11 @@ export class KeeperRegistry implements Registry {
   }
 
   async machine(): Promise<MachineId> {
-    return (await this.#minted('machine')).id
+    return (await this.#getOrCreateId('machine')).id
   }
 
   person(): Promise<Person> {
-    return this.#minted('person')
+    return this.#getOrCreateId('person')
   }
 
   async setPersonName(name: string): Promise<void> {
@@ -57,7 +59,7 @@ export class KeeperRegistry implements Registry {
     const [nodes, waiting] = await Promise.all([this.#storage.keysUnder(nodesOf(room)), this.#storage.keysUnder(`outbox/${room}/`)])
     await this.#storage.write([
       { type: 'del', key: LISTS + room },
-      ...nodes.flatMap((node) => recordsOf(node, room)),
+      ...nodes.flatMap((node) => deletionsOf(node, room)),
       ...waiting.map((key): KeyChange => ({ type: 'del', key: `outbox/${room}/${key}` })),
     ])
     this.#storage.problems.resolve('damaged-list', room)
@@ -69,7 +71,7 @@ export class KeeperRegistry implements Registry {
       if (record !== null) return record
       this.#storage.problems.warn('damaged-record', 'the record of a node cannot be read, so its journal decides', room)
       if (node.startsWith(conflictsOf(''))) return []
-      // These are only hints. A last index of 0 would say that the journal is empty.
+      // Substitute hints for the damaged record. `lastIndex` is 1 because 0 would claim that the journal is empty.
       return { node, room, lastTerm: 0, lastIndex: 1, incarnation: 0, retired: false }
     })
   }
@@ -82,9 +84,9 @@ export class KeeperRegistry implements Registry {
   async removeNode(node: NodeId): Promise<void> {
     const stored = await this.#storage.get(roomOf(node))
     if (stored === undefined) return
-    const named = read(stored)
+    const named = parseJson(stored)
     const room = typeof named === 'string' ? named : await this.#findRoomOf(node)
-    await this.#storage.write(recordsOf(node, room))
+    await this.#storage.write(deletionsOf(node, room))
   }
 
   async #findRoomOf(node: NodeId): Promise<string> {
@@ -92,36 +94,36 @@ export class KeeperRegistry implements Registry {
     return keys.find((key) => key.endsWith(`/${node}`))?.split('/')[0] ?? ''
   }
 
-  #minted(key: 'machine' | 'person'): Promise<Person> {
+  #getOrCreateId(key: 'machine' | 'person'): Promise<Person> {
     return this.#storage.inTurn(key, async () => {
       const known = await this.#storage.get(key)
       const person: Unchecked<Person> = known === undefined ? {} : fieldsOf(known)
       if (typeof person.id === 'string' && typeof person.name === 'string') return person as Person
       if (known !== undefined) this.#storage.problems.warn('damaged-record', `the id of the ${key} is replaced by a new one`)
-      const minted = { id: randomId(), name: '' }
-      await this.#storage.write([put(key, minted)])
-      return minted
+      const created = { id: randomId(), name: '' }
+      await this.#storage.write([put(key, created)])
+      return created
     })
   }
 }
 
-const recordsOf = (node: NodeId, room: string): readonly KeyChange[] => [
+const deletionsOf = (node: NodeId, room: string): readonly KeyChange[] => [
   { type: 'del', key: nodesOf(room) + node },
   { type: 'del', key: roomOf(node) },
 ]
 
 const put = (key: string, value: unknown): KeyChange => ({ type: 'put', key, value: new TextEncoder().encode(JSON.stringify(value)) })
 
-/** Null if it is damaged. */
+/** Parses a list record. Returns null if it is damaged. */
 export function readListRecord(room: string, value: Uint8Array): ListRecord | null {
   const record: Unchecked<ListRecord> = fieldsOf(value)
   const { secret, visitedAt } = record
   if (record.room !== room || typeof visitedAt !== 'number' || typeof secret !== 'string' || !isSecret(secret)) return null
-  // The port allows any name for a room. One that has the form of a derived id must be derived from this secret.
+  // The Registry interface allows any room name. But a name in the format of a derived id must be derived from this secret.
   return isSecret(room) && keysOf(secret).room !== room ? null : (record as ListRecord)
 }
 
-/** Null if it is damaged. */
+/** Parses a node record. Returns null if it is damaged. */
 export function readNodeRecord(room: string, node: NodeId, value: Uint8Array): NodeRecord | null {
   const record: Unchecked<NodeRecord> = fieldsOf(value)
   const hasNumbers = [record.lastTerm, record.lastIndex, record.incarnation].every((field) => typeof field === 'number')
@@ -129,12 +131,12 @@ export function readNodeRecord(room: string, node: NodeId, value: Uint8Array): N
 }
 
 function fieldsOf(value: Uint8Array): Readonly<Record<string, unknown>> {
-  const record = read(value)
+  const record = parseJson(value)
   return typeof record === 'object' && record !== null ? { ...record } : {}
 }
 
-/** Null if it is no JSON. */
-function read(value: Uint8Array): unknown {
+/** Returns null if the value is not valid JSON. */
+function parseJson(value: Uint8Array): unknown {
   try {
     return JSON.parse(new TextDecoder().decode(value))
   } catch {

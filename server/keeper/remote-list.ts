@@ -1,4 +1,4 @@
-/** One list of `flotilla keep`. It says truthfully whether there is a copy, and its failures do not affect the other lists. */
+/** Runs one list for `flotilla keep`. Reports `kept` only once a copy is stored, and isolates its failures from the other lists. */
 import { introducedAt } from '../../shared/adapters/signaling-client.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
@@ -23,31 +23,31 @@ interface RemoteListOptions {
 
 const CHECK_EVERY: Millis = 500
 const PROBE_EVERY: Millis = 5_000
-/** The server may be starting at the same time. */
+/** How long to retry the first connection, because the server may be starting at the same time. */
 const CONNECT_WITHIN: Millis = 5_000
 const BACKOFF_MIN: Millis = 1_000
 const BACKOFF_MAX: Millis = 60_000
 
 export class RemoteList {
-  /** Its server was never reached, and nothing of the list is stored. */
+  /** True if the server was never reached and nothing of the list is stored. */
   hasGivenUp = false
   readonly #options: RemoteListOptions
   #opened: Promise<ServedList | null> = Promise.resolve(null)
-  #shown = ''
+  #reported = ''
   #isClosed = false
 
   constructor(options: RemoteListOptions) {
     this.#options = options
   }
 
-  /** Resolves when it is closed or has given up. */
+  /** Keeps the list open, reopening it after failures. Resolves after `close`, or on giving up. */
   async run(): Promise<void> {
     this.hasGivenUp = !(await this.#connect())
     if (this.hasGivenUp) return
-    let trouble: ReasonToClose | null = null
+    let reason: ReasonToClose | null = null
     for (let backoff = BACKOFF_MIN; !this.#isClosed; backoff = Math.min(2 * backoff, BACKOFF_MAX)) {
-      trouble = await this.#serve(trouble === 'copied')
-      if (trouble !== 'copied') await this.#sleep(backoff)
+      reason = await this.#serve(reason === 'copied')
+      if (reason !== 'copied') await this.#sleep(backoff)
     }
   }
 
@@ -57,7 +57,7 @@ export class RemoteList {
     await (await this.#opened)?.close(HAND_OVER_WITHIN)
   }
 
-  /** False if the link seems to be wrong. A list that was kept before waits for its server however long that takes. */
+  /** Returns false if the share link seems to be wrong. A list that was kept before waits for its server indefinitely. */
   async #connect(): Promise<boolean> {
     const { server, secret, clock, openPorts } = this.#options
     const { ports, release } = openPorts()
@@ -65,7 +65,7 @@ export class RemoteList {
     const deadline = clock.now() + CONNECT_WITHIN
     for (;;) {
       const failure = await server.probe()
-      if (failure !== null) this.#show({ is: 'unreachable', why: failure.why })
+      if (failure !== null) this.#report({ is: 'unreachable', why: failure.why })
       if (failure === null || nodes.length > 0) return true
       if (failure.isFinal || clock.now() >= deadline) return false
       await this.#sleep(CHECK_EVERY)
@@ -76,23 +76,23 @@ export class RemoteList {
   async #serve(wasRestored: boolean): Promise<ReasonToClose | null> {
     const { server, secret, clock, openPorts } = this.#options
     const opening = openPorts()
-    const troubles: ReasonToClose[] = []
-    const introduceBy = introducedAt(server.url, clock, server.agent)
-    this.#opened = serveList(opening, secret, introduceBy, false, (trouble) => void troubles.push(trouble)).catch((error: unknown) => {
+    const closeReasons: ReasonToClose[] = []
+    const signalingFor = introducedAt(server.url, clock, server.agent)
+    this.#opened = serveList(opening, secret, signalingFor, false, (reason) => void closeReasons.push(reason)).catch((error: unknown) => {
       opening.release()
-      this.#show({ is: 'failed', why: reasonOf(error) })
+      this.#report({ is: 'failed', why: reasonOf(error) })
       return null
     })
     const list = await this.#opened
     if (list === null) return null
     if (wasRestored) list.goOn()
-    await this.#watch(list, opening, () => troubles.length > 0)
-    const [trouble = null] = troubles
-    if (trouble === null || this.#isClosed) return null
-    this.#show({ is: 'failed', why: TROUBLES[trouble] })
+    await this.#watch(list, opening, () => closeReasons.length > 0)
+    const [reason = null] = closeReasons
+    if (reason === null || this.#isClosed) return null
+    this.#report({ is: 'failed', why: TROUBLES[reason] })
     this.#opened = list.close(0).then(() => null)
     await this.#opened
-    return trouble
+    return reason
   }
 
   async #watch(list: ServedList, { ports }: KeeperPorts, hasFailed: () => boolean): Promise<void> {
@@ -103,30 +103,31 @@ export class RemoteList {
       await this.#sleep(CHECK_EVERY)
       if (this.#isClosed || hasFailed()) return
       const { signaling, id, voters, learners } = list.client.status
-      // The entry that makes this node a member follows everything that the list had before.
+      // The log entry that adds this node as a member comes after all of the list's earlier data.
       const hasArrived = id !== null && [...voters, ...learners].includes(id)
       if (hasArrived && !isListed) {
-        // For `flotilla lists` and `flotilla delete`. Writes are ordered, so the copy is on the disk by then.
+        // Register the list for `flotilla lists` and `flotilla delete`. Writes are ordered, so the copy is on disk when this write
+        // completes.
         const record = { room: list.room, secret, name: '', visitedAt: Date.now(), items: 0, pending: 0, agreedAt: null }
         isListed = await ports.registry.putList(record).then(
           () => true,
           () => false,
         )
       }
-      if (signaling === 'up') this.#show({ is: hasArrived && isListed ? 'kept' : 'waiting' })
+      if (signaling === 'up') this.#report({ is: hasArrived && isListed ? 'kept' : 'waiting' })
       else if (clock.now() >= probeAt) {
         const failure = await server.probe()
         probeAt = clock.now() + PROBE_EVERY
-        if (failure !== null) this.#show({ is: 'unreachable', why: failure.why })
-        else if (this.#shown === '') this.#show({ is: 'unreachable', why: 'it answers, but does not let this computer join the list' })
+        if (failure !== null) this.#report({ is: 'unreachable', why: failure.why })
+        else if (this.#reported === '') this.#report({ is: 'unreachable', why: 'it answers, but does not let this computer join the list' })
       }
     }
   }
 
-  #show(state: RemoteListState): void {
+  #report(state: RemoteListState): void {
     const text = JSON.stringify(state)
-    if (text !== this.#shown) this.#options.onState(state)
-    this.#shown = text
+    if (text !== this.#reported) this.#options.onState(state)
+    this.#reported = text
   }
 
   #sleep(duration: Millis): Promise<void> {

@@ -1,4 +1,4 @@
-/** The server of a list that `flotilla keep` keeps: which certificate to trust, and why it cannot be reached. */
+/** The remote server of a list in `flotilla keep`: pins its certificate, and explains connection failures. */
 import type { X509Certificate } from 'node:crypto'
 import { get as getHttp, type IncomingMessage } from 'node:http'
 import { Agent, get as getHttps } from 'node:https'
@@ -20,14 +20,14 @@ const REASONS: Readonly<Record<string, string>> = {
 
 export interface ConnectFailure {
   readonly why: string
-  /** Waiting does not help. */
+  /** True if retrying cannot help. */
   readonly isFinal: boolean
 }
 
 export class RemoteServer {
-  /** With a slash at the end. */
+  /** The server's URL, with a trailing slash. */
   readonly url: string
-  /** For all connections to it. Undefined for http. */
+  /** The HTTPS agent for all connections to the server. Undefined for http. */
   readonly agent: Agent | undefined
   readonly #trusted: readonly string[]
 
@@ -38,12 +38,12 @@ export class RemoteServer {
     this.#trusted = trusted.map(normalized)
   }
 
-  /** Null if a signaling server answers. If it presents a trusted certificate, `agent` accepts that from now on. */
+  /** Returns null if a signaling server answers. If it presents a trusted certificate, `agent` accepts that certificate from now on. */
   async probe(): Promise<ConnectFailure | null> {
     const certificate = this.agent === undefined ? undefined : await this.#certificate()
     if (this.agent !== undefined && certificate !== undefined && this.#isTrusted(certificate.fingerprint256)) {
       this.agent.options.ca = certificate.toString()
-      // The fingerprint takes the place of the name, which a home server's certificate lacks for its IP address.
+      // Check the fingerprint instead of the host name, because a home server's certificate does not list its IP address.
       this.agent.options.checkServerIdentity = (_, { fingerprint256 }) =>
         this.#isTrusted(fingerprint256) ? undefined : new Error('its certificate has changed')
     }
@@ -71,7 +71,7 @@ export class RemoteServer {
     })
   }
 
-  /** Only fetches it, and sends nothing over the unverified connection. */
+  /** Fetches the server's certificate. Sends nothing over the unverified connection. */
   #certificate(): Promise<X509Certificate | undefined> {
     const { hostname, port } = new URL(this.url)
     const host = hostname.replace(/^\[(.*)\]$/, '$1')

@@ -1,4 +1,4 @@
-/** Folders with rooms, shared by everything in this process that opens the same one. */
+/** Reference-counted storage folders for rooms, shared by all members in this process that open the same path. */
 import { resolve } from 'node:path'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { reasonOf } from '../log.ts'
@@ -8,16 +8,16 @@ import { KeeperStorage } from './storage.ts'
 
 interface Folder {
   readonly openPorts: () => OpenPorts
-  /** How many members use it. */
+  /** The number of members that use the folder. */
   users: number
   close(): Promise<void>
 }
 
 export interface RoomInFolder {
   readonly opening: OpenPorts
-  /** The room that was opened here last. Null if there is none. */
+  /** The secret of the room that was last opened in this folder. Null if there is none. */
   readonly latest: string | null
-  /** Makes this the latest one. */
+  /** Records a room as the most recently opened. */
   note(this: void, room: string, secret: string): Promise<void>
   /** Resolves once another process may use the folder. */
   close(this: void): Promise<void>
@@ -29,7 +29,7 @@ const closing = new Map<string, Promise<void>>()
 export async function useFolder(given: string): Promise<RoomInFolder> {
   const path = resolve(given)
   await closing.get(path)
-  const folder = open.get(path) ?? begin(path)
+  const folder = open.get(path) ?? openFolder(path)
   open.set(path, folder)
   folder.users++
   const opening = folder.openPorts()
@@ -53,7 +53,7 @@ export async function useFolder(given: string): Promise<RoomInFolder> {
   }
 }
 
-function begin(path: string): Folder {
+function openFolder(path: string): Folder {
   const problems = new Problems((event, { why } = {}) => {
     if (why !== undefined) process.emitWarning(`${path}: ${why}`, { type: 'FlotillaWarning', code: event })
   })

@@ -3,8 +3,8 @@ import { replaceDatabase } from './folder-files.ts'
 import { withSnapshot, type DatabaseSnapshot, type StoredRecord } from './leveldb/snapshot.ts'
 
 /**
- * Returns what was found and done, or null if nothing is damaged. The damaged files are set aside, never deleted. `logs` skips the tables,
- * which take most of the time.
+ * Returns a description of the damage and the repair, or null if nothing is damaged. The damaged files are moved aside, never deleted. The
+ * scope `logs` skips verifying the tables, which takes most of the time.
  */
 export function repairFolder(folder: string, scope: 'all' | 'logs'): Promise<string | null> {
   return withSnapshot(folder, async (snapshot) => {
@@ -32,7 +32,7 @@ async function* salvaged(snapshot: DatabaseSnapshot): AsyncGenerator<StoredRecor
   }
   for await (const record of snapshot.records()) {
     const [table, node = ''] = record[0].split('/')
-    // Nothing would ever open a journal without a list, nor delete it when the list is stopped.
+    // Drop journals that belong to no list: nothing would ever open or delete them.
     if (table !== 'journal' || roomOfNode.has(node)) yield record
   }
   const expected = new Set([...roomOfNode].flatMap(([node, room]) => [`list/${room}`, `node/${room}/${node}`, `room-of/${node}`]))

@@ -1,4 +1,4 @@
-/** Runs the keeper of a server: opens it as soon as its folder can be used, and then watches the folder and its disk. */
+/** Runs a server's keeper: opens it as soon as its folder is usable, and then monitors the folder and the free disk space. */
 import { existsSync } from 'node:fs'
 import { reasonOf } from '../log.ts'
 import { serveDeletions } from './delete-requests.ts'
@@ -12,8 +12,8 @@ type KeeperOptions = Parameters<typeof Keeper.open>[0] & { readonly count: (even
 const FIRST_RETRY_MS = 250
 const RETRY_MAX_MS = 5_000
 /**
- * A process that holds the folder for longer is not a predecessor on its way out, but another server. It must find its folder free when
- * it restarts.
+ * Stop retrying a locked folder after this long. The lock holder is then not a predecessor that is shutting down but another server, which
+ * must find its folder free when it restarts.
  */
 const IN_USE_TIMEOUT_MS = 10 * 60_000
 const CHECK_EVERY_MS = 1_000
@@ -21,7 +21,7 @@ const CHECK_EVERY_MS = 1_000
 export class KeeperService {
   /** Null until the folder could be opened. */
   keeper: Keeper | null = null
-  /** Why there is no keeper. Null if there is one. */
+  /** The error from the last attempt to open the keeper. Null once it is open. */
   failure: unknown = null
   readonly #options: KeeperOptions
   readonly #startedAt = performance.now()
@@ -34,7 +34,7 @@ export class KeeperService {
     this.#options = options
   }
 
-  /** Makes the first attempt, and never rejects. */
+  /** Makes the first attempt to open the keeper. Never rejects. */
   static async open(options: KeeperOptions): Promise<KeeperService> {
     const service = new KeeperService(options)
     await service.#tryToOpen()
@@ -42,7 +42,7 @@ export class KeeperService {
     return service
   }
 
-  /** Call it once tabs can be seated. `onOpened` is called if a later attempt succeeds. */
+  /** Starts monitoring or retrying. Call it once rooms can be joined. `onOpened` is called if a later attempt succeeds. */
   start(onOpened: (keeper: Keeper) => void): void {
     if (this.keeper === null) this.#retry(FIRST_RETRY_MS, onOpened)
     else this.#watch(this.keeper)
@@ -88,13 +88,13 @@ export class KeeperService {
     })
   }
 
-  /** Returns the names of the files in the folder. */
+  /** Reports or clears the folder's problems, and returns its file names. */
   async #checkFolder(): Promise<readonly string[]> {
     const { folder, problems } = this.#options
     const names = await namesIn(folder).catch((): readonly string[] => [])
     const hasDatabase = names.includes('CURRENT')
     this.#hadDatabase ||= hasDatabase
-    // LevelDB goes on writing to files that were deleted, and reports success.
+    // LevelDB keeps writing to deleted files and reports success, so check that the database still exists.
     if (hasDatabase) problems.resolve('folder-lost')
     else if (this.#hadDatabase) problems.report('folder-lost', 'the folder or its file CURRENT was removed while the server runs')
     if (await hasFreeSpace(folder).catch(() => true)) problems.resolve('disk-full')

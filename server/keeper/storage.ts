@@ -1,6 +1,6 @@
 /**
- * The database of a keeper: one for all its lists, in one folder that a single process uses at a time. A change is on the disk when its
- * promise resolves.
+ * A keeper's LevelDB database: one for all its lists, in a folder that only one process uses at a time. A write is durable when its promise
+ * resolves.
  */
 import { statfs } from 'node:fs/promises'
 import type { SaveError } from '../../shared/host/ports.ts'
@@ -16,7 +16,7 @@ export type KeyChange =
   | { readonly type: 'put'; readonly key: string; readonly value: Uint8Array }
   | { readonly type: 'del'; readonly key: string }
 
-/** Of docs/formats.md. A newer one is not opened. */
+/** The storage format's version (docs/formats.md). A database with a newer one is not opened. */
 const VERSION = '1'
 export const VERSION_KEY = 'version'
 const FREE_BYTES_MIN = 32 * 1024 * 1024
@@ -24,7 +24,7 @@ const FREE_BYTES_MIN = 32 * 1024 * 1024
 const END = '\u{ffff}'
 /** Less than every key. */
 const FIRST = '\0'
-/** Changes nothing, but overlaps every table. */
+/** A no-op batch whose key range overlaps every table, so that a compaction rewrites them all. */
 const ENCLOSING: readonly KeyChange[] = [FIRST, END].map((key) => ({ type: 'del', key }))
 const PURGE = Symbol('purge')
 const VERIFY_EVERY_MS = 60 * 60_000
@@ -32,22 +32,22 @@ export const INCOMPLETE =
   'its file CURRENT is missing, as after an incomplete copy. Copy the folder again, or use `flotilla restore` or `flotilla repair`'
 
 export class KeeperStorage {
-  /** Where everything that uses this folder reports what is wrong. */
+  /** Where all users of this folder report problems. */
   readonly problems: Problems
   readonly #folder: string
-  /** Null after a failed write: LevelDB accepts no other one until it is opened again. */
+  /** Reset to null after a failed write, because LevelDB accepts no more writes until it is reopened. */
   #opening: Promise<Database> | null = null
   /** LevelDB has to be closed before it is opened again. */
   #closing: Promise<void> = Promise.resolve()
   #areTablesVerified = false
-  #verifications: NodeJS.Timeout | undefined
+  #verifyTimer: NodeJS.Timeout | undefined
   readonly #queues = new Queues()
   readonly #reads = new Queues()
-  /** A purge that has not begun yet, and so covers everything that is deleted until then. */
+  /** The queued purge that has not started yet. It covers everything deleted before it starts, so callers share it. */
   #nextPurge: Promise<void> | null = null
   #isClosed = false
 
-  /** Nothing is written, and the folder need not exist, before the first use. */
+  /** The database is opened on first use. Until then nothing is written, and the folder need not exist. */
   constructor(folder: string, problems = new Problems(logNothing)) {
     this.problems = problems
     this.#folder = folder
@@ -58,7 +58,7 @@ export class KeeperStorage {
     return value === undefined ? undefined : new Uint8Array(value)
   }
 
-  /** Everything under a prefix, in the order of the keys. The keys come without the prefix. */
+  /** All records under a prefix, in key order. The prefix is stripped from the keys. */
   async under(prefix: string): Promise<readonly (readonly [key: string, value: Uint8Array])[]> {
     const all = await this.#read((database) => database.iterator({ gte: prefix, lt: prefix + END }).all())
     return all.map(([key, value]) => [key.slice(prefix.length), new Uint8Array(value)])
@@ -70,14 +70,14 @@ export class KeeperStorage {
     return keys.map((key) => key.slice(prefix.length))
   }
 
-  /** All changes or none. After a failure it is unknown whether they were stored. */
+  /** Writes the changes atomically. After a failure it is unknown whether they were stored. */
   write(changes: readonly KeyChange[]): Promise<void> {
     return this.#queues.run(Symbol('write'), () => this.#write(changes))
   }
 
   /**
-   * Removes the values that were deleted or overwritten so far from the folder's files. It rewrites the whole database, while reads and
-   * writes go on. Rejects if that fails, as on a full disk.
+   * Physically removes deleted and overwritten values from the folder's files. Rewrites the whole database while reads and writes continue.
+   * Rejects if that fails, as on a full disk.
    */
   purge(): Promise<void> {
     this.#nextPurge ??= this.#queues.run(PURGE, () => {
@@ -87,7 +87,7 @@ export class KeeperStorage {
     return this.#nextPurge
   }
 
-  /** Repairs damage that has appeared since the database was opened. LevelDB would return it as data. */
+  /** Repairs damage that has appeared since the database was opened, which LevelDB would return as valid data. */
   async #verify(): Promise<void> {
     const database = await this.#database()
     const isDamaged = await withSnapshot(this.#folder, async (snapshot) => {
@@ -100,33 +100,33 @@ export class KeeperStorage {
   }
 
   async #purge(): Promise<void> {
-    // A compaction would give damaged data new checksums.
+    // Verify first, because a compaction would give damaged data new checksums.
     await this.#verify()
     const database = await this.#database()
     // The write-ahead log becomes a table with all its old values, and LevelDB rewrites the last level only where newer keys overlap it.
     await database.compactRange(FIRST, FIRST)
     await this.#write(ENCLOSING)
-    // A read holds on to the values and the files that existed when it began.
+    // A read in progress pins the values and files that existed when it began.
     await this.#reads.settled()
     await database.compactRange(FIRST, END)
     await this.#reads.settled()
     await database.compactRange(END + END, END + END)
-    // A failed compaction shows only in the next write.
+    // LevelDB reports a failed compaction only on the next write.
     if (database.status !== 'open') throw new Error('a write failed during the purge')
     await this.#write(ENCLOSING)
   }
 
-  /** About how many bytes are stored, without the newest ones. */
+  /** The approximate size in bytes, excluding the most recent writes. */
   async size(): Promise<number> {
     return (await this.#database()).approximateSize('', END)
   }
 
-  /** False if the disk is nearly full. Even reading a list takes some room, and other programs need it, too. */
+  /** False if the disk is nearly full. Even opening a list takes some space, and other programs need space too. */
   hasRoom(): Promise<boolean> {
     return hasFreeSpace(this.#folder)
   }
 
-  /** Resolves when all writes that were asked for so far have ended, also those that read first. */
+  /** Resolves when all writes requested so far have settled, including read-modify-write tasks. */
   settled(): Promise<void> {
     return this.#queues.settled()
   }
@@ -154,7 +154,7 @@ export class KeeperStorage {
     }
   }
 
-  /** The next use opens the database again, and repairs it if necessary. */
+  /** Closes the database. The next use reopens it, and repairs it if necessary. */
   #discard(database: Database, isDamaged: boolean): Promise<void> {
     if (isDamaged) this.#areTablesVerified = false
     if (database.status !== 'open') return this.#closing
@@ -163,12 +163,12 @@ export class KeeperStorage {
     return this.#closing
   }
 
-  /** Runs what reads before it writes, one after the other for each topic. */
-  inTurn<T>(topic: string, run: () => Promise<T>): Promise<T> {
-    return this.#queues.run(topic, run)
+  /** Runs read-modify-write tasks sequentially per key. */
+  inTurn<T>(key: string, run: () => Promise<T>): Promise<T> {
+    return this.#queues.run(key, run)
   }
 
-  /** Completes the writes that were asked for. Later requests are refused, because they would open the folder again. */
+  /** Finishes the pending writes and closes the database. Later requests are rejected, because they would reopen the folder. */
   async close(): Promise<void> {
     await this.settled()
     this.#isClosed = true
@@ -176,7 +176,7 @@ export class KeeperStorage {
     this.#opening = null
     await opening?.then((database) => database.close()).catch(() => {})
     await this.#closing
-    clearInterval(this.#verifications)
+    clearInterval(this.#verifyTimer)
   }
 
   #database(): Promise<Database> {
@@ -214,12 +214,12 @@ export class KeeperStorage {
     const verify = (): void => {
       this.#queues.run(PURGE, () => this.#verify()).catch((error: unknown) => this.problems.warn('not-verified', reasonOf(error)))
     }
-    this.#verifications ??= setInterval(verify, VERIFY_EVERY_MS).unref()
+    this.#verifyTimer ??= setInterval(verify, VERIFY_EVERY_MS).unref()
     return database
   }
 }
 
-/** Throws unless this program reads a database with this value under `VERSION_KEY`. */
+/** Throws unless this program supports the format version stored under `VERSION_KEY`. */
 export function checkVersion(value: Uint8Array): void {
   const version = new TextDecoder().decode(value)
   if (version !== VERSION) throw new Error(`it has version ${version}, and this program reads version ${VERSION}`)
@@ -230,7 +230,7 @@ export async function hasFreeSpace(folder: string): Promise<boolean> {
   return bavail * bsize >= FREE_BYTES_MIN
 }
 
-/** It is unknown whether something was stored, so the same write has to be repeated. */
+/** Maps a database error to a SaveError. The write may or may not have been stored, so the caller must repeat the same write. */
 export function saveErrorOf(error: unknown): SaveError {
   return { type: /no space|disk quota|file too large/i.test(reasonOf(error)) ? 'full' : 'lost' }
 }

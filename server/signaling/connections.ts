@@ -1,6 +1,6 @@
 /**
- * Limits the engine.io connections beneath the sockets: their number, and the bytes that they hold. A connection exists before its socket
- * and can outlive it, so the limits for sockets do not cover it.
+ * Limits the engine.io connections beneath the socket.io sockets: their number, and the bytes that they buffer. A connection exists before
+ * its socket and can outlive it, so the limits for sockets do not cover it.
  */
 import type { EventEmitter } from 'node:events'
 import { ServerResponse, type IncomingMessage } from 'node:http'
@@ -14,7 +14,7 @@ interface Engine extends EventEmitter {
 }
 
 interface EngineSocket extends EventEmitter {
-  /** The handshake. */
+  /** The handshake request. */
   readonly request: IncomingMessage
   readonly transport: { readonly sid: string }
   close(discard: boolean): void
@@ -23,7 +23,7 @@ interface EngineSocket extends EventEmitter {
 interface ConnectionsOptions {
   readonly limits: Pick<ServerLimits, 'connections' | 'addressConnections' | 'sendBuffers'>
   readonly addressOf: (request: IncomingMessage) => string
-  /** A connection was closed for exceeding a limit. */
+  /** Called when a connection is closed for exceeding a limit. */
   readonly dropped: (why: DropReason, address: string) => void
 }
 
@@ -36,7 +36,7 @@ interface Packet {
 
 /** Larger frames end the connection. Between signalBytes and this size the socket gets a refusal with a reason. */
 export const FRAME_BYTES = 4 * LIMITS.signalBytes
-/** About what a queued packet costs besides its data. */
+/** A queued packet's approximate overhead in bytes. */
 const PACKET_OVERHEAD = 256
 /** A client has at most a poll, a POST and a WebSocket in flight. */
 const OUTPUTS_MAX = 8
@@ -65,7 +65,7 @@ export class Connections {
   watch(engine: Engine): void {
     engine.use((request, response, next) => {
       const output = { stream: request.socket, response: response instanceof ServerResponse ? response : null }
-      // engine.io has parsed the query. Another parser could find another session in it.
+      // Use the query as engine.io parsed it. A different parser could read a different session id.
       const { sid = '' } = Reflect.get(request, '_query') as { readonly sid?: string }
       if (sid === '') this.#handshakes.set(request, output)
       else this.#bySession.get(sid)?.add(output)
@@ -105,7 +105,7 @@ function bytesIn({ data }: Packet): number {
   return ArrayBuffer.isView(data) ? data.byteLength : 0
 }
 
-/** Its send buffer is the queue of engine.io, and whatever the kernel has not yet accepted from its outputs. */
+/** One engine.io connection. Its send buffer is engine.io's queue plus the bytes that the kernel has not yet accepted from its outputs. */
 class Connection implements SendBuffer {
   readonly address: string
   readonly #socket: EngineSocket
@@ -113,7 +113,7 @@ class Connection implements SendBuffer {
   readonly #dropped: (why: DropReason) => void
   readonly #outputs = new Set<Output>()
   #queued = 0
-  /** The binary parts of the event that is arriving. socket.io holds them until the last one. */
+  /** Bytes of binary attachments received for the current event. socket.io buffers them until the last one arrives. */
   #attachments = 0
   #isDropped = false
   /** Set once the connection has closed. */
@@ -142,7 +142,8 @@ class Connection implements SendBuffer {
     const writer: EventEmitter = output.response ?? output.stream
     this.#outputs.add(output)
     writer.once('close', () => this.#releaseIfDone())
-    // Pings of WebSocket and probes of an upgrade are answered past the queue. Unlike `on`, this does not start the stream.
+    // Replies to WebSocket pings and upgrade probes bypass the queue, so check on incoming data too. Unlike `on`, `prependListener` does
+    // not start the stream flowing.
     if (output.response === null) output.stream.prependListener('data', this.#update)
     this.#update()
     if (this.#outputs.size > OUTPUTS_MAX) this.discard()
@@ -175,7 +176,7 @@ class Connection implements SendBuffer {
     if (this.#isDropped) return
     this.#isDropped = true
     this.#dropped(why)
-    // Not at once: the caller may be in the middle of notifying a room, which closing would change.
+    // Deferred, because the caller may be iterating over a room that closing would modify.
     queueMicrotask(() => {
       this.#socket.close(true)
       this.#destroyOutputs()

@@ -1,7 +1,7 @@
 /**
- * A list that people ask to keep is kept by two of the servers behind one address, each on its own disk. If one of the two is replaced by
- * an empty server, another one takes its place while the list is open. Messages only make this quick: what counts are the stored decisions,
- * which the servers compare through Redis (K11).
+ * Ensures that two of the servers behind one address keep each list, each on its own disk. If one of the two is replaced by an empty
+ * server, another takes its place while the list is open. Messages only speed this up: the stored decisions are authoritative, and the
+ * servers compare them through Redis (K11).
  */
 import { isNewer, type KeepDecision } from '../../shared/keeper/decision.ts'
 import { readKeepRequest, type KeepRequest } from '../../shared/signaling.ts'
@@ -12,46 +12,46 @@ import { ServerKey } from './server-key.ts'
 export type KeeperMessage =
   /** Redis has a new decision. */
   | { readonly is: 'decided'; readonly room: string }
-  /** Asks a server to keep the list, too. `secret` is encrypted for it, and `key` is the sender's. */
+  /** Asks a server to keep a second copy. `secret` is encrypted for that server, and `key` is the sender's public key. */
   | { readonly is: 'copy'; readonly to: string; readonly room: string; readonly at: number; readonly secret: string; readonly key: string }
-  /** Both of them from and to servers that do not number their decisions. `to`: null for all. */
+  /** A Keep or Stop from or to an older server, which does not number its decisions. `to: null` addresses all servers. */
   | { readonly is: 'keep'; readonly to: string | null; readonly request: KeepRequest; readonly room: string }
 
 export interface KeepingServer {
   readonly id: string
-  /** Its public key. Undefined for a server that does not number its decisions. */
+  /** The server's public key. Undefined for an older server, which does not number its decisions. */
   readonly key: string | undefined
 }
 
-interface Others {
+interface RedundancyOptions {
   readonly redis: DecisionCommands
   readonly keeper: ListKeeper
-  /** How many keepers sit in this room, on all servers. */
+  /** The number of keepers in the room, across all servers. */
   readonly keepersIn: (room: string) => number
   /** The other servers that keep lists. */
   readonly keeping: () => readonly KeepingServer[]
   readonly send: (message: KeeperMessage) => void
 }
 
-/** How often all decisions are compared, in calls of `look`. Those of open lists are compared at each. */
+/** All decisions are compared with Redis once in this many ticks. Those of open lists are compared on every tick. */
 const COMPARE_ALL_EVERY = 20
-/** Rooms in one request to Redis. */
+/** The maximum number of rooms per Redis request. */
 const BATCH = 500
 
 export class KeeperRedundancy {
-  readonly #others: Others
+  readonly #options: RedundancyOptions
   readonly #decisions: RedisDecisions
   readonly #key = new ServerKey()
-  /** Rooms in which no other keeper sat at the last look. One that has just been opened gets time to come. */
-  #single: ReadonlySet<string> = new Set()
+  /** Rooms that had only one keeper at the last tick. A second keeper that has just opened the list gets one tick to join. */
+  #singleKeeperRooms: ReadonlySet<string> = new Set()
   /** Rooms with a decision of this server that Redis does not have yet. */
   readonly #unsent = new Set<string>()
-  #looksUntilAll = 0
+  #ticksUntilAll = 0
 
-  constructor(others: Others) {
-    this.#others = others
-    this.#decisions = new RedisDecisions(others.redis)
-    others.keeper.shareDecisions({
+  constructor(options: RedundancyOptions) {
+    this.#options = options
+    this.#decisions = new RedisDecisions(options.redis)
+    options.keeper.shareDecisions({
       newest: async (room) => (await this.#exchange([room]).catch(() => []))[0] ?? null,
       decided: (room, decision, secret) => void this.#publish(room, decision, secret),
     })
@@ -61,25 +61,25 @@ export class KeeperRedundancy {
     return this.#key.publicKey
   }
 
-  /** Compares decisions, and looks for open lists that no other server keeps. Call it every few seconds. */
+  /** Compares decisions with Redis, and asks another server to keep open lists that have only one keeper. Call it every few seconds. */
   look(): void {
-    const { keeper, keepersIn } = this.#others
-    if ((this.#looksUntilAll -= 1) <= 0) void this.compareAll()
+    const { keeper, keepersIn } = this.#options
+    if ((this.#ticksUntilAll -= 1) <= 0) void this.compareAll()
     else void this.#compare([...new Set([...this.#unsent, ...[...keeper.lists.keys()].filter((room) => keepersIn(room) > 0)])])
     const single = [...keeper.lists.keys()].filter((room) => keepersIn(room) === 1)
-    for (const room of single) if (this.#single.has(room)) this.#askAnother(room)
-    this.#single = new Set(single)
+    for (const room of single) if (this.#singleKeeperRooms.has(room)) this.#askAnother(room)
+    this.#singleKeeperRooms = new Set(single)
   }
 
-  /** Call it whenever Redis has been away, because it may have lost something. */
+  /** Compares all decisions with Redis. Call it after each reconnect, because Redis may have lost data. */
   async compareAll(): Promise<void> {
-    this.#looksUntilAll = COMPARE_ALL_EVERY
-    if (!(await this.#compare([...this.#others.keeper.decisions.keys()]))) this.#looksUntilAll = 0
+    this.#ticksUntilAll = COMPARE_ALL_EVERY
+    if (!(await this.#compare([...this.#options.keeper.decisions.keys()]))) this.#ticksUntilAll = 0
   }
 
-  /** A message of the server `from`, for this one or for all. */
+  /** Handles a message from the server `from`, addressed to this server or to all. */
   async handle(message: KeeperMessage, from: string): Promise<void> {
-    const { keeper } = this.#others
+    const { keeper } = this.#options
     const { room } = message
     if (message.is === 'decided') return void (keeper.decisions.has(room) && (await this.#compare([room])))
     if (message.is === 'copy') {
@@ -89,31 +89,34 @@ export class KeeperRedundancy {
     const request = readKeepRequest(message.request)
     if (request === null) return
     if (!request.on) return void (keeper.keeps(room) && (await keeper.keep(request, room, null)))
-    // The older server may have missed a Stop. Of a press there, Redis knows already.
+    // The older server may have missed a Stop. If a user pressed Keep there, Redis already reflects that.
     if ((await this.#takeCopy(room, request.secret, 0)) === 'stopped') this.#sendToOlder(from, room, { ...request, on: false })
   }
 
   async #takeCopy(room: string, secret: string, at: number): Promise<'stopped' | undefined> {
     const offered = { on: true, at }
     const answers = await this.#exchange([room]).catch(() => null)
-    // The other server asks again.
+    // Redis did not answer. The other server will ask again.
     if (answers === null) return undefined
     const [known = null] = answers
     const decision = known === null || isNewer(offered, known) ? offered : known
-    await this.#others.keeper.adopt(room, decision, secret)
+    await this.#options.keeper.adopt(room, decision, secret)
     return decision.on ? undefined : 'stopped'
   }
 
   async #publish(room: string, { on }: KeepDecision, secret: string | null): Promise<void> {
     this.#unsent.add(room)
     await this.#compare([room])
-    if (on) return this.#others.keepersIn(room) < 2 ? this.#askAnother(room) : undefined
-    for (const { id, key } of this.#others.keeping()) if (key === undefined && secret !== null) this.#sendToOlder(id, room, { secret, on })
+    if (on) return this.#options.keepersIn(room) < 2 ? this.#askAnother(room) : undefined
+    for (const { id, key } of this.#options.keeping()) if (key === undefined && secret !== null) this.#sendToOlder(id, room, { secret, on })
   }
 
-  /** Gives Redis the decisions that are newer here, and follows those that are newer there. False if that has to be tried again. */
+  /**
+   * Syncs decisions with Redis: uploads those that are newer here, and adopts those that are newer there. Returns false if it must be
+   * retried.
+   */
   async #compare(rooms: readonly string[]): Promise<boolean> {
-    const { keeper, send } = this.#others
+    const { keeper, send } = this.#options
     for (let first = 0; first < rooms.length; first += BATCH) {
       const batch = rooms.slice(first, first + BATCH)
       const winners = await this.#exchange(batch).catch(() => null)
@@ -128,12 +131,12 @@ export class KeeperRedundancy {
   }
 
   #exchange(rooms: readonly string[]): Promise<readonly (KeepDecision | null)[]> {
-    return this.#decisions.exchange(rooms, (room) => this.#others.keeper.decisions.get(room) ?? null)
+    return this.#decisions.exchange(rooms, (room) => this.#options.keeper.decisions.get(room) ?? null)
   }
 
-  /** Any of them, because one may have no space for it. */
+  /** Asks another server to keep the list. Picks one at random, because any given server may be out of space. */
   #askAnother(room: string): void {
-    const { keeper, keeping, send } = this.#others
+    const { keeper, keeping, send } = this.#options
     const servers = keeping()
     const [to, secret, decision] = [servers[Math.floor(Math.random() * servers.length)], keeper.lists.get(room), keeper.decisions.get(room)]
     if (to === undefined || secret === undefined || decision?.on !== true) return
@@ -143,6 +146,6 @@ export class KeeperRedundancy {
   }
 
   #sendToOlder(to: string, room: string, request: KeepRequest): void {
-    this.#others.send({ is: 'keep', to, room, request })
+    this.#options.send({ is: 'keep', to, room, request })
   }
 }

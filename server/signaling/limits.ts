@@ -1,4 +1,4 @@
-/** The limits of the signaling server, and how the rates of addresses are counted. Only this file uses rate-limiter-flexible. */
+/** The signaling server's limits, and per-address rate limiting. Only this file uses rate-limiter-flexible. */
 import { RateLimiterMemory, RateLimiterRedis } from 'rate-limiter-flexible'
 import { LIMITS } from '../../shared/limits.ts'
 import type { Rate } from '../../shared/token-bucket.ts'
@@ -8,21 +8,23 @@ import type { TcpLimits } from '../tcp-limits.ts'
 export interface ServerLimits {
   readonly rooms: number
   readonly roomTabs: number
-  /** The most open sockets from one address. Generous, because an office shares one. */
+  /** The maximum number of open sockets from one IP address. Generous, because a whole office may share one. */
   readonly addressTabs: number
-  /** The most connections, with or without a socket. Above `addressTabs`, so that a tab gets a refusal with a reason first. */
+  /**
+   * The maximum number of engine.io connections from one IP address. Above `addressTabs`, so that a tab first gets a refusal with a reason.
+   */
   readonly addressConnections: number
   readonly connections: number
   /** Behind a trusted proxy only the total applies, because all connections come from one address. */
   readonly tcp: TcpLimits
   readonly connects: Rate
-  /** Generous, because a tab that joins a full room greets everybody at once. */
+  /** Signals per socket. Generous, because a tab that joins a full room signals every peer at once. */
   readonly signals: Rate
-  /** The bytes of all signals from one address. */
+  /** Signal bytes per IP address. */
   readonly addressBytes: Rate
-  /** The bytes that may wait for clients. Beyond them, the slowest readers are disconnected. */
+  /** Limits on the bytes queued for clients. Beyond them, the slowest readers are disconnected. */
   readonly sendBuffers: SendBufferLimits
-  /** The most Keep and Stop requests of one room that are not answered yet. */
+  /** The maximum number of unanswered Keep and Stop requests per room. */
   readonly pendingKeeps: number
   /** A socket is closed after this many malformed or unknown events. */
   readonly malformed: number
@@ -49,24 +51,24 @@ export const SERVER_LIMITS: ServerLimits = {
 }
 
 /**
- * How often each address may do something: `burst` times, and again after the time in which `perSecond` allows as many. Servers on one
- * Redis count together. While it does not answer, each counts by itself.
+ * A per-address rate limiter: allows `burst` actions per window of `burst / perSecond` seconds. Servers on one Redis share the counts.
+ * While Redis is unreachable, each server counts on its own.
  */
 export class AddressRate {
   readonly #limiter: RateLimiterMemory | RateLimiterRedis
 
-  /** `redis` is a connection of ioredis. Null: only this server counts. */
+  /** `redis` is an ioredis connection, or null to count on this server only. */
   constructor(name: string, { perSecond, burst }: Rate, redis: object | null) {
-    // Without a duration, nothing is allowed again.
+    // A duration of 0 means that the allowance never refills.
     const options = { keyPrefix: `flotilla-${name}`, points: burst, duration: perSecond === 0 ? 0 : Math.ceil(burst / perSecond) }
-    const alone = new RateLimiterMemory(options)
+    const local = new RateLimiterMemory(options)
     this.#limiter =
       redis === null
-        ? alone
-        : new RateLimiterRedis({ ...options, storeClient: redis, rejectIfRedisNotReady: true, insuranceLimiter: alone })
+        ? local
+        : new RateLimiterRedis({ ...options, storeClient: redis, rejectIfRedisNotReady: true, insuranceLimiter: local })
   }
 
-  /** False if it was too often. */
+  /** Counts one action. Resolves to false if the address is over its limit. */
   take(address: string): Promise<boolean> {
     return this.#limiter.consume(address).then(
       () => true,

@@ -1,6 +1,6 @@
 /**
- * Signaling servers behind one address, which tell each other over Redis who sits where. A tab on another server is a resident here: it
- * takes a seat in its room, and what it hears is passed on. Only this file uses socket.io's adapter for Redis.
+ * Shares rooms between signaling servers behind one address, through Redis (N14). A tab on another server is a virtual peer here: it
+ * occupies a room slot, and signals for it are forwarded. Only this file uses socket.io's Redis adapter.
  */
 import { createAdapter } from '@socket.io/redis-adapter'
 import { Redis } from 'ioredis'
@@ -11,58 +11,61 @@ import type { ListKeeper, Seated } from './virtual-peers.ts'
 import type { Rooms, Seat } from './rooms.ts'
 import { KeeperRedundancy, type KeeperMessage, type KeepingServer } from './keeper-redundancy.ts'
 
-/** A tab and its address, which limits count on all servers together. */
+/** A tab's room slot and IP address. Per-address limits count the tabs on all servers. */
 export interface Placed {
   readonly seat: Seat
   readonly address: string | null
 }
 
-type ServerNews =
-  /** Said every second, with the number of changes told so far, and whether it keeps lists. A server that is silent for some seconds is gone. */
+type ServerPayload =
+  /**
+   * A heartbeat, sent every second, with the number of slot changes announced so far and whether the server keeps lists. A server that is
+   * silent for several seconds counts as gone.
+   */
   | { readonly is: 'here'; readonly changes: number; readonly keeps: boolean; readonly key?: string | undefined }
-  /** Asked by a new server, and by one that has missed a change, because Redis was away. The others answer with everybody. */
+  /** Sent by a new server, or by one that missed a change during a Redis outage. The other servers reply with `everybody`. */
   | { readonly is: 'who' }
   | { readonly is: 'everybody'; readonly placed: readonly Placed[]; readonly changes: number }
   | { readonly is: 'seated'; readonly placed: Placed }
   | { readonly is: 'left'; readonly socket: string }
   | { readonly is: 'signal'; readonly to: string; readonly socket: string; readonly tab: string; readonly text: string }
   | KeeperMessage
-type ServerMessage = ServerNews & { readonly from: string }
+type ServerMessage = ServerPayload & { readonly from: string }
 
-/** socket.io's server. */
+/** The part of socket.io's server that the bridge uses. */
 interface Bus {
   adapter(adapter: ReturnType<typeof createAdapter>): unknown
-  on(event: typeof EVENT, hear: (message: ServerMessage) => void): unknown
-  /** Reaches all other servers. */
+  on(event: typeof EVENT, listener: (message: ServerMessage) => void): unknown
+  /** Broadcasts to all other servers. */
   serverSideEmit(event: typeof EVENT, message: ServerMessage): unknown
 }
 
-/** The switchboard. */
-interface Board {
+/** The part of `SocketServer` that the bridge uses. */
+interface LocalServer {
   readonly rooms: Rooms
-  seat(request: JoinRequest, hears: ServerToClient, neighbours: null): Seated
+  seat(request: JoinRequest, listener: ServerToClient, neighbours: null): Seated
   deliver(socket: string, signal: RelayedSignal): void
   count(what: string): void
 }
 
-interface Neighbour {
+interface PeerServer {
   heardAt: number
-  /** How many of its changes are known here. */
+  /** The number of that server's slot changes that were received here. */
   changes: number
   keeps: boolean
   /** See `KeepingServer`. */
   key?: string | undefined
-  /** By the name that the other server has for its socket. */
-  readonly seats: Map<string, NeighbourSeat>
+  /** That server's tabs, by its own socket ids. */
+  readonly seats: Map<string, RemoteSlot>
 }
 
-interface NeighbourSeat extends Placed {
-  /** Another server, or this one, had the tab in this seat. */
+interface RemoteSlot extends Placed {
+  /** True if this slot replaced one that the tab had on another server or on this one. */
   readonly hasReplaced: boolean
   leave(): void
 }
 
-/** The adapter handles no errors. One of a command while Redis is away would end the process. */
+/** Swallows command rejections. The adapter handles none, so a command during a Redis outage would crash the process. */
 class Connection extends Redis {
   override sendCommand(...sent: Parameters<Redis['sendCommand']>): unknown {
     const answer = super.sendCommand(...sent)
@@ -72,172 +75,173 @@ class Connection extends Redis {
 }
 
 const CONNECTION = { lazyConnect: true, connectTimeout: 5_000 } as const
-/** Nothing waits for Redis while it does not answer. Neighbours notice that they have missed something, and ask. */
-const SPEAKER = { ...CONNECTION, enableOfflineQueue: false, commandTimeout: 2_000, socketTimeout: 2_000 } as const
+/** The publisher queues nothing while Redis is unreachable. Other servers detect the gap from the heartbeat and request the full state. */
+const PUBLISHER = { ...CONNECTION, enableOfflineQueue: false, commandTimeout: 2_000, socketTimeout: 2_000 } as const
 const EVENT = 'neighbour'
-const SAY_EVERY_MS = 1_000
-const GONE_AFTER_MS = 4_000
-/** How often it is checked that lists have two keepers, in rounds of the above. */
+const HEARTBEAT_INTERVAL_MS = 1_000
+const SERVER_TIMEOUT_MS = 4_000
+/** Check that lists have two keepers once in this many heartbeats. */
 const KEEPERS_EVERY = 3
-/** While so many bytes wait for Redis, signals for other servers are dropped. */
+/** Signals for other servers are dropped while more than this many bytes are queued for Redis. */
 const BUFFERED_MAX = 8 * 1024 * 1024
 
 export class RedisBridge {
   readonly #id = crypto.randomUUID()
-  /** The connection on which other parts may count what all servers share. */
+  /** The command connection, which rate limiters also use for counts that all servers share. */
   readonly redis: Redis
-  readonly #listener: Redis
+  readonly #subscriber: Redis
   readonly #log: Logger
-  readonly #others = new Map<string, Neighbour>()
-  readonly #here = new Map<string, Placed>()
+  readonly #peerServers = new Map<string, PeerServer>()
+  readonly #localSlots = new Map<string, Placed>()
   #io: Bus | null = null
-  #switchboard: Board | null = null
+  #socketServer: LocalServer | null = null
   #keeper: ListKeeper | null = null
-  #keepers: KeeperRedundancy | null = null
+  #redundancy: KeeperRedundancy | null = null
   #rounds = 0
   #changes = 0
-  #isEnding = false
+  #isShuttingDown = false
   #timer: NodeJS.Timeout | undefined
 
   private constructor(redis: Redis, listener: Redis, log: Logger) {
     this.redis = redis
-    this.#listener = listener
+    this.#subscriber = listener
     this.#log = log
   }
 
-  /** Rejects if Redis does not answer. If it is lost later, each server goes on with its own tabs until it is back. */
+  /** Rejects if Redis is unreachable. If Redis is lost later, each server keeps serving its own tabs until it is back. */
   static async connect(url: string, log: Logger): Promise<RedisBridge> {
-    const [speaker, listener] = [new Connection(url, SPEAKER), new Connection(url, CONNECTION)]
-    for (const connection of [speaker, listener]) connection.on('error', (error) => log('redis', { why: String(error) }))
+    const [publisher, listener] = [new Connection(url, PUBLISHER), new Connection(url, CONNECTION)]
+    for (const connection of [publisher, listener]) connection.on('error', (error) => log('redis', { why: String(error) }))
     try {
-      await Promise.all([speaker.connect(), listener.connect()])
+      await Promise.all([publisher.connect(), listener.connect()])
     } catch (error) {
-      for (const connection of [speaker, listener]) connection.disconnect()
+      for (const connection of [publisher, listener]) connection.disconnect()
       const { host } = new URL(url)
       throw new Error(`Redis at ${host} does not answer. REDIS_URL can name another one`, { cause: error })
     }
-    return new RedisBridge(speaker, listener, log)
+    return new RedisBridge(publisher, listener, log)
   }
 
-  /** Called once, before any tab is seated. */
-  begin(io: Bus, switchboard: Board, keeper: ListKeeper | null): void {
+  /** Starts the bridge. Call it once, before any tab joins. */
+  begin(io: Bus, socketServer: LocalServer, keeper: ListKeeper | null): void {
     this.#io = io
-    this.#switchboard = switchboard
-    // Channels ignore the database. Database 0 has the adapter's default name, as older servers have for all.
+    this.#socketServer = socketServer
+    // Pub/sub channels are shared by all Redis databases, so the key includes the number. Database 0 uses the adapter's default key, which
+    // older servers use for every database.
     const { db = 0 } = this.redis.options
-    io.adapter(createAdapter(this.redis, this.#listener, db === 0 ? {} : { key: `socket.io-db${db}` }))
-    io.on(EVENT, (message: ServerMessage) => this.#hear(message))
-    this.#say({ is: 'who' })
-    if (keeper !== null) this.keepWith(keeper, switchboard)
-    this.#timer = setInterval(() => this.#look(), SAY_EVERY_MS)
+    io.adapter(createAdapter(this.redis, this.#subscriber, db === 0 ? {} : { key: `socket.io-db${db}` }))
+    io.on(EVENT, (message: ServerMessage) => this.#handle(message))
+    this.#publish({ is: 'who' })
+    if (keeper !== null) this.keepWith(keeper, socketServer)
+    this.#timer = setInterval(() => this.#tick(), HEARTBEAT_INTERVAL_MS)
   }
 
-  /** Called once, by `begin` or later: the keeper's folder may become usable while the server runs. */
-  keepWith(keeper: ListKeeper, switchboard: Board): void {
+  /** Attaches the keeper. Called once, by `begin` or later, because the keeper's folder may become usable while the server runs. */
+  keepWith(keeper: ListKeeper, socketServer: LocalServer): void {
     this.#keeper = keeper
-    this.#keepers = this.#keepersBeside(keeper, switchboard)
+    this.#redundancy = this.#createRedundancy(keeper, socketServer)
   }
 
-  /** A tab of this server has taken a seat. */
+  /** Announces that a tab on this server has joined a room. */
   seated(placed: Placed): void {
-    this.#here.set(placed.seat.socket, placed)
-    this.#change({ is: 'seated', placed })
+    this.#localSlots.set(placed.seat.socket, placed)
+    this.#publishChange({ is: 'seated', placed })
   }
 
   left({ socket }: Seat): void {
-    if (this.#here.delete(socket) && !this.#isEnding) this.#change({ is: 'left', socket })
+    if (this.#localSlots.delete(socket) && !this.#isShuttingDown) this.#publishChange({ is: 'left', socket })
   }
 
-  /** How many tabs of this address other servers have. */
+  /** The number of tabs from this IP address on the other servers. */
   openFrom(address: string): number {
     let count = 0
-    for (const { seats } of this.#others.values()) for (const seat of seats.values()) if (seat.address === address) count++
+    for (const { seats } of this.#peerServers.values()) for (const seat of seats.values()) if (seat.address === address) count++
     return count
   }
 
   /**
-   * The tabs of this server are about to connect to others. Nothing more is said, so that these keep the seats until the tabs have come,
-   * or until the server has been silent for too long. Nobody in the rooms notices.
+   * Stops announcing at shutdown, when this server's tabs are about to reconnect elsewhere. The other servers hold the tabs' slots until
+   * the tabs arrive or this server times out, so peers see no `left` event.
    */
   handOver(): void {
-    this.#isEnding = true
+    this.#isShuttingDown = true
     clearInterval(this.#timer)
   }
 
-  /** Waits for nothing, because Redis may be away. */
+  /** Disconnects without waiting for anything, because Redis may be unreachable. */
   end(): void {
     this.handOver()
-    for (const connection of [this.redis, this.#listener]) connection.disconnect()
+    for (const connection of [this.redis, this.#subscriber]) connection.disconnect()
   }
 
-  #keepersBeside(keeper: ListKeeper, { rooms }: Board): KeeperRedundancy {
+  #createRedundancy(keeper: ListKeeper, { rooms }: LocalServer): KeeperRedundancy {
     const keepersIn = (room: string): number => [...(rooms.get(room)?.keys() ?? [])].filter(isKeeper).length
-    const keeping = (): readonly KeepingServer[] => [...this.#others].flatMap(([id, { keeps, key }]) => (keeps ? [{ id, key }] : []))
-    const keepers = new KeeperRedundancy({ redis: this.redis, keeper, keepersIn, keeping, send: (message) => this.#say(message) })
+    const keeping = (): readonly KeepingServer[] => [...this.#peerServers].flatMap(([id, { keeps, key }]) => (keeps ? [{ id, key }] : []))
+    const keepers = new KeeperRedundancy({ redis: this.redis, keeper, keepersIn, keeping, send: (message) => this.#publish(message) })
     void keepers.compareAll()
-    for (const connection of [this.redis, this.#listener]) connection.on('ready', () => void keepers.compareAll())
+    for (const connection of [this.redis, this.#subscriber]) connection.on('ready', () => void keepers.compareAll())
     return keepers
   }
 
-  #change(news: ServerNews): void {
+  #publishChange(payload: ServerPayload): void {
     this.#changes += 1
-    this.#say(news)
+    this.#publish(payload)
   }
 
-  #say(message: ServerNews): void {
+  #publish(message: ServerPayload): void {
     this.#io?.serverSideEmit(EVENT, { ...message, from: this.#id })
   }
 
-  #hear(message: ServerMessage): void {
+  #handle(message: ServerMessage): void {
     const { from } = message
-    const other: Neighbour = this.#others.get(from) ?? { heardAt: 0, changes: 0, keeps: false, seats: new Map() }
-    this.#others.set(from, other)
+    const other: PeerServer = this.#peerServers.get(from) ?? { heardAt: 0, changes: 0, keeps: false, seats: new Map() }
+    this.#peerServers.set(from, other)
     other.heardAt = performance.now()
     switch (message.is) {
       case 'who':
-        return this.#say({ is: 'everybody', placed: [...this.#here.values()], changes: this.#changes })
+        return this.#publish({ is: 'everybody', placed: [...this.#localSlots.values()], changes: this.#changes })
       case 'everybody':
         return this.#replace(from, other, message)
       case 'seated':
         other.changes += 1
-        return this.#seat(from, other, message.placed)
+        return this.#addSlot(from, other, message.placed)
       case 'left':
         other.changes += 1
         return this.#leave(other, message.socket)
       case 'signal':
         return message.to === this.#id ? this.#deliver(message) : undefined
       case 'decided':
-        return void this.#keepers?.handle(message, from)
+        return void this.#redundancy?.handle(message, from)
       case 'copy':
       case 'keep':
-        return message.to === null || message.to === this.#id ? void this.#keepers?.handle(message, from) : undefined
+        return message.to === null || message.to === this.#id ? void this.#redundancy?.handle(message, from) : undefined
       case 'here':
         other.keeps = message.keeps
         other.key = message.key
-        return message.changes === other.changes ? undefined : this.#say({ is: 'who' })
+        return message.changes === other.changes ? undefined : this.#publish({ is: 'who' })
     }
   }
 
-  #replace(server: string, other: Neighbour, { placed, changes }: Extract<ServerNews, { is: 'everybody' }>): void {
+  #replace(server: string, other: PeerServer, { placed, changes }: Extract<ServerPayload, { is: 'everybody' }>): void {
     other.changes = changes
     const sockets = new Set(placed.map(({ seat }) => seat.socket))
     for (const socket of other.seats.keys()) if (!sockets.has(socket)) this.#leave(other, socket)
-    for (const one of placed) this.#seat(server, other, one)
+    for (const one of placed) this.#addSlot(server, other, one)
   }
 
-  #deliver({ socket, tab, text }: Extract<ServerNews, { is: 'signal' }>): void {
-    this.#switchboard?.deliver(socket, { from: tab, bytes: Buffer.from(text, 'base64') })
+  #deliver({ socket, tab, text }: Extract<ServerPayload, { is: 'signal' }>): void {
+    this.#socketServer?.deliver(socket, { from: tab, bytes: Buffer.from(text, 'base64') })
   }
 
-  #seat(server: string, other: Neighbour, { seat, address }: Placed): void {
+  #addSlot(server: string, other: PeerServer, { seat, address }: Placed): void {
     const { room, tab, token, socket } = seat
-    const before = this.#switchboard!.rooms.get(room)?.get(tab)
-    // Two tabs have claimed one seat at the same moment. Each stays with its own server.
+    const before = this.#socketServer!.rooms.get(room)?.get(tab)
+    // Skip a known slot. If two tabs claimed the same tab id at the same moment, each stays on its own server only.
     if (other.seats.has(socket) || (before !== undefined && before.token !== token)) return
-    const seated = this.#switchboard!.seat(
+    const seated = this.#socketServer!.seat(
       { room, tab, token },
       {
-        // Its own server tells it who comes and goes.
+        // The tab's own server notifies it of joins and leaves.
         joined() {},
         left() {},
         replaced() {},
@@ -250,40 +254,43 @@ export class RedisBridge {
   }
 
   #forward(server: string, socket: string, { from, bytes }: RelayedSignal): void {
-    if (this.redis.stream.writableLength > BUFFERED_MAX) return this.#switchboard?.count('refused:redis-busy')
-    // Redis carries JSON.
-    this.#say({ is: 'signal', to: server, socket, tab: from, text: Buffer.from(bytes).toString('base64') })
+    if (this.redis.stream.writableLength > BUFFERED_MAX) return this.#socketServer?.count('refused:redis-busy')
+    // Base64, because Redis messages are JSON.
+    this.#publish({ is: 'signal', to: server, socket, tab: from, text: Buffer.from(bytes).toString('base64') })
   }
 
-  #leave(other: Neighbour, socket: string): void {
+  #leave(other: PeerServer, socket: string): void {
     const left = other.seats.get(socket)
     other.seats.delete(socket)
     left?.leave()
-    if (left?.hasReplaced === true) this.#seatAgain(left.seat)
+    if (left?.hasReplaced === true) this.#restoreSlot(left.seat)
   }
 
-  /** A slow server may tell of a tab when that sits on another one already, and then that it has left. */
-  #seatAgain({ room, tab }: Seat): void {
-    if (this.#switchboard!.rooms.get(room)?.has(tab) === true) return
-    for (const [server, other] of this.#others) {
+  /**
+   * Restores a tab's slot on the server where it really is. A slow server may announce a tab that has already moved to another server, and
+   * then announce that it left.
+   */
+  #restoreSlot({ room, tab }: Seat): void {
+    if (this.#socketServer!.rooms.get(room)?.has(tab) === true) return
+    for (const [server, other] of this.#peerServers) {
       const still = [...other.seats.values()].find(({ seat }) => seat.room === room && seat.tab === tab)
       if (still === undefined) continue
       other.seats.delete(still.seat.socket)
-      return this.#seat(server, other, still)
+      return this.#addSlot(server, other, still)
     }
   }
 
-  #look(): void {
-    this.#say({ is: 'here', changes: this.#changes, keeps: this.#keeper !== null, key: this.#keepers?.publicKey })
-    if ((this.#rounds += 1) % KEEPERS_EVERY === 0) this.#keepers?.look()
+  #tick(): void {
+    this.#publish({ is: 'here', changes: this.#changes, keeps: this.#keeper !== null, key: this.#redundancy?.publicKey })
+    if ((this.#rounds += 1) % KEEPERS_EVERY === 0) this.#redundancy?.look()
     const now = performance.now()
-    for (const [server, { heardAt }] of this.#others) if (now - heardAt > GONE_AFTER_MS) this.#lose(server)
+    for (const [server, { heardAt }] of this.#peerServers) if (now - heardAt > SERVER_TIMEOUT_MS) this.#dropServer(server)
   }
 
-  /** Its tabs are on their way to another server. Their links to others stay up. */
-  #lose(server: string): void {
-    const other = this.#others.get(server)
-    this.#others.delete(server)
+  /** Removes the tabs of a server that has timed out. They are reconnecting to another server, and their peer connections stay up. */
+  #dropServer(server: string): void {
+    const other = this.#peerServers.get(server)
+    this.#peerServers.delete(server)
     if (other === undefined) return
     this.#log('neighbour-lost', { tabs: other.seats.size })
     for (const socket of other.seats.keys()) this.#leave(other, socket)

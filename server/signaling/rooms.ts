@@ -1,6 +1,6 @@
 /**
- * Who is in which room, without sockets. The map is changed in place, because copying 10,000 rooms for each join would be slow. Every
- * function returns whom the caller has to tell.
+ * Room membership, independent of sockets. The map is mutated in place, because copying 10,000 rooms on each join would be slow. The
+ * functions return the room slots that the caller must notify.
  */
 import type { SignalingRefusal } from '../../shared/signaling.ts'
 
@@ -9,7 +9,7 @@ export interface Seat {
   readonly tab: string
   /** A newer socket with the same token replaces the older one. */
   readonly token: string
-  /** The caller's name for the socket. Not used here. */
+  /** The caller's id for the socket. Opaque here. */
   readonly socket: string
 }
 
@@ -25,33 +25,33 @@ export interface RoomLimits {
 }
 
 /**
- * Seats a tab. If it sits there already with the same token, the newer socket replaces the older one, which is left over from a broken
- * connection. The others need not be told.
+ * Adds a tab to a room. If the tab is already there with the same token, the new socket replaces the old one, which is left over from a
+ * broken connection, and the other tabs need no notification.
  */
-export function join(rooms: Rooms, seat: Seat, limits: RoomLimits): JoinDecision {
-  const room = rooms.get(seat.room)
-  const before = room?.get(seat.tab) ?? null
-  if (before !== null && before.token !== seat.token) return refused('tab-taken')
+export function join(rooms: Rooms, slot: Seat, limits: RoomLimits): JoinDecision {
+  const room = rooms.get(slot.room)
+  const before = room?.get(slot.tab) ?? null
+  if (before !== null && before.token !== slot.token) return refused('tab-taken')
   if (room === undefined && rooms.size >= limits.rooms) return refused('too-many-rooms')
   if (room !== undefined && before === null && room.size >= limits.roomTabs) return refused('room-full')
 
-  const seats = room ?? new Map<string, Seat>()
-  if (room === undefined) rooms.set(seat.room, seats)
-  const others = [...seats.values()].filter((other) => other.tab !== seat.tab)
-  seats.set(seat.tab, seat)
+  const slots = room ?? new Map<string, Seat>()
+  if (room === undefined) rooms.set(slot.room, slots)
+  const others = [...slots.values()].filter((other) => other.tab !== slot.tab)
+  slots.set(slot.tab, slot)
   return { type: 'joined', others, replaced: before }
 }
 
-/** Frees a seat and returns who has to be told. Nobody, if a newer socket has taken the seat. */
-export function leave(rooms: Rooms, seat: Seat): readonly Seat[] {
-  const room = rooms.get(seat.room)
-  if (room === undefined || room.get(seat.tab)?.socket !== seat.socket) return []
-  room.delete(seat.tab)
-  if (room.size === 0) rooms.delete(seat.room)
+/** Frees a room slot and returns the slots to notify. Returns none if a newer socket has taken over the slot. */
+export function leave(rooms: Rooms, slot: Seat): readonly Seat[] {
+  const room = rooms.get(slot.room)
+  if (room === undefined || room.get(slot.tab)?.socket !== slot.socket) return []
+  room.delete(slot.tab)
+  if (room.size === 0) rooms.delete(slot.room)
   return [...room.values()]
 }
 
-/** The seat to which a signal goes, if that tab is in the same room. */
+/** The slot of a signal's recipient, or null if that tab is not in the sender's room. */
 export function route(rooms: Rooms, from: Seat, to: string): Seat | null {
   return rooms.get(from.room)?.get(to) ?? null
 }

@@ -1,4 +1,4 @@
-/** Bounds the bytes that wait for clients that do not read: for one connection, for one address, and for the whole server. */
+/** Bounds the bytes queued for clients that do not read: per connection, per IP address, and for the whole server. */
 
 export interface SendBufferLimits {
   readonly connection: number
@@ -8,7 +8,7 @@ export interface SendBufferLimits {
 
 export interface SendBuffer {
   readonly address: string
-  /** The bytes that wait now. May shrink without notice. */
+  /** The bytes currently queued. May shrink without notice. */
   size(): number
   /** Frees the buffer by closing its connection. */
   discard(): void
@@ -50,7 +50,7 @@ export class SendBuffers {
     this.#record(buffer, 0)
   }
 
-  /** Returns the group of the buffer's address. */
+  /** Records the buffer's size, and returns the group for its address. */
   #record(buffer: SendBuffer, size: number): BufferGroup {
     const group = this.#byAddress.get(buffer.address) ?? new BufferGroup()
     group.set(buffer, size)

@@ -12,7 +12,7 @@ export class ServerKey {
   readonly #pair = createECDH('prime256v1')
   readonly publicKey: string = this.#pair.generateKeys('base64')
 
-  /** Null if `recipient` is no public key. */
+  /** Returns null if `recipient` is not a valid public key. */
   encrypt(text: string, recipient: string): string | null {
     try {
       const nonce = randomBytes(NONCE_BYTES)
@@ -24,7 +24,7 @@ export class ServerKey {
     }
   }
 
-  /** Null unless `sender` encrypted it for this server. */
+  /** Returns null unless `sender` encrypted the message for this server. */
   decrypt(message: string, sender: string): string | null {
     try {
       const bytes = Buffer.from(message, 'base64')

@@ -1,6 +1,6 @@
 /**
- * Handles the sockets: reads what they send, asks rooms.ts what it means, and tells those concerned. Every event ends in an answer, or in
- * a refusal that is counted. Nothing that a socket sends can cause an exception outside.
+ * The socket.io signaling server: validates events, applies them through rooms.ts, and notifies the affected tabs. Every event gets an
+ * answer or a counted refusal. No client input can cause an uncaught exception.
  */
 import type { Server as HttpServer, IncomingMessage } from 'node:http'
 import { Server, type Socket } from 'socket.io'
@@ -40,17 +40,17 @@ interface Options {
   readonly http: HttpServer
   readonly limits: ServerLimits
   readonly ice: readonly IceServer[]
-  /** The port on which this machine answers STUN. Null if it does not. */
+  /** This server's STUN port, or null if STUN is disabled. */
   readonly stun: number | null
   readonly trustProxy: boolean
   /** Null if this server keeps no lists. */
   readonly keeper: ListKeeper | null
-  /** Other servers behind the same address. Null if there are none. */
+  /** The bridge to other servers behind the same address. Null without Redis. */
   readonly neighbours?: RedisBridge | null
   readonly log: Logger
 }
 
-/** What is known about one open socket. */
+/** The state of one open socket. */
 interface OpenSocket {
   readonly socket: TabSocket
   readonly address: string
@@ -61,7 +61,7 @@ interface OpenSocket {
   unwatchKeeper?: (() => void) | undefined
 }
 
-/** What the open sockets of one address share. */
+/** The usage shared by all open sockets from one IP address. */
 interface AddressUsage {
   sockets: number
   bytes: Bucket | undefined
@@ -74,12 +74,12 @@ export class SocketServer {
   readonly #counts = new Map<string, number>()
   readonly #connects: AddressRate
   readonly #usage = new Map<string, AddressUsage>()
-  /** By room. */
+  /** The number of unanswered Keep and Stop requests, by room id. */
   readonly #pendingKeeps = new Map<string, number>()
-  readonly #mark = marker()
-  /** By the name of their seat. */
-  readonly #residents = new Map<string, ServerToClient>()
-  #seated = 0
+  readonly #anonymize = marker()
+  /** The listeners of virtual peers, by the `socket` id of their room slot. */
+  readonly #virtualPeers = new Map<string, ServerToClient>()
+  #virtualPeerCount = 0
 
   constructor(options: Options) {
     this.#options = options
@@ -89,7 +89,7 @@ export class SocketServer {
     const connections = new Connections({
       limits: options.limits,
       addressOf: (request) => this.#addressOf(request),
-      dropped: (why, address) => this.#reportHangUp(why, address),
+      dropped: (why, address) => this.#reportDisconnect(why, address),
     })
     this.#io = listenOn(options.http, (request) => connections.admits(request))
     connections.watch(this.#io.engine)
@@ -114,32 +114,35 @@ export class SocketServer {
     this.#counts.set(what, (this.#counts.get(what) ?? 0) + by)
   }
 
-  /** Seats a resident. `neighbours` are told, unless it is one of their own tabs. */
-  seat(request: JoinRequest, hears: ServerToClient, neighbours = this.#options.neighbours ?? null): Seated {
-    const seat = { ...request, socket: `resident ${(this.#seated += 1)}` }
+  /**
+   * Adds a virtual peer to a room and announces it to the other servers. The bridge passes null for `neighbours` when it adds another
+   * server's tab.
+   */
+  seat(request: JoinRequest, listener: ServerToClient, neighbours = this.#options.neighbours ?? null): Seated {
+    const seat = { ...request, socket: `resident ${(this.#virtualPeerCount += 1)}` }
     const decision = join(this.rooms, seat, { rooms: Infinity, roomTabs: Infinity })
-    if (decision.type === 'refused') throw new Error(`a resident was refused: ${decision.refusal}`)
-    this.#residents.set(seat.socket, hears)
+    if (decision.type === 'refused') throw new Error(`a virtual peer was refused: ${decision.refusal}`)
+    this.#virtualPeers.set(seat.socket, listener)
     neighbours?.seated({ seat, address: null })
     if (decision.replaced !== null) this.#evict(decision.replaced)
-    else for (const other of decision.others) this.#tell(other, 'joined', { tab: seat.tab })
+    else for (const other of decision.others) this.#emit(other, 'joined', { tab: seat.tab })
     return {
       joined: { tabs: decision.others.map(({ tab }) => tab), ice: [] },
       signal: (to, bytes) => {
         const other = route(this.rooms, seat, to)
-        if (other !== null) this.#tell(other, 'signal', { from: seat.tab, bytes })
+        if (other !== null) this.#emit(other, 'signal', { from: seat.tab, bytes })
       },
       leave: () => {
-        this.#residents.delete(seat.socket)
+        this.#virtualPeers.delete(seat.socket)
         neighbours?.left(seat)
-        for (const other of leave(this.rooms, seat)) this.#tell(other, 'left', { tab: seat.tab })
+        for (const other of leave(this.rooms, seat)) this.#emit(other, 'left', { tab: seat.tab })
       },
     }
   }
 
-  /** A signal for a socket of this server, or for a resident, that another server passes on. */
+  /** Delivers a signal forwarded by another server to a local socket or virtual peer. */
   deliver(socket: string, signal: RelayedSignal): void {
-    this.#tell({ socket }, 'signal', signal)
+    this.#emit({ socket }, 'signal', signal)
   }
 
   /** Disconnects every socket and closes the HTTP server. */
@@ -157,7 +160,7 @@ export class SocketServer {
   }
 
   #open(socket: TabSocket): void {
-    const line: OpenSocket = {
+    const client: OpenSocket = {
       socket,
       address: this.#addressOf(socket.request, socket.handshake.address),
       seat: null,
@@ -166,52 +169,52 @@ export class SocketServer {
       joinTimer: undefined,
     }
     this.count('connected')
-    const usage = this.#usage.get(line.address) ?? { sockets: 0, bytes: undefined }
+    const usage = this.#usage.get(client.address) ?? { sockets: 0, bytes: undefined }
     usage.sockets += 1
-    this.#usage.set(line.address, usage)
-    line.joinTimer = setTimeout(() => this.#hangUp(line, 'never-joined'), this.#options.limits.joinWithin)
+    this.#usage.set(client.address, usage)
+    client.joinTimer = setTimeout(() => this.#disconnect(client, 'never-joined'), this.#options.limits.joinWithin)
     // One listener for all events. The typed listeners would receive unchecked arguments.
-    socket.onAny((event: unknown, ...args: readonly unknown[]) => this.#receive(line, event, args))
-    socket.on('disconnect', () => this.#close(line))
-    socket.on('error', () => this.#blame(line))
+    socket.onAny((event: unknown, ...args: readonly unknown[]) => this.#receive(client, event, args))
+    socket.on('disconnect', () => this.#close(client))
+    socket.on('error', () => this.#countMalformed(client))
   }
 
-  #receive(line: OpenSocket, event: unknown, args: readonly unknown[]): void {
+  #receive(client: OpenSocket, event: unknown, args: readonly unknown[]): void {
     const last = args.at(-1)
     const reply = typeof last === 'function' ? (answer: Answer<object>) => void last(answer) : () => {}
     const answered = (answer: Answer<object>): void => {
       if (!answer.ok) this.count(`refused:${answer.refusal}`)
       reply(answer)
-      if (!answer.ok && (answer.refusal === 'malformed' || answer.refusal === 'unknown-event')) this.#blame(line)
+      if (!answer.ok && (answer.refusal === 'malformed' || answer.refusal === 'unknown-event')) this.#countMalformed(client)
     }
-    if (event === 'keep') void this.#queueKeep(line, args[0]).then(answered)
-    else answered(this.#answer(line, event, args[0]))
+    if (event === 'keep') void this.#queueKeep(client, args[0]).then(answered)
+    else answered(this.#answer(client, event, args[0]))
   }
 
-  #answer(line: OpenSocket, event: unknown, request: unknown): Answer<object> {
-    if (event === 'join') return this.#join(line, request)
-    if (event === 'signal') return this.#signal(line, request)
+  #answer(client: OpenSocket, event: unknown, request: unknown): Answer<object> {
+    if (event === 'join') return this.#join(client, request)
+    if (event === 'signal') return this.#signal(client, request)
     return refuse('unknown-event')
   }
 
-  #join(line: OpenSocket, value: unknown): Answer<Joined> {
+  #join(client: OpenSocket, value: unknown): Answer<Joined> {
     const request = readJoinRequest(value)
     if (request === null) return refuse('malformed')
-    if (line.seat !== null) return refuse('already-joined')
-    const seat: Seat = { ...request, socket: line.socket.id }
+    if (client.seat !== null) return refuse('already-joined')
+    const seat: Seat = { ...request, socket: client.socket.id }
     const decision = join(this.rooms, seat, this.#options.limits)
     if (decision.type === 'refused') return refuse(decision.refusal)
 
-    line.seat = seat
-    clearTimeout(line.joinTimer)
+    client.seat = seat
+    clearTimeout(client.joinTimer)
     if (decision.replaced !== null) this.#evict(decision.replaced)
-    else for (const other of decision.others) this.#tell(other, 'joined', { tab: seat.tab })
+    else for (const other of decision.others) this.#emit(other, 'joined', { tab: seat.tab })
     this.count('joined')
-    this.#options.log('joined', { room: this.#mark(seat.room), tabs: decision.others.length + 1, replaced: decision.replaced !== null })
+    this.#options.log('joined', { room: this.#anonymize(seat.room), tabs: decision.others.length + 1, replaced: decision.replaced !== null })
     const { ice, stun, keeper, neighbours } = this.#options
-    neighbours?.seated({ seat, address: line.address })
-    keeper?.entered(seat.room, line.address)
-    line.unwatchKeeper = keeper?.watch(seat.room, (status) => line.socket.emit('kept', status))
+    neighbours?.seated({ seat, address: client.address })
+    keeper?.entered(seat.room, client.address)
+    client.unwatchKeeper = keeper?.watch(seat.room, (status) => client.socket.emit('kept', status))
     return {
       ok: true,
       tabs: decision.others.map((other) => other.tab),
@@ -221,17 +224,17 @@ export class SocketServer {
     }
   }
 
-  #signal(line: OpenSocket, value: unknown): Answer<object> {
-    const signals = take(line.signals, this.#options.limits.signals, performance.now())
+  #signal(client: OpenSocket, value: unknown): Answer<object> {
+    const signals = take(client.signals, this.#options.limits.signals, performance.now())
     if (signals === null) return refuse('too-fast')
-    line.signals = signals
+    client.signals = signals
     const request = readSignalRequest(value)
     if (request === null) return refuse('malformed')
     if (request === 'too-large') return refuse('too-large')
-    if (line.seat === null) return refuse('not-joined')
-    if (!this.#takeBytes(line.address, request.bytes.byteLength)) return refuse('too-fast')
-    const to = route(this.rooms, line.seat, request.to)
-    if (to === null || !this.#tell(to, 'signal', { from: line.seat.tab, bytes: request.bytes })) return refuse('not-here')
+    if (client.seat === null) return refuse('not-joined')
+    if (!this.#takeBytes(client.address, request.bytes.byteLength)) return refuse('too-fast')
+    const to = route(this.rooms, client.seat, request.to)
+    if (to === null || !this.#emit(to, 'signal', { from: client.seat.tab, bytes: request.bytes })) return refuse('not-here')
     this.count('signals')
     this.count('signal-bytes', request.bytes.byteLength)
     return { ok: true }
@@ -244,15 +247,15 @@ export class SocketServer {
     return left !== null
   }
 
-  /** The keeper answers the requests of a room one after the other, and one may take seconds. */
-  async #queueKeep(line: OpenSocket, value: unknown): Promise<Answer<object>> {
-    if (line.seat === null) return this.#keep(line, value)
-    const { room } = line.seat
+  /** Limits the pending Keep and Stop requests per room. The keeper handles them one at a time, and each may take seconds. */
+  async #queueKeep(client: OpenSocket, value: unknown): Promise<Answer<object>> {
+    if (client.seat === null) return this.#keep(client, value)
+    const { room } = client.seat
     const pending = this.#pendingKeeps.get(room) ?? 0
     if (pending >= this.#options.limits.pendingKeeps) return refuse('too-fast')
     this.#pendingKeeps.set(room, pending + 1)
     try {
-      return await this.#keep(line, value)
+      return await this.#keep(client, value)
     } finally {
       const left = this.#pendingKeeps.get(room)! - 1
       if (left > 0) this.#pendingKeeps.set(room, left)
@@ -260,71 +263,72 @@ export class SocketServer {
     }
   }
 
-  async #keep(line: OpenSocket, value: unknown): Promise<Answer<object>> {
+  async #keep(client: OpenSocket, value: unknown): Promise<Answer<object>> {
     const { keeper, limits } = this.#options
-    const signals = take(line.signals, limits.signals, performance.now())
+    const signals = take(client.signals, limits.signals, performance.now())
     if (signals === null) return refuse('too-fast')
-    line.signals = signals
+    client.signals = signals
     const request = readKeepRequest(value)
     if (request === null) return refuse('malformed')
-    if (line.seat === null) return refuse('not-joined')
+    if (client.seat === null) return refuse('not-joined')
     if (keeper === null) return refuse('no-keeper')
-    const refusal = await keeper.keep(request, line.seat.room, line.address)
-    this.#options.log('keep', { room: this.#mark(line.seat.room), on: request.on, refusal })
+    const refusal = await keeper.keep(request, client.seat.room, client.address)
+    this.#options.log('keep', { room: this.#anonymize(client.seat.room), on: request.on, refusal })
     return refusal === null ? { ok: true } : refuse(refusal)
   }
 
-  #evict(ghost: Seat): void {
-    const socket = this.#socketOf(ghost)
-    this.#residents.delete(ghost.socket)
+  #evict(stale: Seat): void {
+    const socket = this.#socketOf(stale)
+    this.#virtualPeers.delete(stale.socket)
     this.count('replaced')
     socket?.emit('replaced')
     socket?.disconnect(true)
   }
 
-  #close(line: OpenSocket): void {
-    clearTimeout(line.joinTimer)
-    line.unwatchKeeper?.()
-    const usage = this.#usage.get(line.address)!
+  #close(client: OpenSocket): void {
+    clearTimeout(client.joinTimer)
+    client.unwatchKeeper?.()
+    const usage = this.#usage.get(client.address)!
     usage.sockets -= 1
-    if (usage.sockets === 0) this.#usage.delete(line.address)
-    if (line.seat === null) return
-    this.#options.neighbours?.left(line.seat)
-    for (const other of leave(this.rooms, line.seat)) this.#tell(other, 'left', { tab: line.seat.tab })
-    this.#options.log('left', { room: this.#mark(line.seat.room) })
+    if (usage.sockets === 0) this.#usage.delete(client.address)
+    if (client.seat === null) return
+    this.#options.neighbours?.left(client.seat)
+    for (const other of leave(this.rooms, client.seat)) this.#emit(other, 'left', { tab: client.seat.tab })
+    this.#options.log('left', { room: this.#anonymize(client.seat.room) })
   }
 
-  /** The socket sent something that no page of ours sends. After too many of these it is closed. */
-  #blame(line: OpenSocket): void {
-    line.malformed += 1
-    if (line.malformed >= this.#options.limits.malformed) this.#hangUp(line, 'malformed')
+  /** Counts an event that the real client never sends, and disconnects the socket after too many. */
+  #countMalformed(client: OpenSocket): void {
+    client.malformed += 1
+    if (client.malformed >= this.#options.limits.malformed) this.#disconnect(client, 'malformed')
   }
 
-  #hangUp(line: OpenSocket, why: string): void {
-    this.#reportHangUp(why, line.address)
-    line.socket.disconnect(true)
+  #disconnect(client: OpenSocket, why: string): void {
+    this.#reportDisconnect(why, client.address)
+    client.socket.disconnect(true)
   }
 
-  #reportHangUp(why: string, address: string): void {
+  #reportDisconnect(why: string, address: string): void {
     this.count(`hung-up:${why}`)
-    this.#options.log('hung-up', { why, address: this.#mark(address) })
+    this.#options.log('hung-up', { why, address: this.#anonymize(address) })
   }
 
-  /** Returns false if nobody is there. */
-  #tell<E extends 'joined' | 'left' | 'signal'>(
+  /** Emits an event to a socket or virtual peer. Returns false if the recipient is gone. */
+  #emit<E extends 'joined' | 'left' | 'signal'>(
     { socket: name }: Pick<Seat, 'socket'>,
     event: E,
-    said: Parameters<ServerToClient[E]>[0],
+    payload: Parameters<ServerToClient[E]>[0],
   ): boolean {
-    // A Buffer is a view: its slices would not be copies, and in a queue it would hold on to the whole chunk that it was read from.
-    const whole = 'bytes' in said ? { ...said, bytes: new Uint8Array(said.bytes) } : said
-    const resident = this.#residents.get(name)
-    if (resident !== undefined) {
-      ;(resident[event] as (said: unknown) => void)(whole)
+    // Copy the bytes. A Buffer is a view: `slice` would not copy it, and while queued it would retain the whole chunk that it was read
+    // from.
+    const copied = 'bytes' in payload ? { ...payload, bytes: new Uint8Array(payload.bytes) } : payload
+    const virtualPeer = this.#virtualPeers.get(name)
+    if (virtualPeer !== undefined) {
+      ;(virtualPeer[event] as (payload: unknown) => void)(copied)
       return true
     }
     const socket = this.#io.sockets.sockets.get(name)
-    ;(socket?.emit as ((event: E, said: unknown) => void) | undefined)?.call(socket, event, whole)
+    ;(socket?.emit as ((event: E, payload: unknown) => void) | undefined)?.call(socket, event, copied)
     return socket !== undefined
   }
 
@@ -332,7 +336,7 @@ export class SocketServer {
     return this.#io.sockets.sockets.get(seat.socket)
   }
 
-  /** `peer`: the address of the other end, which a request no longer knows once its TCP connection has closed. */
+  /** `peer` is the remote address. Pass it where known, because a request loses it once its TCP connection has closed. */
   #addressOf(request: IncomingMessage, peer = request.socket.remoteAddress ?? ''): string {
     const forwarded = this.#options.trustProxy ? forwardedAddress(request.headers['x-forwarded-for']) : null
     return addressKey(forwarded ?? peer)
@@ -348,7 +352,7 @@ function listenOn(http: HttpServer, admits: (request: IncomingMessage) => boolea
     cors: { origin: '*' },
     allowRequest: (request, answer) => (admits(request) ? answer(null, true) : answer(TOO_MANY_CONNECTIONS, false)),
     maxHttpBufferSize: FRAME_BYTES,
-    // Signals are encrypted and hardly shrink, and a compressor would hold bytes that no limit sees.
+    // Signals are encrypted and hardly compress, and a compressor would buffer bytes that no limit accounts for.
     httpCompression: false,
     // A crashed tab is noticed within ten seconds.
     pingInterval: 5_000,

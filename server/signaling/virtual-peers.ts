@@ -1,46 +1,52 @@
-/** Members of a room that have no socket here: keepers in this process, and tabs on other servers. No limits apply to them. */
+/**
+ * Virtual peers are room members without a socket on this server: keepers in this process, and tabs on other servers. No limits apply to
+ * them.
+ */
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import type { Joined, JoinRequest, KeepRequest, KeepStatus, SignalingRefusal, ServerToClient } from '../../shared/signaling.ts'
 
-/** A place in a room of the signaling server. */
+/** A virtual peer's handle on its room slot. */
 export interface Seated {
   readonly joined: Joined
   signal(to: string, bytes: Uint8Array): void
   leave(): void
 }
-export type TakeSeat = (request: JoinRequest, hears: ServerToClient) => Seated
+export type TakeSeat = (request: JoinRequest, listener: ServerToClient) => Seated
 
 /** A signaling server in this process. */
 export interface SignalingHere {
   readonly takeSeat: TakeSeat
 }
 
-/** How long a Stop is stored, in milliseconds. For so long, a server that was away learns of it. */
+/** How long a Stop is stored, in milliseconds. A server that was down for less than this still learns of the Stop. */
 export const STOP_LASTS = 90 * 24 * 60 * 60 * 1_000
 
 /** The decisions of the other servers behind the same address. */
 export interface SharedDecisions {
-  /** Null if there is none, or nobody answers. */
+  /** The room's newest decision. Null if there is none or Redis does not answer. */
   newest(room: string): Promise<KeepDecision | null>
-  /** This server has made a decision and stored it. `secret` is null if it does not know it. */
+  /** Publishes a decision that this server has made and stored. `secret` is null if this server does not know it. */
   decided(room: string, decision: KeepDecision, secret: string | null): void
 }
 
 /** Keeps lists on this server (K10). */
 export interface ListKeeper {
-  /** The secret of each list, by its room. */
+  /** The secret of each kept list, by room id. */
   readonly lists: ReadonlyMap<string, string>
-  /** The newest Keep or Stop that this server knows, by room. Each list has one. */
+  /** The newest Keep or Stop that this server knows, by room id. Every kept list has one. */
   readonly decisions: ReadonlyMap<string, KeepDecision>
   keeps(room: string): boolean
   statusOf(room: string): KeepStatus
   /** `listener` is called when the room's status changes, until the returned function is called. */
   watch(room: string, listener: (status: KeepStatus) => void): () => void
-  /** A tab has entered this room. */
+  /** Called when a tab joins the room. */
   entered(room: string, address: string | null): void
-  /** Null if it is done. `room` and `address` are those of the tab that asks; without an address, another server has counted it. */
+  /**
+   * Handles a Keep or Stop, and resolves to null on success. `room` and `address` are the requesting tab's. A null address means that
+   * another server has already rate-limited the request.
+   */
   keep(request: KeepRequest, room: string, address: string | null): Promise<SignalingRefusal | null>
-  /** Follows another server's decision, unless this one knows a newer one. Only with the secret can it begin to keep a list. */
+  /** Adopts another server's decision, unless this server knows a newer one. Starting to keep a list requires `secret`. */
   adopt(room: string, decision: KeepDecision, secret: string | null): Promise<SignalingRefusal | null>
   shareDecisions(others: SharedDecisions): void
 }

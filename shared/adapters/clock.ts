@@ -2,8 +2,8 @@
 import type { Clock, Millis } from '../host/ports.ts'
 
 /**
- * Two clocks that are read one after the other differ by rounding. If the wall clock is ahead by more than this, the computer was
- * suspended.
+ * Tolerance for rounding between the monotonic and wall clocks. If the wall clock advanced by more than this beyond the monotonic one, the
+ * computer was suspended.
  */
 const GAP_MS = 100
 const TIMER_MAX_MS = 2 ** 31 - 1
@@ -12,12 +12,12 @@ const TIMER_MAX_MS = 2 ** 31 - 1
 export interface TimeSources {
   readonly monotonic: () => Millis
   readonly wall: () => Millis
-  readonly alarm: (ring: () => void) => OneTimer
-  /** Returns a way to run `run` in a separate task, in hidden pages too. */
+  readonly alarm: (fire: () => void) => OneTimer
+  /** Returns a scheduler that runs `run` in a new task, unthrottled even in hidden pages. */
   readonly tasks: (run: () => void) => Tasks
 }
 
-/** Rings once, `delay` milliseconds after the last set(). */
+/** A one-shot timer that fires `delay` milliseconds after the last `set()`. */
 export interface OneTimer {
   set(delay: Millis): void
   close(): void
@@ -38,9 +38,9 @@ export class TabClock implements Clock {
   readonly #alarm: OneTimer
   readonly #tasks: Tasks
   readonly #wakes = new Set<Wake>()
-  /** Wakes that were due when they were requested. They need no alarm. */
+  /** Callbacks that were already due when they were scheduled. They run in the next task, without a timer. */
   readonly #due = new Set<Wake>()
-  #isTaskAsked = false
+  #isTaskScheduled = false
   /** The time to which the alarm is set. Null if it is not set. */
   #alarmAt: Millis | null = null
   #lastMonotonic: Millis
@@ -55,16 +55,16 @@ export class TabClock implements Clock {
     this.#sources = sources
     this.#lastMonotonic = sources.monotonic()
     this.#lastWall = sources.wall()
-    this.#alarm = sources.alarm(() => this.#ring())
+    this.#alarm = sources.alarm(() => this.#fire())
     this.#tasks = sources.tasks(() => {
-      this.#isTaskAsked = false
+      this.#isTaskScheduled = false
       this.#call([...this.#due], this.#due)
     })
   }
 
   /**
-   * performance.now() stops during a suspension in some browsers, and people can change Date.now(). So the larger difference of the two
-   * counts, but only if it exceeds rounding; otherwise the clock would run fast, by up to a millisecond a call. Date.now() is read
+   * performance.now() stops during a suspension in some browsers, and users can change Date.now(). So the clock that advanced more counts,
+   * but only if the difference exceeds rounding; otherwise this clock would run fast by up to a millisecond per call. Date.now() is read
    * between two readings of performance.now(), so that a short stall does not look like a suspension.
    */
   now(): Millis {
@@ -87,14 +87,14 @@ export class TabClock implements Clock {
     const isDue = at <= this.now()
     const wakes = isDue ? this.#due : this.#wakes
     wakes.add(wake)
-    if (isDue) this.#askTask()
+    if (isDue) this.#scheduleTask()
     else this.#arm()
     return () => {
       wakes.delete(wake)
     }
   }
 
-  /** Random numbers are fetched in blocks, because every turn needs one. */
+  /** Random numbers are fetched in blocks, because every step of a node needs one. */
   random(): number {
     if (this.#drawn === this.#bits.length) {
       crypto.getRandomValues(this.#bits)
@@ -103,7 +103,7 @@ export class TabClock implements Clock {
     return this.#bits[this.#drawn++]! / 2 ** 32
   }
 
-  /** How late the last wake came. A leader whose wakes are late for seconds hands over (L11). */
+  /** How late the last timer fired. A leader whose timers are late for seconds transfers leadership (L11). */
   get lateness(): Millis {
     return this.#lateness
   }
@@ -116,8 +116,8 @@ export class TabClock implements Clock {
   }
 
   /**
-   * The alarm is only ever moved to an earlier time. A deadline that is often postponed, as by heartbeats, then causes a superfluous ring
-   * now and then, instead of two messages to the Worker each time.
+   * Only ever moves the alarm earlier. A deadline that is often postponed, as by heartbeats, then costs an occasional spurious wake-up
+   * instead of two Worker messages each time.
    */
   #arm(): void {
     let next = Infinity
@@ -127,13 +127,13 @@ export class TabClock implements Clock {
     this.#alarm.set(Math.min(Math.max(Math.ceil(next - this.now()), 0), TIMER_MAX_MS))
   }
 
-  #askTask(): void {
-    if (this.#isTaskAsked) return
-    this.#isTaskAsked = true
+  #scheduleTask(): void {
+    if (this.#isTaskScheduled) return
+    this.#isTaskScheduled = true
     this.#tasks.ask()
   }
 
-  #ring(): void {
+  #fire(): void {
     this.#alarmAt = null
     const now = this.now()
     const due = [...this.#wakes].filter(({ at }) => at <= now).sort((a, b) => a.at - b.at)
@@ -149,7 +149,7 @@ export class TabClock implements Clock {
       try {
         wake.callback()
       } catch (error) {
-        // Reports the error, and runs the other callbacks all the same.
+        // Rethrow asynchronously, so that the other callbacks still run.
         queueMicrotask(() => {
           throw error
         })
@@ -158,14 +158,14 @@ export class TabClock implements Clock {
   }
 }
 
-/** Those of a page. `start` begins `clock-worker.ts`. */
+/** The time sources of a browser page. `start` creates the Worker that runs `clock-worker.ts`. */
 export function pageSources(start: () => Worker): TimeSources {
-  return { monotonic: () => performance.now(), wall: () => Date.now(), alarm: (ring) => workerAlarm(ring, start), tasks: messageTasks }
+  return { monotonic: () => performance.now(), wall: () => Date.now(), alarm: (fire) => workerAlarm(fire, start), tasks: messageTasks }
 }
 
-/** If Workers fail, timers of the page are used. Hidden tabs then wake only once a second. */
-function workerAlarm(ring: () => void, start: () => Worker): OneTimer {
-  const fallback = timerAlarm(ring)
+/** A timer that runs in a Worker. Falls back to the page's timers if the Worker fails; hidden tabs then wake only once a second. */
+function workerAlarm(fire: () => void, start: () => Worker): OneTimer {
+  const fallback = timerAlarm(fire)
   let worker: Worker
   try {
     worker = start()
@@ -176,9 +176,9 @@ function workerAlarm(ring: () => void, start: () => Worker): OneTimer {
   let works = true
   worker.addEventListener('message', () => {
     due = null
-    if (works) ring()
+    if (works) fire()
   })
-  // The script failed to load or crashed. Its timer is set again here.
+  // The Worker's script failed to load or crashed. Move its pending timer to the fallback.
   worker.addEventListener('error', (event) => {
     event.preventDefault()
     works = false
@@ -198,7 +198,7 @@ function workerAlarm(ring: () => void, start: () => Worker): OneTimer {
   }
 }
 
-/** A message arrives before any timer could, and is never throttled. */
+/** Schedules tasks through a MessageChannel, which is faster than any timer and never throttled. */
 export function messageTasks(run: () => void): Tasks {
   const { port1, port2 } = new MessageChannel()
   port1.addEventListener('message', run)
@@ -209,12 +209,12 @@ export function messageTasks(run: () => void): Tasks {
   }
 }
 
-export function timerAlarm(ring: () => void): OneTimer {
+export function timerAlarm(fire: () => void): OneTimer {
   let timer: ReturnType<typeof setTimeout> | undefined
   return {
     set(delay) {
       clearTimeout(timer)
-      timer = setTimeout(ring, delay)
+      timer = setTimeout(fire, delay)
     },
     close() {
       clearTimeout(timer)
@@ -222,9 +222,8 @@ export function timerAlarm(ring: () => void): OneTimer {
   }
 }
 
-// The Clock of a Node process.
 
-/** Keeps the process alive until it is closed. */
+/** The Clock for a Node process. Keeps the process alive until it is closed. */
 export function systemClock(): TabClock {
   return new TabClock({ monotonic: () => performance.now(), wall: () => Date.now(), alarm: timerAlarm, tasks: messageTasks })
 }

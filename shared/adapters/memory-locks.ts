@@ -1,15 +1,15 @@
-/** The locks of one machine in a single process. Documents can be opened and can die, as pages do. */
+/** In-process Locks for one machine. Each simulated document holds locks until it releases them or dies, as a page does with Web Locks. */
 import type { Clock, Millis, NodeId } from '../host/ports.ts'
 import type { HeldLock, Locks } from '../supervisor/ports.ts'
 
 interface Waiter {
   readonly document: MemoryLocks
   readonly granted: () => void
-  /** False for `whenFree`, which does not keep the lock. */
+  /** False for `whenFree`, which does not hold the lock once it is granted. */
   readonly keeps: boolean
 }
 
-interface Named {
+interface LockState {
   holder: MemoryLocks | null
   readonly queue: Waiter[]
 }
@@ -17,8 +17,8 @@ interface Named {
 export class MemoryMachine {
   readonly documents = new Set<MemoryLocks>()
   readonly clock: Clock
-  /** Only locks that are held. */
-  readonly #locks = new Map<string, Named>()
+  /** The locks that are currently held, by name. */
+  readonly #locks = new Map<string, LockState>()
 
   constructor(clock: Clock) {
     this.clock = clock
@@ -30,7 +30,7 @@ export class MemoryMachine {
     return document
   }
 
-  /** The document dies: all its locks are released and its waiting requests are cancelled. */
+  /** Kills a document: releases all its locks and cancels its pending requests. */
   die(document: MemoryLocks): void {
     this.documents.delete(document)
     for (const [name, lock] of this.#locks) {
@@ -63,7 +63,7 @@ export class MemoryMachine {
     this.#grant(name, lock)
   }
 
-  #grant(name: string, lock: Named): void {
+  #grant(name: string, lock: LockState): void {
     while (lock.holder === null) {
       const next = lock.queue.shift()
       // Most names are used once, so a lock that is free and has no waiters is dropped.
@@ -82,7 +82,7 @@ export class MemoryLocks implements Locks {
     this.#machine = machine
   }
 
-  take(name: string, patience: Millis): Promise<HeldLock | null> {
+  take(name: string, timeout: Millis): Promise<HeldLock | null> {
     return new Promise((resolve) => {
       let isHeld = false
       let stop = (): void => {}
@@ -105,8 +105,8 @@ export class MemoryLocks implements Locks {
       }
       this.#machine.wait(name, waiter)
       if (isHeld) return
-      if (patience <= 0) giveUp()
-      else stop = this.#machine.clock.wake(this.#machine.clock.now() + patience, giveUp)
+      if (timeout <= 0) giveUp()
+      else stop = this.#machine.clock.wake(this.#machine.clock.now() + timeout, giveUp)
     })
   }
 

@@ -9,7 +9,7 @@ import { randomId } from './random-id.ts'
 
 type Records = Map<number, Uint8Array>
 
-/** Those of a guest, who stores nothing. */
+/** In-memory supervisor ports for a guest, which persists nothing. */
 export function portsInMemory<C extends Clock>(clock: C): SupervisorPorts & { readonly clock: C } {
   const storage = new MemoryStorage()
   const [disk, registry, outbox] = [new MemoryDisk(storage), new MemoryRegistry(storage), new MemoryOutbox(storage)]
@@ -24,7 +24,7 @@ export class MemoryStorage {
   readonly outbox = new Map<string, Map<string, MemorySession>>()
   machine: MachineId | null = null
   person: Person | null = null
-  /** The most bytes that all journals together may have. */
+  /** The quota in bytes for all journals together. */
   capacity = Infinity
 
   hasRoomFor(bytes: number): boolean {
@@ -69,10 +69,10 @@ export class MemoryDisk implements Disk {
     const bytes = added.reduce((sum, record) => sum + record.byteLength, 0)
     if (!this.#storage.hasRoomFor(bytes)) return { ok: false, error: { type: 'full' } }
     if (replace) records.clear()
-    const begun = (read.at(-1)?.number ?? 0) + 1
-    for (const [k, record] of added.entries()) records.set(begun + k, record.slice())
-    const journal = new MemoryJournal(this.#storage, node, records, begun)
-    return { ok: true, value: { journal, last: begun + added.length - 1 } }
+    const openingRecord = (read.at(-1)?.number ?? 0) + 1
+    for (const [k, record] of added.entries()) records.set(openingRecord + k, record.slice())
+    const journal = new MemoryJournal(this.#storage, node, records, openingRecord)
+    return { ok: true, value: { journal, last: openingRecord + added.length - 1 } }
   }
 
   async remove(node: NodeId): Promise<void> {
@@ -84,15 +84,15 @@ class MemoryJournal implements Journal {
   readonly #storage: MemoryStorage
   readonly #node: NodeId
   readonly #records: Records
-  /** The number of the first record that this opening added. */
-  readonly #begun: number
+  /** The number of the first record added when the journal was opened. Compaction never deletes it. */
+  readonly #openingRecord: number
   #open = true
 
-  constructor(storage: MemoryStorage, node: NodeId, records: Records, begun: number) {
+  constructor(storage: MemoryStorage, node: NodeId, records: Records, openingRecord: number) {
     this.#storage = storage
     this.#node = node
     this.#records = records
-    this.#begun = begun
+    this.#openingRecord = openingRecord
   }
 
   append(number: number, record: Uint8Array): Promise<Result<null, SaveError>> {
@@ -102,7 +102,7 @@ class MemoryJournal implements Journal {
   async compact(first: number, records: readonly Uint8Array[]): Promise<Result<null, SaveError>> {
     const added = await this.#add(first, records)
     if (!added.ok) return added
-    for (const number of this.#records.keys()) if (number < first && number !== this.#begun) this.#records.delete(number)
+    for (const number of this.#records.keys()) if (number < first && number !== this.#openingRecord) this.#records.delete(number)
     return added
   }
 

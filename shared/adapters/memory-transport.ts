@@ -1,8 +1,8 @@
-/** A Transport in memory. Every tab is linked to every other, and every call arrives one turn later. */
+/** An in-memory Transport. All tabs are fully connected, and everything is delivered asynchronously. */
 import type { TabId, Transport, TransportListener } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 
-/** Calls `work` after so many milliseconds. */
+/** Schedules `work` after `ms` milliseconds. */
 export type Later = (work: () => void, ms?: number) => unknown
 
 export class MemoryNet {
@@ -11,7 +11,7 @@ export class MemoryNet {
   readonly #silence: number
   readonly later: Later
 
-  /** `silence`: milliseconds until a cut link counts as down. `later`: the clock by which messages travel. */
+  /** `silence` is the time in milliseconds until a cut link counts as down. `later` schedules deliveries. */
   constructor(silence = 5, later: Later = (work, ms) => setTimeout(work, ms)) {
     this.#silence = silence
     this.later = later
@@ -23,7 +23,7 @@ export class MemoryNet {
     return transport
   }
 
-  /** The tab disappears without a farewell. */
+  /** Removes a tab without a farewell, as a crash would. */
   crash(tab: TabId): void {
     const transport = this.#tabs.get(tab)
     this.#tabs.delete(tab)
@@ -40,8 +40,8 @@ export class MemoryNet {
     for (const one of tabs) {
       for (const other of tabs) {
         if (one.tab >= other.tab || this.#refused.has(pairOf(one.tab, other.tab))) continue
-        if (one.isCut(other.tab) || other.isCut(one.tab)) this.later(() => this.#silent(one, other), this.#silence)
-        else this.later(() => this.#meet(one, other))
+        if (one.isCut(other.tab) || other.isCut(one.tab)) this.later(() => this.#timeOut(one, other), this.#silence)
+        else this.later(() => this.#connect(one, other))
       }
     }
   }
@@ -51,14 +51,14 @@ export class MemoryNet {
     this.later(() => this.#tabs.get(to)?.refusedBy(from, reason))
   }
 
-  #meet(one: MemoryTransport, other: MemoryTransport): void {
+  #connect(one: MemoryTransport, other: MemoryTransport): void {
     const isOpen = this.#tabs.get(one.tab) === one && this.#tabs.get(other.tab) === other
     if (!isOpen || one.isCut(other.tab) || other.isCut(one.tab) || this.#refused.has(pairOf(one.tab, other.tab))) return
     one.meet(other)
     other.meet(one)
   }
 
-  #silent(one: MemoryTransport, other: MemoryTransport): void {
+  #timeOut(one: MemoryTransport, other: MemoryTransport): void {
     if (!one.isCut(other.tab) && !other.isCut(one.tab)) return
     one.lose(other.tab)
     other.lose(one.tab)
@@ -90,17 +90,17 @@ class MemoryTransport implements Transport {
 
   setHello(hello: Uint8Array): void {
     this.#hello = hello
-    for (const tab of this.#links) this.#tell(tab, (peer) => peer.#listener?.hello(this.tab, hello))
+    for (const tab of this.#links) this.#deliver(tab, (peer) => peer.#listener?.hello(this.tab, hello))
     this.#net.settle()
   }
 
   send(tab: TabId, message: Uint8Array): void {
-    if (message.byteLength <= LIMITS.messageBytes) this.#tell(tab, (peer) => peer.#listener?.message(this.tab, message))
+    if (message.byteLength <= LIMITS.messageBytes) this.#deliver(tab, (peer) => peer.#listener?.message(this.tab, message))
   }
 
   farewell(frames: readonly { readonly tab: TabId; readonly message: Uint8Array }[]): void {
-    for (const { tab, message } of frames) this.#tell(tab, (peer) => peer.#listener?.message(this.tab, message))
-    for (const tab of this.#links) this.#tell(tab, (peer) => peer.lose(this.tab))
+    for (const { tab, message } of frames) this.#deliver(tab, (peer) => peer.#listener?.message(this.tab, message))
+    for (const tab of this.#links) this.#deliver(tab, (peer) => peer.lose(this.tab))
     this.#links.clear()
     this.#listener = null
   }
@@ -145,8 +145,8 @@ class MemoryTransport implements Transport {
     this.#listener?.refused(tab, reason)
   }
 
-  /** Delivers one turn later, if the link is still up then. */
-  #tell(tab: TabId, deliver: (peer: MemoryTransport) => void): void {
+  /** Delivers asynchronously, if the link is still up by then. */
+  #deliver(tab: TabId, deliver: (peer: MemoryTransport) => void): void {
     if (!this.#links.has(tab) || this.#cut.has(tab)) return
     this.#net.later(() => {
       const peer = this.#net.get(tab)

@@ -1,4 +1,4 @@
-/** The channel of a tab without WebRTC. Others reach it over the signaling server. */
+/** A channel that fails at once, for members without WebRTC. Peers reach such a member through the signaling server. */
 import { DIRECT_CAPACITY, type OpenChannel } from '../mesh/types.ts'
 
 export const neverOpens: OpenChannel = (_, events) => {

@@ -1,4 +1,4 @@
-/** The connection to the signaling server over socket.io; only this file uses its client. Everything that the server sends is checked. */
+/** The socket.io client for the signaling server; only this file uses socket.io-client. Everything that the server sends is validated. */
 import { io, type Socket } from 'socket.io-client'
 import type { Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
@@ -28,20 +28,22 @@ interface Options {
   readonly agent?: object | undefined
 }
 
-/** Our own limit for signals. It is below the server's, so that signals are delayed instead of refused. */
-const PACE = { burst: 3 * LIMITS.roomTabs, perSecond: LIMITS.signalsPerSecond } as const
+/** The client-side rate limit for signals. It is below the server's, so that signals are delayed instead of refused. */
+const SIGNAL_RATE = { burst: 3 * LIMITS.roomTabs, perSecond: LIMITS.signalsPerSecond } as const
 const QUEUE_MAX = 1_000
-const JOIN_WITHIN = 10_000
-/** The server stores the list before it answers. */
-const KEEP_WITHIN = 20_000
+const JOIN_TIMEOUT = 10_000
+/** Longer than the join timeout, because the server stores the list before it answers. */
+const KEEP_TIMEOUT = 20_000
 /** WebSockets take one round trip instead of three. Polling is for networks that block them. */
-const WAYS: readonly string[] = ['websocket', 'polling']
-/** In some networks and browsers a WebSocket never connects and reports no error. After this time, polling is tried first. */
-const WEBSOCKET_WITHIN = 3_000
-/** A slow network may take nearly as long as it needs. */
-const POLLING_WITHIN = 20_000
+const TRANSPORTS: readonly string[] = ['websocket', 'polling']
+/**
+ * On some networks and browsers a WebSocket never connects and reports no error. After this timeout, the next attempt starts with polling.
+ */
+const WEBSOCKET_TIMEOUT = 3_000
+/** Generous, so that a slow network can still connect. */
+const POLLING_TIMEOUT = 20_000
 
-/** For members on a server, who choose their request later. */
+/** A signaling factory for headless members, which create their join request later. */
 export function introducedAt(url: string, clock: Clock, agent?: object): (request: JoinRequest) => Introduce {
   return (request) => (events) => introduce({ url, request, clock, agent }, events)
 }
@@ -50,14 +52,14 @@ export function introduce({ url, request, clock, agent }: Options, events: Intro
   const { origin, pathname, hostname } = new URL(url)
   const socket: Socket<ServerToClient, ClientToServer> = io(origin, {
     path: `${pathname}socket.io/`,
-    transports: [...WAYS],
+    transports: [...TRANSPORTS],
     tryAllTransports: true,
-    timeout: WEBSOCKET_WITHIN,
+    timeout: WEBSOCKET_TIMEOUT,
     reconnectionDelay: 200,
     reconnectionDelayMax: 3_000,
     randomizationFactor: 0.5,
     forceNew: true,
-    // The types of socket.io are those for browsers.
+    // Cast, because socket.io's types describe the browser options.
     agent: (agent ?? false) as boolean,
   })
   const session = new SignalingSession(socket, request, hostname, clock, events)
@@ -81,10 +83,10 @@ class SignalingSession {
   #isFailing = false
   #failures = 0
   #beginsWithPolling = false
-  #websocketWithin = WEBSOCKET_WITHIN
+  #websocketTimeout = WEBSOCKET_TIMEOUT
   #queue: SignalRequest[] = []
   #bucket: Bucket | undefined
-  #cancelPace: (() => void) | null = null
+  #cancelFlush: (() => void) | null = null
 
   constructor(socket: Socket<ServerToClient, ClientToServer>, request: JoinRequest, host: string, clock: Clock, events: IntroducerEvents) {
     this.#socket = socket
@@ -94,15 +96,15 @@ class SignalingSession {
     this.#events = events
     socket.on('connect', () => this.#join())
     socket.on('disconnect', (reason) => {
-      if (this.#beginsWithPolling && reason === 'transport error') this.#beginOtherWay()
-      this.#lost(reason === 'io server disconnect')
+      if (this.#beginsWithPolling && reason === 'transport error') this.#swapTransports()
+      this.#handleDisconnect(reason === 'io server disconnect')
     })
     socket.on('connect_error', ({ message }) => {
       this.#isFailing = true
       events.count('signaling:connect')
-      // The server refused with a reason. socket.io tries again by itself only if nobody answered.
-      if (!socket.active) this.#later()
-      else if (message === 'timeout' || this.#beginsWithPolling) this.#beginOtherWay()
+      // An inactive socket means that the server refused the connection. socket.io reconnects by itself only if the server did not answer.
+      if (!socket.active) this.#reconnectLater()
+      else if (message === 'timeout' || this.#beginsWithPolling) this.#swapTransports()
     })
     // One listener for all events, so that every argument is checked.
     socket.onAny((event: unknown, argument: unknown) => this.#receive(event, argument))
@@ -117,7 +119,7 @@ class SignalingSession {
 
   retryNow(): void {
     if (this.#isClosed || this.#socket.connected || !this.#isFailing) return
-    // Resets the delay between attempts.
+    // Reconnecting resets socket.io's backoff.
     this.#isFailing = false
     this.#socket.disconnect()
     this.#socket.connect()
@@ -125,7 +127,7 @@ class SignalingSession {
 
   async keep(request: KeepRequest): Promise<SignalingRefusal | null> {
     const answer: unknown = await this.#socket
-      .timeout(KEEP_WITHIN)
+      .timeout(KEEP_TIMEOUT)
       .emitWithAck('keep', request)
       .catch(() => ({ ok: false, refusal: 'not-stored' }))
     return readRefusal(answer)
@@ -134,30 +136,30 @@ class SignalingSession {
   close(): void {
     this.#isClosed = true
     this.#isUp = false
-    this.#cancelPace?.()
+    this.#cancelFlush?.()
     this.#socket.disconnect()
   }
 
   /**
-   * WebSockets and polling take turns at being tried first. Once connected by polling, socket.io still switches to a WebSocket if one
-   * works. Behind a balancer that leads each request to another server, only WebSockets work, though one may have been slow.
+   * Alternates whether WebSocket or polling is tried first. After connecting by polling, socket.io still upgrades to a WebSocket if it can.
+   * Polling cannot be the permanent choice: behind a load balancer without sticky sessions only WebSockets work, even if one was slow.
    */
-  #beginOtherWay(): void {
+  #swapTransports(): void {
     const { io: manager } = this.#socket
     this.#beginsWithPolling = !this.#beginsWithPolling
-    manager.opts.transports = this.#beginsWithPolling ? WAYS.toReversed() : [...WAYS]
-    if (!this.#beginsWithPolling) this.#websocketWithin = Math.min(2 * this.#websocketWithin, POLLING_WITHIN)
-    manager.timeout(this.#beginsWithPolling ? POLLING_WITHIN : this.#websocketWithin)
+    manager.opts.transports = this.#beginsWithPolling ? TRANSPORTS.toReversed() : [...TRANSPORTS]
+    if (!this.#beginsWithPolling) this.#websocketTimeout = Math.min(2 * this.#websocketTimeout, POLLING_TIMEOUT)
+    manager.timeout(this.#beginsWithPolling ? POLLING_TIMEOUT : this.#websocketTimeout)
   }
 
   #join(): void {
     const { id } = this.#socket
-    this.#socket.timeout(JOIN_WITHIN).emit('join', this.#request, (error: Error | null, answer: unknown) => {
+    this.#socket.timeout(JOIN_TIMEOUT).emit('join', this.#request, (error: Error | null, answer: unknown) => {
       if (this.#isClosed || this.#socket.id !== id) return
       const joined = error === null ? readJoined(answer) : null
       if (joined?.ok === true) {
         this.#failures = 0
-        this.#websocketWithin = WEBSOCKET_WITHIN
+        this.#websocketTimeout = WEBSOCKET_TIMEOUT
         this.#isUp = true
         this.#events.up({ ...joined, ice: [...joined.ice, ...this.#ownStun(joined.stun)] })
         return
@@ -165,7 +167,7 @@ class SignalingSession {
       this.#events.count(joined === null ? 'signaling:no-answer' : `signaling:${joined.refusal}`)
       if (joined?.refusal === 'room-full') this.#events.full()
       this.#socket.disconnect()
-      this.#later()
+      this.#reconnectLater()
     })
   }
 
@@ -174,14 +176,14 @@ class SignalingSession {
     return port === undefined ? [] : [{ urls: [`stun:${this.#host}:${port}`] }]
   }
 
-  #lost(isFinal: boolean): void {
+  #handleDisconnect(isFinal: boolean): void {
     this.#queue = []
     if (this.#isUp) this.#events.down()
     this.#isUp = false
-    if (isFinal) this.#later()
+    if (isFinal) this.#reconnectLater()
   }
 
-  #later(): void {
+  #reconnectLater(): void {
     const delay = 1_000 + retryDelay(this.#failures, this.#clock.random())
     this.#failures += 1
     this.#clock.wake(this.#clock.now() + delay, () => {
@@ -203,7 +205,7 @@ class SignalingSession {
   #flush(): void {
     const now = this.#clock.now()
     while (this.#queue.length > 0) {
-      const bucket = take(this.#bucket, PACE, now)
+      const bucket = take(this.#bucket, SIGNAL_RATE, now)
       if (bucket === null) break
       this.#bucket = bucket
       this.#socket.emit('signal', this.#queue.shift()!, (answer: unknown) => {
@@ -211,9 +213,9 @@ class SignalingSession {
         if (refusal !== null) this.#events.count(`signaling:${refusal}`)
       })
     }
-    if (this.#queue.length === 0 || this.#cancelPace !== null) return
-    this.#cancelPace = this.#clock.wake(now + 1_000 / PACE.perSecond, () => {
-      this.#cancelPace = null
+    if (this.#queue.length === 0 || this.#cancelFlush !== null) return
+    this.#cancelFlush = this.#clock.wake(now + 1_000 / SIGNAL_RATE.perSecond, () => {
+      this.#cancelFlush = null
       this.#flush()
     })
   }

@@ -1,7 +1,6 @@
 /**
- * The direct link between this tab and one other: the line in use, at most one attempt at a new one beside it, and the time of the next
- * attempt. The lower tab id initiates, so that the two attempts never collide. Every attempt has an epoch, and signals of other epochs
- * are dropped.
+ * The direct WebRTC connection to one peer: the active link, at most one concurrent attempt at a new one, and the retry timer. The tab with
+ * the lower id makes the offer, which avoids glare. Every attempt has an epoch, and signals from other epochs are dropped.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { PeerLink, type LastFrame, type LineEvent } from './link.ts'
@@ -12,27 +11,27 @@ import { directSilence } from './link-timeouts.ts'
 import type { ChannelSignal } from './types.ts'
 
 /**
- * ICE may report a connection although nobody answers: after a cut, or with a stopped page. After this time, another attempt is made
- * beside it.
+ * ICE may report a connection although the peer does not answer, as after a cut or with a frozen page. After this long, a new attempt is
+ * started alongside the silent link.
  */
-const SILENT_PATIENCE: Millis = 30_000
+const SILENT_LINK_TIMEOUT: Millis = 30_000
 
 export class DirectConnection {
   readonly tab: TabId
   readonly #owner: PairOwner
   readonly #isInitiator: boolean
-  /** The signaling server says that the other tab is in the room. */
+  /** True while the signaling server lists the peer in the room. */
   #isPresent = false
   #presentAt: Millis = Infinity
-  /** When the last working link went down. Null before the first. */
+  /** When a working link last went down. Null if none has yet. */
   #lostAt: Millis | null = null
   #live: PeerLink | null = null
   #attempt: Attempt | null = null
   #lastEpoch = 0
   #failures = 0
   #retryAt: Millis = 0
-  readonly #asking = new Asking()
-  #hurriedAt = -Infinity
+  readonly #offerRequests = new OfferRequests()
+  #retryRequestedAt = -Infinity
 
   constructor(tab: TabId, owner: PairOwner) {
     this.tab = tab
@@ -45,9 +44,9 @@ export class DirectConnection {
     return this.#attempt === null ? 'waiting' : 'connecting'
   }
 
-  /** A link is being made, here or there. */
+  /** True while a connection attempt is in progress, or the peer was recently asked to start one. */
   get isConnecting(): boolean {
-    return this.#attempt !== null || (!this.#isInitiator && this.#live === null && this.#owner.now() < this.#asking.dueAt)
+    return this.#attempt !== null || (!this.#isInitiator && this.#live === null && this.#owner.now() < this.#offerRequests.dueAt)
   }
 
   get isIdle(): boolean {
@@ -55,19 +54,22 @@ export class DirectConnection {
   }
 
   get dueAt(): Millis {
-    const { candidates, deadline = Infinity, line } = this.#attempt ?? {}
-    const retryAt = this.#wouldTry() ? Math.max(this.#retryAt, this.#silentUntil()) : Infinity
-    const askAt = this.#wouldAsk() ? this.#asking.dueAt : Infinity
-    return Math.min(this.#live?.dueAt ?? Infinity, line?.dueAt ?? Infinity, deadline, candidates?.dueAt ?? Infinity, retryAt, askAt)
+    const { candidates, deadline = Infinity, line: link } = this.#attempt ?? {}
+    const retryAt = this.#shouldConnect() ? Math.max(this.#retryAt, this.#silentUntil()) : Infinity
+    const askAt = this.#shouldRequestOffer() ? this.#offerRequests.dueAt : Infinity
+    return Math.min(this.#live?.dueAt ?? Infinity, link?.dueAt ?? Infinity, deadline, candidates?.dueAt ?? Infinity, retryAt, askAt)
   }
 
-  /** Since when the other tab has been in the room without this link, and whether there ever was one. Null if nothing is missing. */
+  /**
+   * Since when the peer has been in the room without a direct link, and whether it had one before. Null if the link is up or the peer is
+   * absent.
+   */
   get missing(): { readonly since: Millis; readonly isAgain: boolean } | null {
     if (!this.#isPresent || this.#live?.isUp === true) return null
     return this.#lostAt === null ? { since: this.#presentAt, isAgain: false } : { since: this.#lostAt, isAgain: true }
   }
 
-  /** The line in use, if messages can be sent. */
+  /** The active link, or null unless it is up. */
   get line(): PeerLink | null {
     return this.#live?.isUp === true ? this.#live : null
   }
@@ -85,19 +87,19 @@ export class DirectConnection {
     this.#attempt?.line.pass(now, isLate)
     this.#attempt?.candidates.pass(now)
     if (this.#attempt !== null && now >= this.#attempt.deadline) this.#fail('late')
-    if (this.#wouldTry() && now >= Math.max(this.#retryAt, this.#silentUntil())) this.#open(this.#owner.nextEpoch(), true)
-    if (this.#wouldAsk() && now >= this.#asking.dueAt) this.#ask(now)
+    if (this.#shouldConnect() && now >= Math.max(this.#retryAt, this.#silentUntil())) this.#open(this.#owner.nextEpoch(), true)
+    if (this.#shouldRequestOffer() && now >= this.#offerRequests.dueAt) this.#requestOffer(now)
   }
 
-  /** Conditions have improved, so do not wait for the next attempt. */
+  /** Retries without waiting for the backoff. Call it when network conditions have improved. */
   retryNow(): void {
     const now = this.#owner.now()
-    this.#hurriedAt = now
+    this.#retryRequestedAt = now
     this.#live?.retryNow()
     if (this.#attempt !== null || this.#live?.isUp === true || !this.#isPresent) return
     this.#retryAt = now
     this.#failures = 0
-    if (!this.#isInitiator && this.#owner.crowd.wants(this.tab) && this.#owner.canStart()) this.#ask(now)
+    if (!this.#isInitiator && this.#owner.crowd.wants(this.tab) && this.#owner.canStart()) this.#requestOffer(now)
   }
 
   receive(bytes: Uint8Array): void {
@@ -105,17 +107,17 @@ export class DirectConnection {
     if (signal === null) return this.#owner.count('refused:signal')
     switch (signal.type) {
       case 'offer':
-        return this.#accept(signal.epoch, signal.sdp)
+        return this.#handleOffer(signal.epoch, signal.sdp)
       case 'answer':
-        return this.#answered(signal.epoch, signal.sdp)
+        return this.#handleAnswer(signal.epoch, signal.sdp)
       case 'candidates':
-        return this.#candidates(signal.epoch, signal.candidates)
+        return this.#handleCandidates(signal.epoch, signal.candidates)
       case 'want':
-        return this.#wanted()
+        return this.#handleWant()
     }
   }
 
-  /** Sends the last frame on every open channel, whether or not anybody answers there. */
+  /** Sends a final frame on every open channel, even a silent one, and closes them. */
   end(frame: LastFrame): void {
     this.#live?.end(frame)
     this.#attempt?.line.end(frame)
@@ -130,28 +132,31 @@ export class DirectConnection {
     this.#isPresent = false
   }
 
-  #wouldTry(): boolean {
-    return this.#isInitiator && this.#isMissing() && (this.#asking.isAsked || this.#owner.crowd.wants(this.tab)) && this.#owner.canStart()
+  #shouldConnect(): boolean {
+    return this.#isInitiator && this.#isMissing() && (this.#offerRequests.isAsked || this.#owner.crowd.wants(this.tab)) && this.#owner.canStart()
   }
 
-  /** In a large room, the other side may not begin by itself (N15). */
-  #wouldAsk(): boolean {
-    const { crowd } = this.#owner
-    return !this.#isInitiator && this.#isMissing() && crowd.isLoose(this.tab) && crowd.wants(this.tab) && this.#owner.canStart()
+  /** Whether to request an offer. In a large room, the initiator may not need this link and would never start it (N15). */
+  #shouldRequestOffer(): boolean {
+    const { crowd: topology } = this.#owner
+    return !this.#isInitiator && this.#isMissing() && topology.isLoose(this.tab) && topology.wants(this.tab) && this.#owner.canStart()
   }
 
   #isMissing(): boolean {
     return this.#isPresent && this.#attempt === null && this.#live?.isUp !== true && !this.#owner.isCut(this.tab)
   }
 
-  #ask(now: Millis): void {
-    if (this.#asking.ask(now)) this.#say({ type: 'want' })
+  #requestOffer(now: Millis): void {
+    if (this.#offerRequests.ask(now)) this.#sendSignal({ type: 'want' })
   }
 
-  /** A new handshake helps only after ICE has lost the other side. It does not help after a cut, or with a stopped page. */
+  /**
+   * The earliest time to replace a silent link. A new handshake helps only once ICE has lost the peer, not after a cut or with a frozen
+   * page.
+   */
   #silentUntil(): Millis {
     if (this.#live === null || !this.#live.channel.isConnected()) return -Infinity
-    return Math.max(this.#live.since ?? 0, this.#hurriedAt) + SILENT_PATIENCE
+    return Math.max(this.#live.since ?? 0, this.#retryRequestedAt) + SILENT_LINK_TIMEOUT
   }
 
   #open(epoch: number, initiator: boolean): Attempt {
@@ -159,7 +164,7 @@ export class DirectConnection {
     this.#owner.count('attempt:made')
     // Assigned below. A channel calls nothing before its constructor has returned.
     let attempt: Attempt | null = null
-    const line = new PeerLink(
+    const link = new PeerLink(
       {
         now: () => this.#owner.now(),
         hello: () => this.#owner.hello(),
@@ -170,7 +175,7 @@ export class DirectConnection {
         reschedule: () => this.#owner.reschedule(),
         count: (what) => this.#owner.count(what),
         moved: (bytes) => this.#owner.moved(bytes),
-        tell: (event) => this.#heard(line, event),
+        tell: (event) => this.#handleLinkEvent(link, event),
       },
       (events) =>
         this.#owner.openChannel(
@@ -179,28 +184,28 @@ export class DirectConnection {
         ),
     )
     const deadline = this.#owner.now() + CONNECT_WITHIN + this.#owner.crowd.slackFor(this.tab)
-    const candidates = new Candidates((some) => this.#say({ type: 'candidates', epoch, candidates: some }))
-    attempt = { epoch, line, deadline, candidates, isAnswered: !initiator }
+    const candidates = new Candidates((some) => this.#sendSignal({ type: 'candidates', epoch, candidates: some }))
+    attempt = { epoch, line: link, deadline, candidates, isAnswered: !initiator }
     this.#attempt = attempt
     this.#owner.reschedule()
     return attempt
   }
 
-  #accept(epoch: number, sdp: string): void {
+  #handleOffer(epoch: number, sdp: string): void {
     if (this.#isInitiator) return this.#owner.count('refused:wrong-side')
     if (epoch <= this.#lastEpoch) return this.#owner.count('refused:epoch')
     this.#attempt?.line.destroy()
     this.#open(epoch, false).line.channel.signal({ type: 'offer', sdp })
   }
 
-  #answered(epoch: number, sdp: string): void {
+  #handleAnswer(epoch: number, sdp: string): void {
     const attempt = this.#attempt
     if (attempt === null || attempt.epoch !== epoch || attempt.isAnswered) return this.#owner.count('refused:epoch')
     attempt.isAnswered = true
     attempt.line.channel.signal({ type: 'answer', sdp })
   }
 
-  #candidates(epoch: number, candidates: readonly Candidate[]): void {
+  #handleCandidates(epoch: number, candidates: readonly Candidate[]): void {
     const attempt = this.#attempt
     // The attempt may have succeeded before its last candidates arrived.
     if (attempt === null && epoch === this.#lastEpoch) return undefined
@@ -209,57 +214,57 @@ export class DirectConnection {
     for (const candidate of candidates) attempt.line.channel.signal({ type: 'candidate', candidate })
   }
 
-  #wanted(): void {
+  #handleWant(): void {
     const now = this.#owner.now()
-    if (!this.#isInitiator || !this.#asking.ask(now)) return this.#owner.count('refused:want')
-    this.#asking.isAsked = true
+    if (!this.#isInitiator || !this.#offerRequests.ask(now)) return this.#owner.count('refused:want')
+    this.#offerRequests.isAsked = true
     this.#retryAt = now
     this.#owner.reschedule()
   }
 
   #signal(attempt: Attempt, signal: ChannelSignal): void {
     if (this.#attempt !== attempt) return
-    if (signal.type !== 'candidate') return this.#say({ type: signal.type, epoch: attempt.epoch, sdp: signal.sdp })
+    if (signal.type !== 'candidate') return this.#sendSignal({ type: signal.type, epoch: attempt.epoch, sdp: signal.sdp })
     attempt.candidates.add(signal.candidate, this.#owner.now())
     this.#owner.reschedule()
   }
 
-  #say(signal: Signal): void {
+  #sendSignal(signal: Signal): void {
     this.#owner.signal(this.tab, encodeSignal(signal))
   }
 
-  #heard(line: PeerLink, event: LineEvent): void {
-    if (event.type === 'up' && line !== this.#live) this.#replace(line)
-    if (line !== this.#live) {
-      // The only event of an attempt is its end.
+  #handleLinkEvent(link: PeerLink, event: LineEvent): void {
+    if (event.type === 'up' && link !== this.#live) this.#replace(link)
+    if (link !== this.#live) {
+      // A link that is not yet active can only report that it ended.
       if (event.type === 'closed') this.#fail('closed')
-      if (event.type === 'refused') this.#over(event)
-      if (event.type === 'bye') this.#over({ type: 'gone' })
+      if (event.type === 'refused') this.#terminate(event)
+      if (event.type === 'bye') this.#terminate({ type: 'gone' })
       return
     }
-    if (event.type === 'closed') return this.#lost()
-    if (event.type === 'bye' && line.isUp && event.message.byteLength > 0) this.#tell({ type: 'message', message: event.message })
-    if (event.type === 'bye') return this.#over({ type: 'gone' })
-    if (event.type === 'refused') return this.#over(event)
+    if (event.type === 'closed') return this.#handleClosed()
+    if (event.type === 'bye' && link.isUp && event.message.byteLength > 0) this.#emit({ type: 'message', message: event.message })
+    if (event.type === 'bye') return this.#terminate({ type: 'gone' })
+    if (event.type === 'refused') return this.#terminate(event)
     if (event.type === 'up') this.#abandon()
-    return this.#tell(event)
+    return this.#emit(event)
   }
 
-  #tell(event: PairEvent): void {
+  #emit(event: PairEvent): void {
     if (event.type === 'down') this.#lostAt = this.#owner.now()
     this.#owner.tell(this.tab, event)
   }
 
-  /** Both sides of the attempt have exchanged HELLOs, so it becomes the line. */
-  #replace(line: PeerLink): void {
+  /** Makes an attempt's link the active one, once both sides have exchanged HELLOs. */
+  #replace(link: PeerLink): void {
     const old = this.#live
-    this.#live = line
+    this.#live = link
     this.#attempt = null
-    if (old?.isUp === true) this.#tell({ type: 'down' })
+    if (old?.isUp === true) this.#emit({ type: 'down' })
     old?.destroy()
   }
 
-  /** The line in use works again, so the attempt beside it is closed. The other side sees that. */
+  /** Cancels the concurrent attempt, because the active link has recovered. The peer sees that channel close. */
   #abandon(): void {
     if (!this.#isInitiator) return
     this.#attempt?.line.destroy()
@@ -270,62 +275,62 @@ export class DirectConnection {
     this.#attempt?.line.destroy()
     this.#attempt = null
     this.#owner.count(`attempt:${why}`)
-    this.#later()
+    this.#scheduleRetry()
   }
 
-  #lost(): void {
-    const line = this.#live
+  #handleClosed(): void {
+    const link = this.#live
     this.#live = null
-    if (line?.isUp === true) {
-      this.#failures = failuresKept(this.#failures, this.#owner.now() - line.since!)
-      this.#tell({ type: 'down' })
+    if (link?.isUp === true) {
+      this.#failures = failuresKept(this.#failures, this.#owner.now() - link.since!)
+      this.#emit({ type: 'down' })
     }
-    this.#later()
+    this.#scheduleRetry()
   }
 
-  #later(): void {
+  #scheduleRetry(): void {
     this.#retryAt = this.#owner.now() + retryDelay(this.#failures, this.#owner.random())
     this.#failures += 1
     this.#owner.reschedule()
   }
 
-  #over(event: PairEvent): void {
+  #terminate(event: PairEvent): void {
     const wasUp = this.#live?.isUp === true
     this.destroy()
-    if (wasUp) this.#tell({ type: 'down' })
-    this.#tell(event)
+    if (wasUp) this.#emit({ type: 'down' })
+    this.#emit(event)
   }
 }
 
-// The lower tab id initiates a link, and the other side can only ask for one: when the network is back, or in a large room, where the
-// initiator may need none (N15).
+// Only the tab with the lower id makes offers. The other tab can request one with `want`: when its network is back, or in a large room,
+// where the initiator may not need the link (N15).
 
-const ASK_EVERY: Millis = 1_000
-/** Whoever was asked has begun by then, or is asked again. */
-const ANSWERED_WITHIN: Millis = 3_000
+const REQUEST_INTERVAL: Millis = 1_000
+/** A `want` is repeated if no offer has arrived within this time. */
+const REQUEST_TIMEOUT: Millis = 3_000
 
-class Asking {
-  /** The other side has asked for a link. */
+class OfferRequests {
+  /** True once the peer has requested an offer. */
   isAsked = false
   #lastAt: Millis = -Infinity
 
-  /** When the other side should be asked again. */
+  /** When to repeat the request. */
   get dueAt(): Millis {
-    return this.#lastAt + ANSWERED_WITHIN
+    return this.#lastAt + REQUEST_TIMEOUT
   }
 
-  /** One side asks the other. Returns false if that was done a moment ago. */
+  /** Records a sent or received request. Returns false if it comes too soon after the last one. */
   ask(now: Millis): boolean {
-    if (now - this.#lastAt < ASK_EVERY) return false
+    if (now - this.#lastAt < REQUEST_INTERVAL) return false
     this.#lastAt = now
     return true
   }
 }
 
-// One attempt at a direct link, and the candidates that its two sides tell each other.
+// Connection attempts and the batching of their ICE candidates.
 
-/** Candidates come in quick succession. One signal has all of this period. */
-const GATHER: Millis = 10
+/** ICE candidates arrive in bursts, so those within this window are sent in one signal. */
+const BATCH_WINDOW: Millis = 10
 const RECEIVED_MAX = 4 * CANDIDATES_MAX
 
 export interface Attempt {
@@ -340,7 +345,7 @@ export class Candidates {
   readonly #send: (candidates: readonly Candidate[]) => void
   #waiting: readonly Candidate[] = []
   #received = 0
-  /** When those that wait are sent. */
+  /** When the buffered candidates are sent. */
   dueAt: Millis = Infinity
 
   constructor(send: (candidates: readonly Candidate[]) => void) {
@@ -348,7 +353,7 @@ export class Candidates {
   }
 
   add(candidate: Candidate, now: Millis): void {
-    if (this.#waiting.length === 0) this.dueAt = now + GATHER
+    if (this.#waiting.length === 0) this.dueAt = now + BATCH_WINDOW
     this.#waiting = [...this.#waiting, candidate]
     if (this.#waiting.length >= CANDIDATES_MAX) this.#flush()
   }
@@ -357,7 +362,7 @@ export class Candidates {
     if (now >= this.dueAt) this.#flush()
   }
 
-  /** False if the other side has sent too many. */
+  /** Counts received candidates. Returns false once the peer has sent too many. */
   accepts(count: number): boolean {
     this.#received += count
     return this.#received <= RECEIVED_MAX

@@ -1,6 +1,6 @@
 /**
- * Encrypts what two tabs send over a third party: XChaCha20-Poly1305 with a key derived from the link's secret. `crypto.subtle` does not
- * exist on plain http. Only this file uses the cipher library.
+ * End-to-end encryption for data that two tabs exchange through a third party: XChaCha20-Poly1305 with a key derived from the share link's
+ * secret. Uses a library because `crypto.subtle` is unavailable on plain http; only this file imports it.
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { managedNonce } from '@noble/ciphers/utils.js'
@@ -8,26 +8,26 @@ import type { TabId } from '../host/ports.ts'
 import type { Introduce } from './types.ts'
 import { encodeUtf8 } from './utf8.ts'
 
-/** Signals of older builds are JSON, so their first byte is `{`. */
+/** The first byte of an encrypted message. Older builds send plain JSON signals, which start with `{`. */
 const VERSION = 2
 const NUMBER_BYTES = 4
-/** How many bytes are added: version, nonce, number and tag. */
+/** The overhead per message: version, nonce, sequence number and authentication tag. */
 export const SEAL_BYTES = 1 + 24 + NUMBER_BYTES + 16
-/** For how many tabs the last number is remembered. Only tabs with the key get here, and a closed page sends nothing new. */
-const HEARD_MAX = 1_000
+/** The number of senders whose last sequence number is remembered. Only tabs with the key count, and a closed page sends nothing new. */
+const SENDERS_MAX = 1_000
 
 /**
- * Seals and opens for one page. Both tab ids are authenticated, and the numbers of a sender increase. So a sealed piece can be opened
- * only by the tab it was meant for, only once, and not after a newer one. Each page has a new tab id, so no other page can open it.
- * Different ways may overtake each other, so each needs a seal and a key of its own.
+ * Encrypts and decrypts for one page, with replay protection. Both tab ids are authenticated, and each sender's sequence numbers increase.
+ * So only the addressee can decrypt a message, only once, and not after a newer one. Each page load has a new tab id, so no other page can
+ * decrypt it. Messages on different paths may overtake each other, so each path needs its own instance and key.
  */
 export class Seal {
   readonly #key: Uint8Array
   readonly #tab: TabId
-  #said = 0
-  readonly #heard = new Map<TabId, number>()
+  #sequence = 0
+  readonly #lastSequences = new Map<TabId, number>()
 
-  /** `key`: 32 bytes. */
+  /** `key` must have 32 bytes. */
   constructor(key: Uint8Array, tab: TabId) {
     this.#key = key
     this.#tab = tab
@@ -35,31 +35,31 @@ export class Seal {
 
   seal(to: TabId, bytes: Uint8Array): Uint8Array {
     const numbered = new Uint8Array(NUMBER_BYTES + bytes.byteLength)
-    new DataView(numbered.buffer).setUint32(0, (this.#said += 1))
+    new DataView(numbered.buffer).setUint32(0, (this.#sequence += 1))
     numbered.set(bytes, NUMBER_BYTES)
-    const locked = this.#cipher(this.#tab, to).encrypt(numbered)
-    const sealed = new Uint8Array(1 + locked.byteLength)
-    sealed[0] = VERSION
-    sealed.set(locked, 1)
-    return sealed
+    const ciphertext = this.#cipher(this.#tab, to).encrypt(numbered)
+    const encrypted = new Uint8Array(1 + ciphertext.byteLength)
+    encrypted[0] = VERSION
+    encrypted.set(ciphertext, 1)
+    return encrypted
   }
 
-  /** Null unless `from` sealed it for this tab and nothing newer was opened. */
-  open(from: TabId, sealed: Uint8Array): Uint8Array | null {
-    if (sealed[0] !== VERSION || sealed.byteLength < SEAL_BYTES) return null
-    const numbered = this.#unlocked(from, sealed.subarray(1))
+  /** Returns null unless `from` encrypted the message for this tab and no newer one was decrypted before. */
+  open(from: TabId, encrypted: Uint8Array): Uint8Array | null {
+    if (encrypted[0] !== VERSION || encrypted.byteLength < SEAL_BYTES) return null
+    const numbered = this.#tryDecrypt(from, encrypted.subarray(1))
     if (numbered === null) return null
     const number = new DataView(numbered.buffer, numbered.byteOffset).getUint32(0)
-    if (number <= (this.#heard.get(from) ?? 0)) return null
+    if (number <= (this.#lastSequences.get(from) ?? 0)) return null
     this.#remember(from, number)
     return numbered.subarray(NUMBER_BYTES)
   }
 
-  #unlocked(from: TabId, locked: Uint8Array): Uint8Array | null {
+  #tryDecrypt(from: TabId, ciphertext: Uint8Array): Uint8Array | null {
     try {
-      return this.#cipher(from, this.#tab).decrypt(locked)
+      return this.#cipher(from, this.#tab).decrypt(ciphertext)
     } catch {
-      // The key or the tabs are different, or the bytes were changed.
+      // Authentication failed: the key or tab ids differ, or the bytes were modified.
       return null
     }
   }
@@ -69,30 +69,30 @@ export class Seal {
   }
 
   #remember(from: TabId, number: number): void {
-    this.#heard.delete(from)
-    this.#heard.set(from, number)
-    const oldest = this.#heard.keys().next()
-    if (this.#heard.size > HEARD_MAX && oldest.done !== true) this.#heard.delete(oldest.value)
+    this.#lastSequences.delete(from)
+    this.#lastSequences.set(from, number)
+    const oldest = this.#lastSequences.keys().next()
+    if (this.#lastSequences.size > SENDERS_MAX && oldest.done !== true) this.#lastSequences.delete(oldest.value)
   }
 }
 
 /**
- * Encrypts signals so that only the two tabs can read them. Tabs whose ids prove nothing have an older build, or were invented. They get
- * plain signals.
+ * Wraps a signaling client to encrypt signals end to end. A tab whose id does not prove knowledge of the secret has an older build or is
+ * forged, and gets plaintext signals.
  */
-export function sealedBy(seal: Seal, isProven: (tab: TabId) => boolean, introduce: Introduce): Introduce {
+export function sealedBy(peerCipher: Seal, isProven: (tab: TabId) => boolean, connect: Introduce): Introduce {
   return (events) => {
-    const introducer = introduce({
+    const client = connect({
       ...events,
       signal(from, bytes) {
-        const opened = isProven(from) ? seal.open(from, bytes) : bytes
-        if (opened === null) events.count('refused:seal')
-        else events.signal(from, opened)
+        const plaintext = isProven(from) ? peerCipher.open(from, bytes) : bytes
+        if (plaintext === null) events.count('refused:seal')
+        else events.signal(from, plaintext)
       },
     })
-    return { ...introducer, signal: (to, bytes) => introducer.signal(to, isProven(to) ? seal.seal(to, bytes) : bytes) }
+    return { ...client, signal: (to, bytes) => client.signal(to, isProven(to) ? peerCipher.seal(to, bytes) : bytes) }
   }
 }
 
-/** A random nonce of 24 bytes precedes the encrypted bytes. */
+/** Prepends a random 24-byte nonce to the ciphertext. */
 const cipher = managedNonce(xchacha20poly1305)

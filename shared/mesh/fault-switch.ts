@@ -1,4 +1,4 @@
-/** The cuts made by `cut` and `part`: frames of these tabs are dropped until `heal`. */
+/** Injected network faults. After `cut` or `part`, frames to and from the given tabs are dropped until `heal`. */
 import type { Millis, TabId } from '../host/ports.ts'
 
 /** After healing, links come up within this time. */
@@ -13,7 +13,7 @@ export class MeshFaults {
     return this.#cut.has(tab)
   }
 
-  /** Only the direct link is cut. Other tabs may carry frames. */
+  /** True if only the direct link to the tab is cut. Other peers may still relay its frames. */
   isParted(tab: TabId): boolean {
     return this.#parted.has(tab)
   }
@@ -26,7 +26,7 @@ export class MeshFaults {
     this.#parted = new Set([...this.#parted, ...tabs])
   }
 
-  /** Returns the tabs that were cut. */
+  /** Clears all faults, and returns the tabs that were affected. */
   heal(now: Millis): ReadonlySet<TabId> {
     const healed = new Set([...this.#cut, ...this.#parted])
     this.#cut = this.#parted = new Set()

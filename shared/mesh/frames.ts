@@ -1,16 +1,16 @@
 /**
- * The frames on a data channel, at most 16 KiB each. Their `whole` and `part` carry larger frames with messages of Raft, which
- * `shared/wire/envelope.ts` reads. Pure: any bytes give a frame or a typed refusal.
+ * The codec for data channel frames, at most 16 KiB each. `whole` and `part` frames transport the messages that `shared/wire/envelope.ts`
+ * reads. Pure: any input decodes to a frame or a typed refusal.
  *
- * One byte of type, then: ask, answer, tell: a HELLO · ping: nothing · whole: a message · part: u32 message number, u16 index, u16 count,
- * a piece · refuse: a reason in UTF-8 · bye: a last message, perhaps empty · carry: see `carry.ts`.
+ * Format: a type byte, then for ask, answer, tell: a HELLO · ping: nothing · whole: a message · part: u32 message number, u16 index, u16
+ * count, a fragment · refuse: a reason in UTF-8 · bye: a last message, perhaps empty · carry: see `RelayFrame` below.
  */
 import type { Result, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import { decodeUtf8, encodeUtf8 } from './utf8.ts'
 
 export type ChannelFrame =
-  /** Our HELLO, with a request for theirs. The answer proves that frames arrive. */
+  /** Our HELLO, with a request for the peer's. The `answer` proves that frames get through. */
   | { readonly type: 'ask'; readonly hello: Uint8Array }
   | { readonly type: 'answer'; readonly hello: Uint8Array }
   /** Our HELLO has changed. */
@@ -20,7 +20,7 @@ export type ChannelFrame =
   | FramePart
   | { readonly type: 'refuse'; readonly reason: string }
   | { readonly type: 'bye'; readonly message: Uint8Array }
-  /** To or from a third tab. Older builds ignore it. */
+  /** A relay frame, to or from a third tab. Older builds ignore it. */
   | RelayFrame
 
 export interface FramePart {
@@ -47,7 +47,7 @@ const CODES = { ask: 1, answer: 2, tell: 3, ping: 4, whole: 5, part: 6, refuse: 
 const TYPES = new Map<number, ChannelFrame['type']>(Object.entries(CODES).map(([type, code]) => [code, type as ChannelFrame['type']]))
 
 const PART_HEADER = 9
-/** The most parts of a message. Some channels take only frames of half the length. */
+/** The maximum number of fragments per message. Some channels accept only half-size frames. */
 const PARTS_MAX = Math.ceil(LIMITS.messageBytes / (LIMITS.frameBytes / 2))
 const REASON_BYTES = 1024
 const NOTHING = new Uint8Array(0)
@@ -75,7 +75,7 @@ function bodyOf(frame: Exclude<ChannelFrame, FramePart>): Uint8Array {
     case 'refuse':
       return encodeUtf8(frame.reason).subarray(0, REASON_BYTES)
     case 'carry':
-      return encodeCarry(frame)
+      return encodeRelayFrame(frame)
   }
 }
 
@@ -90,7 +90,7 @@ function encodePart({ number, index, count, piece }: FramePart): Uint8Array {
   return bytes
 }
 
-/** Pieces of the result are views of `bytes`. */
+/** Byte fields of the result are views of `bytes`, not copies. */
 export function decodeFrame(bytes: unknown): Result<ChannelFrame, FrameRefusal> {
   if (!(bytes instanceof Uint8Array)) return refused('not-binary')
   if (bytes.byteLength === 0) return refused('empty')
@@ -115,8 +115,8 @@ export function decodeFrame(bytes: unknown): Result<ChannelFrame, FrameRefusal> 
     case 'bye':
       return body.byteLength > LIMITS.farewellBytes ? refused('bad-bye') : { ok: true, value: { type, message: body } }
     case 'carry': {
-      const carry = decodeCarry(body)
-      return carry === null ? refused('bad-carry') : { ok: true, value: carry }
+      const relayFrame = decodeRelayFrame(body)
+      return relayFrame === null ? refused('bad-carry') : { ok: true, value: relayFrame }
     }
   }
 }
@@ -137,12 +137,12 @@ export const fitsFrame = (message: Uint8Array, frameBytes: number): boolean => m
 export const partCount = (message: Uint8Array, frameBytes: number): number => Math.ceil(message.byteLength / (frameBytes - PART_HEADER))
 
 export function partOf(message: Uint8Array, number: number, index: number, frameBytes: number): FramePart {
-  const pieceBytes = frameBytes - PART_HEADER
-  const piece = message.subarray(index * pieceBytes, (index + 1) * pieceBytes)
+  const fragmentBytes = frameBytes - PART_HEADER
+  const piece = message.subarray(index * fragmentBytes, (index + 1) * fragmentBytes)
   return { type: 'part', number, index, count: partCount(message, frameBytes), piece }
 }
 
-/** A message that is being assembled. A link transfers one at a time and in order, so anything else is a gap. */
+/** A message being reassembled. A link sends one fragmented message at a time and in order, so any other fragment is a gap. */
 export interface Assembly {
   readonly number: number
   readonly count: number
@@ -153,10 +153,13 @@ export interface Assembly {
 export type Assembled =
   | { readonly type: 'incomplete'; readonly assembly: Assembly }
   | { readonly type: 'complete'; readonly message: Uint8Array }
-  /** The part does not continue the message. Both are dropped. */
+  /** The fragment does not continue the current message. Both are dropped. */
   | { readonly type: 'gap' }
 
-/** Memory is limited by messageBytes: only pieces that have arrived are kept, and their bytes are counted. */
+/**
+ * Adds a fragment to a message. Memory is bounded by `messageBytes`, because only fragments that have arrived are stored and their bytes
+ * are counted.
+ */
 export function assemble(before: Assembly | null, part: FramePart): Assembled {
   const assembly = part.index === 0 ? { number: part.number, count: part.count, pieces: [], bytes: 0 } : before
   if (assembly === null || assembly.number !== part.number || assembly.count !== part.count) return { type: 'gap' }
@@ -178,12 +181,12 @@ function concat(pieces: readonly Uint8Array[], length: number): Uint8Array {
   return whole
 }
 
-// The frame with which a third tab carries pieces between two tabs without a link: a byte for the step, a byte for the length of the
-// other tab's id, the id in ASCII, then the piece.
+// Relay frames, with which a third tab forwards fragments between two tabs that have no direct link. Format: a byte for the step, a byte
+// for the length of the other tab's id, the id in ASCII, then the fragment.
 
 /**
- * `ask`: do you reach that tab? `can` and `cannot` are the answers; `cannot` also answers a piece that cannot be delivered. `to`: a piece
- * for that tab. `from`: a piece from that tab. Only `to` is passed on, as `from`, so a piece never makes more than two hops.
+ * `ask` queries whether the relay peer reaches `tab`, and `can` or `cannot` answers; `cannot` also reports an undeliverable fragment. `to`
+ * is a fragment for `tab`, and `from` is one from `tab`. Only `to` is forwarded, as `from`, so a fragment never takes more than two hops.
  */
 const STEPS = ['ask', 'can', 'cannot', 'to', 'from'] as const
 
@@ -197,7 +200,7 @@ export interface RelayFrame {
 const HEADER = 2
 const TAB = /^[A-Za-z0-9_-]{1,64}$/
 
-function encodeCarry({ step, tab, piece }: RelayFrame): Uint8Array {
+function encodeRelayFrame({ step, tab, piece }: RelayFrame): Uint8Array {
   const name = new TextEncoder().encode(tab)
   const bytes = new Uint8Array(HEADER + name.byteLength + piece.byteLength)
   bytes[0] = STEPS.indexOf(step)
@@ -207,8 +210,8 @@ function encodeCarry({ step, tab, piece }: RelayFrame): Uint8Array {
   return bytes
 }
 
-/** The piece is a view of `bytes`. */
-function decodeCarry(bytes: Uint8Array): RelayFrame | null {
+/** The result's `piece` is a view of `bytes`, not a copy. */
+function decodeRelayFrame(bytes: Uint8Array): RelayFrame | null {
   const [code = STEPS.length, length = 0] = bytes
   const step = STEPS[code]
   const end = HEADER + length

@@ -1,8 +1,8 @@
 /**
- * Decides when an open channel counts as a link (N2, N3), as a pure state machine. A link is up once HELLOs were exchanged in both
- * directions. It goes down after a second of silence (or longer: `silence.ts`), or if the other side only asks, because it does not hear us.
- * It then greets again on the same channel, so a healed cut needs no new handshake. An `ask` is sent before any answer, so that the first
- * side to be up sends nothing that the other would drop.
+ * A pure state machine that decides when an open channel counts as a live link (N2, N3). A link is up once HELLOs were exchanged in both
+ * directions. It goes down after a second of silence (or longer: `link-timeouts.ts`), or if the peer sends only `ask`, which means that it
+ * is not receiving our frames. The handshake then restarts on the same channel, so a healed cut needs no WebRTC renegotiation. An `ask` is
+ * sent before any answer, so that the first side to come up sends nothing that the other would drop.
  */
 import type { Millis } from '../host/ports.ts'
 import { TIMES } from '../limits.ts'
@@ -15,11 +15,11 @@ export interface Liveness {
   readonly heard: Millis
   /** When the next ping or `ask` is due. */
   readonly due: Millis
-  /** This silence was already forgiven once, because our own timer was late. */
+  /** True if the current silence was already extended once because our own timer was late. */
   readonly granted: boolean
-  /** Since when the other side has only sent `ask`, which means that it does not hear us. */
+  /** Since when the peer has sent only `ask`, which means that it is not receiving our frames. */
   readonly asked: Millis | null
-  /** Until then the other side may not know yet that we hear it: our answer is on its way. */
+  /** Until this time our answer may still be in flight, so further `ask` frames from the peer do not indicate a problem. */
   readonly answeredAt: Millis
   readonly hello: Uint8Array | null
 }
@@ -31,9 +31,9 @@ export interface LinkStep {
 }
 
 const ASK_LEAST: Millis = 50
-/** The greeting took a round trip at least, but may have waited for other things. */
+/** Caps the round-trip estimate. The handshake took at least one round trip, but may have included other delays. */
 const ROUND_TRIP_MAX: Millis = 2_000
-/** How many pings fit into the silence after which a link is lost. */
+/** The number of pings per silence timeout. */
 const PINGS = TIMES.linkLost / TIMES.ping
 
 /** The state of a channel that has just opened. */
@@ -50,7 +50,7 @@ export function hear(before: Liveness, frame: ChannelFrame, now: Millis, silence
   if (link.name === 'up') return { link, send: frame.type === 'ask' ? ['answer'] : [], event: isNew ? 'hello' : null }
   if (frame.type === 'ask') return { link: { ...link, due }, send: ['ask', 'answer'], event: null }
   if (frame.type !== 'answer') {
-    // The other side is back, so ask now instead of at the next turn.
+    // The peer is back, so send `ask` now instead of waiting for the timer.
     const isFresh = link.due > due - ASK_LEAST
     return isFresh ? stay(link) : { link: { ...link, due }, send: ['ask'], event: null }
   }
@@ -58,25 +58,25 @@ export function hear(before: Liveness, frame: ChannelFrame, now: Millis, silence
   return { link: { ...link, name: 'up', since: now, due, asked: null, answeredAt }, send: [], event: 'up' }
 }
 
-/** A frame was sent. It shows that we are there, so the next ping can wait. */
+/** Postpones the next ping after a frame was sent, because any frame shows that we are alive. */
 export function said(link: Liveness, now: Millis, silence: Millis): Liveness {
   return link.name === 'up' ? { ...link, due: now + silence / PINGS } : link
 }
 
-/** Silence counts from now on, and the other side is told at once that we are there. */
+/** Restarts the silence timer and makes a ping due at once. */
 export function wake(link: Liveness, now: Millis): Liveness {
   return link.name === 'up' ? { ...link, heard: now, due: now } : link
 }
 
-/** Less silence is allowed than before. The other side could not know that, so the shorter time counts from now. */
+/** Applies a reduced silence timeout. The peer could not know of the change, so the shorter timeout counts from now. */
 export function shorten(link: Liveness, now: Millis, { from, to }: { readonly from: Millis; readonly to: Millis }): Liveness {
   if (to >= from) return link
   return { ...link, heard: Math.min(now, link.heard + from - to), due: Math.min(link.due, now + to / PINGS) }
 }
 
 /**
- * Time has passed. If our own timer was late (`isLate`), frames may be waiting behind it, so a silence is forgiven. But only once: a page
- * whose timers are always late must still notice lost links.
+ * Advances the timers. If our own timer fired late (`isLate`), frames may be queued behind it, so an expired timeout is extended. That
+ * happens only once, because a page whose timers are always late must still detect lost links.
  */
 export function pass(before: Liveness, now: Millis, isLate: boolean, silence: Millis = TIMES.linkLost): LinkStep {
   const due = now + silence / PINGS
@@ -88,7 +88,7 @@ export function pass(before: Liveness, now: Millis, isLate: boolean, silence: Mi
   return now < before.due ? stay(before) : { link: { ...before, due }, send: ['ping'], event: null }
 }
 
-/** The latest time at which `pass` has to be called. */
+/** The latest time at which `tickLiveness` must be called. */
 export function dueAt(link: Liveness, silence: Millis): Millis {
   return link.name === 'up' ? Math.min(link.due, lostAt(link, silence)) : link.due
 }

@@ -1,7 +1,7 @@
 /**
- * One channel to one peer: greeting, pings, messages and cuts. Small messages (one frame) are sent at once. Large ones wait in a queue
- * and are sent in pieces, so that a small message never waits behind more bulk than `capacity` allows. Small messages keep their order, and
- * so do large ones, but small ones may overtake large ones.
+ * A peer link over one channel: handshake, pings, messages and injected cuts. Small messages (one frame) are sent at once. Large ones are
+ * queued and sent in fragments, so that a small message never waits behind more bulk data than `capacity` allows. Order is preserved among
+ * small messages and among large ones, but small ones may overtake large ones.
  */
 import type { Millis } from '../host/ports.ts'
 import { LIMITS, TIMES } from '../limits.ts'
@@ -26,60 +26,60 @@ export type LineEvent =
   | { readonly type: 'message'; readonly message: Uint8Array }
   | RelayFrame
   | { readonly type: 'refused'; readonly reason: string }
-  /** The other page is closing. Its last message may be empty. */
+  /** The peer's page is closing. Its last message may be empty. */
   | { readonly type: 'bye'; readonly message: Uint8Array }
   | { readonly type: 'closed' }
 
 export interface LineOwner {
   now(): Millis
   hello(): Uint8Array
-  /** True while every frame is dropped, in both directions. */
+  /** True while an injected fault drops every frame, in both directions. */
   isCut(): boolean
-  /** The other side has proved that it knows the link's secret. */
+  /** True if the peer has proved that it knows the share link's secret. */
   readonly isProven: boolean
-  /** True if it may be answered without that proof. */
+  /** Whether a peer with this HELLO may be answered without that proof. */
   admits(hello: Uint8Array): boolean
-  /** The other side counts as lost after this much silence. It may change at any time. */
+  /** The peer counts as lost after this much silence. The value may change at any time. */
   silence(): Millis
-  /** Something is due earlier than before. */
+  /** Called when `dueAt` may have moved earlier. */
   reschedule(): void
   count(what: string): void
-  /** This many bytes were sent or received, without those carried for others. */
+  /** Reports bytes sent or received, excluding those relayed for other tabs. */
   moved(bytes: number): void
-  /** Not called after `destroy`. */
+  /** Reports a link event. Never called after `destroy`. */
   tell(event: LineEvent): void
 }
 
 export type LastFrame = Extract<ChannelFrame, { readonly type: 'bye' | 'refuse' }>
 
 /** A tab that is not admitted within this time is asked to reload. Older builds give up an attempt after ten seconds. */
-const ADMIT_WITHIN: Millis = 5_000
+const ADMISSION_TIMEOUT: Millis = 5_000
 const NO_MESSAGE = new Uint8Array(0)
-/** The most bytes that wait in the queue: two of the largest messages. More are dropped. */
+/** The limit of the bulk queue: two maximum-size messages. Further messages are dropped. */
 const QUEUE_BYTES = 2 * LIMITS.messageBytes
-/** The silence that is allowed while both tabs rest. */
-const REST_SILENCE: Millis = 30_000
+/** The silence timeout while both tabs are idle. */
+const IDLE_TIMEOUT: Millis = 30_000
 
 export class PeerLink {
   readonly channel: Channel
   readonly #owner: LineOwner
-  #link: Liveness | null = null
+  #liveness: Liveness | null = null
   #assembly: Assembly | null = null
   readonly #bulk: Uint8Array[] = []
   #bulkBytes = 0
   #part = { number: 0, index: 0 }
   #isDead = false
-  /** Our newest HELLO was not sent yet. */
-  #isHelloOwed = false
-  #toldAt: Millis = -Infinity
-  /** Both tabs rest, so silence means nothing for long. */
-  #rests = false
-  /** The silence that was allowed at the last `pass`. */
-  #allowed: Millis = 0
-  /** Before this, nothing is sent, and only a HELLO is accepted. */
+  /** True if our newest HELLO has not been sent yet. */
+  #isHelloPending = false
+  #helloSentAt: Millis = -Infinity
+  /** True while both tabs are idle, when long silences are expected. */
+  #isIdle = false
+  /** The silence timeout at the last `tick`. */
+  #lastTimeout: Millis = 0
+  /** Until the peer is admitted, nothing is sent and only a HELLO is accepted. */
   #isAdmitted: boolean
-  /** The HELLO of a tab without proof. It sends it only once. */
-  #plea: Extract<ChannelFrame, { readonly hello: Uint8Array }> | null = null
+  /** The HELLO of an unproven peer. Stored for rechecking, because the peer sends it only once. */
+  #unprovenHello: Extract<ChannelFrame, { readonly hello: Uint8Array }> | null = null
 
   constructor(owner: LineOwner, open: (events: Omit<ChannelEvents, 'signal'>) => Channel) {
     this.#owner = owner
@@ -93,22 +93,22 @@ export class PeerLink {
   }
 
   get isUp(): boolean {
-    return this.#link?.name === 'up'
+    return this.#liveness?.name === 'up'
   }
 
-  /** True if the channel is open, whether or not the other side is heard. */
+  /** True if the channel is open, even if the peer is silent. */
   get isOpen(): boolean {
-    return this.#link !== null
+    return this.#liveness !== null
   }
 
-  /** Since when it has been up or down. Null before the channel opens. */
+  /** When the link last went up or down. Null before the channel opens. */
   get since(): Millis | null {
-    return this.#link?.since ?? null
+    return this.#liveness?.since ?? null
   }
 
   get dueAt(): Millis {
-    const helloAt = this.#isHelloOwed && this.#helloPause > 0 ? this.#toldAt + this.#helloPause : Infinity
-    return this.#link === null ? Infinity : Math.min(dueAt(this.#link, this.#silence), helloAt)
+    const helloAt = this.#isHelloPending && this.#helloPause > 0 ? this.#helloSentAt + this.#helloPause : Infinity
+    return this.#liveness === null ? Infinity : Math.min(dueAt(this.#liveness, this.#silence), helloAt)
   }
 
   get #helloPause(): Millis {
@@ -116,49 +116,52 @@ export class PeerLink {
   }
 
   get #silence(): Millis {
-    return Math.max(this.#owner.silence(), this.#rests ? REST_SILENCE : 0)
+    return Math.max(this.#owner.silence(), this.#isIdle ? IDLE_TIMEOUT : 0)
   }
 
-  /** What the other side did not say during a rest is not held against it. */
-  rest(rests: boolean): void {
-    if (rests === this.#rests) return
-    this.#rests = rests
-    if (rests || this.#link === null) return
-    this.#link = wake(this.#link, this.#owner.now())
+  /** Enters or leaves idle mode. Silence during the idle period does not count towards the timeout afterwards. */
+  rest(isIdle: boolean): void {
+    if (isIdle === this.#isIdle) return
+    this.#isIdle = isIdle
+    if (isIdle || this.#liveness === null) return
+    this.#liveness = wake(this.#liveness, this.#owner.now())
     this.#owner.reschedule()
   }
 
   pass(now: Millis, isLate: boolean): void {
-    if (!this.#isAdmitted) return this.#judge(now)
-    const change = { from: this.#allowed, to: this.#owner.silence() }
-    this.#allowed = change.to
-    if (this.#link !== null) this.#step(pass(shorten(this.#link, now, change), now, isLate, this.#silence))
-    if (this.#isHelloOwed) this.announce()
+    if (!this.#isAdmitted) return this.#checkAdmission(now)
+    const change = { from: this.#lastTimeout, to: this.#owner.silence() }
+    this.#lastTimeout = change.to
+    if (this.#liveness !== null) this.#step(pass(shorten(this.#liveness, now, change), now, isLate, this.#silence))
+    if (this.#isHelloPending) this.announce()
   }
 
-  /** Ask now instead of at the next ping. */
+  /** If the link is down, sends `ask` now instead of at the next ping. */
   retryNow(): void {
-    if (this.#link !== null && !this.isUp && this.#isAdmitted) this.#put({ type: 'ask', hello: this.#owner.hello() })
+    if (this.#liveness !== null && !this.isUp && this.#isAdmitted) this.#sendFrame({ type: 'ask', hello: this.#owner.hello() })
   }
 
-  /** Sends our HELLO, or sends it later if the channel is cut or full. Otherwise the other side would never learn that nodes have moved. */
+  /** Sends our HELLO, or retries later if the channel is cut or full. Otherwise the peer would never learn that nodes have moved. */
   announce(canWait = false): void {
     if (!this.isUp || (canWait && this.#helloPause > 0)) return
     const now = this.#owner.now()
-    const isEarly = now < this.#toldAt + this.#helloPause
-    this.#isHelloOwed = isEarly || !this.#put({ type: 'tell', hello: this.#owner.hello() })
-    if (!isEarly) this.#toldAt = now
+    const isEarly = now < this.#helloSentAt + this.#helloPause
+    this.#isHelloPending = isEarly || !this.#sendFrame({ type: 'tell', hello: this.#owner.hello() })
+    if (!isEarly) this.#helloSentAt = now
   }
 
-  /** Frames may have been lost on the way. A loss is noticed within the longest silence, so an older HELLO has arrived. */
+  /**
+   * Resends a recent HELLO, because frames may have been lost. A loss is detected within the longest silence timeout, so an older HELLO has
+   * arrived.
+   */
   announceAgain(): void {
-    if (this.#owner.now() - this.#toldAt <= REST_SILENCE) this.announce()
+    if (this.#owner.now() - this.#helloSentAt <= IDLE_TIMEOUT) this.announce()
   }
 
   /** `mayBeLost`: see `Transport.send`. */
   send(message: Uint8Array, mayBeLost = false): void {
     if (!this.isUp) return this.#owner.count('dropped:down')
-    if (fitsFrame(message, this.channel.capacity.frame)) return void this.#put({ type: 'whole', message }, mayBeLost)
+    if (fitsFrame(message, this.channel.capacity.frame)) return void this.#sendFrame({ type: 'whole', message }, mayBeLost)
     const isTooMuch = message.byteLength > LIMITS.messageBytes || this.#bulkBytes + message.byteLength > QUEUE_BYTES
     if (isTooMuch) return this.#owner.count(message.byteLength > LIMITS.messageBytes ? 'dropped:too-long' : 'dropped:full')
     this.#bulk.push(message)
@@ -166,22 +169,22 @@ export class PeerLink {
     return this.#pump()
   }
 
-  /** Returns false if this would delay the tab's own messages, or if the frame was not sent. */
+  /** Sends a relay frame. Returns false if it would delay this tab's own messages, or if it was not sent. */
   carry(frame: RelayFrame): boolean {
-    return this.isUp && this.channel.buffered() <= this.channel.capacity.bulk && this.#put(frame)
+    return this.isUp && this.channel.buffered() <= this.channel.capacity.bulk && this.#sendFrame(frame)
   }
 
   /** Sends the last frame at once and closes the channel. No more events follow. */
   end(frame: LastFrame): void {
     const isClear = this.channel.buffered() === 0
-    if (this.isOpen) this.#put(frame)
+    if (this.isOpen) this.#sendFrame(frame)
     this.#isDead = true
     this.#dropBulk()
     if (isClear) this.channel.destroy()
     else this.channel.finish()
   }
 
-  /** No more events follow. */
+  /** Closes the channel without a last frame. No more events follow. */
   destroy(): void {
     this.#isDead = true
     this.#dropBulk()
@@ -189,30 +192,30 @@ export class PeerLink {
   }
 
   #open(): void {
-    if (this.#isDead || this.#link !== null) return
-    this.#link = greet(this.#owner.now())
+    if (this.#isDead || this.#liveness !== null) return
+    this.#liveness = greet(this.#owner.now())
     this.pass(this.#owner.now(), false)
     this.#owner.reschedule()
   }
 
-  #plead(frame: ChannelFrame): void {
+  #handleUnproven(frame: ChannelFrame): void {
     if (!('hello' in frame)) return this.#owner.count('refused:unproven')
-    this.#plea = frame
-    return this.#judge(this.#owner.now())
+    this.#unprovenHello = frame
+    return this.#checkAdmission(this.#owner.now())
   }
 
-  /** Our own list may still be arriving, so the question is repeated for a while. */
-  #judge(now: Millis): void {
-    if (this.#link === null || this.#isDead) return
-    if (this.#plea !== null && this.#owner.admits(this.#plea.hello)) {
+  /** Admits or rejects an unproven peer. Our own list may still be arriving, so the check is repeated until a timeout. */
+  #checkAdmission(now: Millis): void {
+    if (this.#liveness === null || this.#isDead) return
+    if (this.#unprovenHello !== null && this.#owner.admits(this.#unprovenHello.hello)) {
       this.#isAdmitted = true
-      this.#step(hear(this.#link, this.#plea, now, this.#silence))
-    } else if (now - this.#link.since >= ADMIT_WITHIN) {
-      // Older builds then show "Reload to join them". For us, its page is gone.
+      this.#step(hear(this.#liveness, this.#unprovenHello, now, this.#silence))
+    } else if (now - this.#liveness.since >= ADMISSION_TIMEOUT) {
+      // Older builds then show "Reload to join them". Locally, the peer is treated as gone.
       this.end({ type: 'refuse', reason: 'protocol' })
       this.#owner.tell({ type: 'bye', message: NO_MESSAGE })
     } else {
-      this.#link = { ...this.#link, due: now + TIMES.ping }
+      this.#liveness = { ...this.#liveness, due: now + TIMES.ping }
     }
   }
 
@@ -231,13 +234,13 @@ export class PeerLink {
     const decoded = decodeFrame(bytes)
     if (!decoded.ok) return this.#owner.count(`refused:${decoded.error}`)
     const frame = decoded.value
-    if (!this.#isAdmitted) return this.#plead(frame)
+    if (!this.#isAdmitted) return this.#handleUnproven(frame)
     if (frame.type !== 'carry') this.#owner.moved(bytes!.byteLength)
-    this.#step(hear(this.#link!, frame, this.#owner.now(), this.#silence))
-    if (!this.#isDead) this.#obey(frame)
+    this.#step(hear(this.#liveness!, frame, this.#owner.now(), this.#silence))
+    if (!this.#isDead) this.#dispatch(frame)
   }
 
-  #obey(frame: ChannelFrame): void {
+  #dispatch(frame: ChannelFrame): void {
     if (frame.type === 'bye') return this.#owner.tell({ type: 'bye', message: frame.message })
     if (frame.type === 'refuse') return this.#owner.tell({ type: 'refused', reason: frame.reason })
     if (frame.type !== 'whole' && frame.type !== 'part' && frame.type !== 'carry') return undefined
@@ -255,8 +258,8 @@ export class PeerLink {
   }
 
   #step({ link, send, event }: LinkStep): void {
-    this.#link = link
-    for (const type of send) this.#put(type === 'ping' ? { type } : { type, hello: this.#owner.hello() })
+    this.#liveness = link
+    for (const type of send) this.#sendFrame(type === 'ping' ? { type } : { type, hello: this.#owner.hello() })
     if (event === 'down') {
       this.#assembly = null
       this.#dropBulk()
@@ -266,7 +269,7 @@ export class PeerLink {
   }
 
   /** Returns whether the frame was sent. */
-  #put(frame: ChannelFrame, mayBeLost = false): boolean {
+  #sendFrame(frame: ChannelFrame, mayBeLost = false): boolean {
     if (this.#isDead) return false
     const why = this.#owner.isCut() ? 'cut' : this.channel.buffered() > LIMITS.bufferedBytes ? 'full' : 'unsent'
     const bytes = encodeFrame(frame)
@@ -275,7 +278,7 @@ export class PeerLink {
       return false
     }
     if (frame.type !== 'carry') this.#owner.moved(bytes.byteLength)
-    if (this.#link !== null) this.#link = said(this.#link, this.#owner.now(), this.#silence)
+    if (this.#liveness !== null) this.#liveness = said(this.#liveness, this.#owner.now(), this.#silence)
     return true
   }
 
@@ -283,7 +286,7 @@ export class PeerLink {
     const { frame, bulk } = this.channel.capacity
     while (this.#bulk.length > 0 && !this.#isDead && this.channel.buffered() + frame <= bulk) {
       const message = this.#bulk[0]!
-      this.#put(partOf(message, this.#part.number, this.#part.index, frame))
+      this.#sendFrame(partOf(message, this.#part.number, this.#part.index, frame))
       const isLast = this.#part.index + 1 === partCount(message, frame)
       this.#part = isLast ? { number: (this.#part.number + 1) >>> 0, index: 0 } : { ...this.#part, index: this.#part.index + 1 }
       if (!isLast) continue

@@ -1,6 +1,6 @@
 /**
- * The Transport over links between tabs. It has a pair for every tab that the signaling server names or that sends a signal. Links
- * survive the loss of the signaling server, which is needed only for introductions. `counts` has everything that was dropped or refused.
+ * The Transport over peer links. Holds a `MeshPeer` for every tab that the signaling server announces or that sends a signal. Direct links
+ * survive the loss of the signaling server, which they need only to connect. `counts` records everything that was dropped or refused.
  */
 import type { Millis, TabId, Transport, TransportListener, Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
@@ -15,26 +15,26 @@ import { RelayRouter } from './relay-router.ts'
 
 export type LinkState = PairState | 'gone' | 'refused'
 
-const PAIRS_MAX = 2 * LIMITS.roomTabs
+const PEERS_MAX = 2 * LIMITS.roomTabs
 
 export class Mesh implements Transport {
   readonly #options: MeshOptions
   readonly #owner: PairOwner
-  readonly #pairs = new Map<TabId, MeshPeer>()
+  readonly #peers = new Map<TabId, MeshPeer>()
   readonly #closed = new ClosedTabs()
   readonly #counts = new Map<string, number>()
   readonly #faults = new MeshFaults()
-  readonly #crowd: Topology
+  readonly #topology: Topology
   #hello: Uint8Array | null = null
   #listener: TransportListener | null = null
-  readonly #ways: RelayRouter
-  #introducer: SignalingClient | null = null
-  /** What the signaling server said when this tab joined. */
+  readonly #relays: RelayRouter
+  #signaling: SignalingClient | null = null
+  /** The signaling server's reply to this tab's last join. */
   joined: Joined = { tabs: [], ice: [] }
-  /** Whether the signaling server keeps the list. It says so at each join, and when that changes. */
+  /** Whether the signaling server keeps the list. The server reports this on each join and on each change. */
   keepStatus: KeepStatus = {}
   onKeepStatus = (): void => {}
-  #isIntroduced = false
+  #isSignalingUp = false
   #isRoomFull = false
   #epoch = 0
   readonly #alarm: Alarm
@@ -42,7 +42,7 @@ export class Mesh implements Transport {
 
   constructor(options: MeshOptions) {
     this.#options = options
-    this.#crowd = new Topology(options.crowd ?? CROWD_RULES, this.#pairs)
+    this.#topology = new Topology(options.crowd ?? CROWD_RULES, this.#peers)
     this.#owner = {
       tab: options.tab,
       openChannel: options.openChannel,
@@ -56,92 +56,92 @@ export class Mesh implements Transport {
       isProven: options.isProven,
       admits: options.admits,
       ice: () => this.joined.ice,
-      crowd: this.#crowd,
-      isIntroduced: () => this.#isIntroduced,
-      canStart: () => this.#isIntroduced && this.#crowd.canStart(),
+      crowd: this.#topology,
+      isIntroduced: () => this.#isSignalingUp,
+      canStart: () => this.#isSignalingUp && this.#topology.canStart(),
       nextEpoch: () => (this.#epoch += 1),
-      signal: (to, bytes) => this.#introducer?.signal(to, bytes),
-      ways: () => this.#ways,
-      moved: (bytes) => this.#ways.moved(bytes),
+      signal: (to, bytes) => this.#signaling?.signal(to, bytes),
+      ways: () => this.#relays,
+      moved: (bytes) => this.#relays.moved(bytes),
       count: (what) => this.#count(what),
-      tell: (tab, event) => this.#tell(tab, event),
+      tell: (tab, event) => this.#handlePeerEvent(tab, event),
       reschedule: () => this.#alarm.plan(),
     }
-    const dueAt = (): Millis => Math.min(this.#ways.dueAt, this.#crowd.dueAt, ...[...this.#pairs.values()].map((pair) => pair.dueAt))
-    this.#alarm = new Alarm(options.clock, dueAt, (now, isLate) => this.#pass(now, isLate))
-    this.#ways = new RelayRouter({
+    const dueAt = (): Millis => Math.min(this.#relays.dueAt, this.#topology.dueAt, ...[...this.#peers.values()].map((peer) => peer.dueAt))
+    this.#alarm = new Alarm(options.clock, dueAt, (now, isLate) => this.#tick(now, isLate))
+    this.#relays = new RelayRouter({
       ...this.#owner,
-      linked: () => this.#crowd.linked(),
-      line: (tab) => this.#pairs.get(tab)?.direct ?? null,
+      linked: () => this.#topology.linked(),
+      line: (tab) => this.#peers.get(tab)?.direct ?? null,
       seal: options.seal,
       openNear: options.openNear,
-      present: (tab) => this.#present(tab),
-      found: (tab) => this.#pairs.get(tab)?.found(),
-      lost: (tab) => this.#pairs.get(tab)?.lost(),
-      arrived: (from, piece) => this.#pairOf(from)?.arrived(piece),
+      present: (tab) => this.#handleJoined(tab),
+      found: (tab) => this.#peers.get(tab)?.found(),
+      lost: (tab) => this.#peers.get(tab)?.lost(),
+      arrived: (from, fragment) => this.#peerOf(from)?.arrived(fragment),
     })
   }
 
   /**
-   * How often frames were dropped (`dropped:…`) or refused (`refused:…`), attempts were made or failed (`attempt:…`), and the signaling
-   * server refused (`signaling:…`).
+   * Event counters: frames dropped (`dropped:…`) or refused (`refused:…`), connection attempts made or failed (`attempt:…`), and refusals
+   * by the signaling server (`signaling:…`).
    */
   get counts(): Readonly<Record<string, number>> {
     return Object.fromEntries(this.#counts)
   }
 
-  /** All tabs that this page knows. */
+  /** The link state of every tab that this page knows, including closed ones. */
   links(): readonly { readonly tab: TabId; readonly state: LinkState }[] {
-    return [...[...this.#pairs.values()].map(({ tab, state }) => ({ tab, state })), ...this.#closed.all]
+    return [...[...this.#peers.values()].map(({ tab, state }) => ({ tab, state })), ...this.#closed.all]
   }
 
-  /** See `SignalingClient`. */
+  /** See `SignalingClient.keep`. */
   async keep(request: KeepRequest): Promise<SignalingRefusal | null> {
-    const refusal = await (this.#introducer?.keep?.(request) ?? 'no-keeper')
-    // An older server sends no status but its answer.
+    const refusal = await (this.#signaling?.keep?.(request) ?? 'no-keeper')
+    // An older server sends no `kept` event, so derive the status from its answer.
     if (refusal === null && this.keepStatus.decidedAt === undefined) this.#setKeepStatus({ keeps: request.on })
     return refusal
   }
 
   wayTo(tab: TabId): PeerPath {
-    return this.#pairs.get(tab)?.way ?? 'straight'
+    return this.#peers.get(tab)?.way ?? 'straight'
   }
 
-  /** The worst state among all tabs in the room. */
+  /** The worst connectivity to any tab in the room. */
   get reach(): Reach {
-    if (!this.#isIntroduced) return this.#isRoomFull ? 'full' : 'linked'
+    if (!this.#isSignalingUp) return this.#isRoomFull ? 'full' : 'linked'
     const now = this.#options.clock.now()
-    const worst = worstReach(this.#pairs.values(), now)
+    const worst = worstReach(this.#peers.values(), now)
     return worst === 'apart' && this.#faults.isHealing(now) ? 'trying' : worst
   }
 
-  /** The mesh starts once it has a HELLO and a listener. Before that it connects to nobody. */
+  /** Sets this tab's HELLO and sends it to all peers. The mesh starts connecting only once it has a HELLO and a listener. */
   setHello(hello: Uint8Array, canWait = false): void {
     this.#hello = hello.slice()
-    for (const { line } of this.#pairs.values()) line?.announce(canWait)
-    this.#begin()
+    for (const { line: link } of this.#peers.values()) link?.announce(canWait)
+    this.#start()
   }
 
   listen(listener: TransportListener): void {
     this.#listener = listener
-    this.#begin()
+    this.#start()
   }
 
   send(tab: TabId, message: Uint8Array, mayBeLost = false): void {
-    const line = this.#pairs.get(tab)?.line ?? null
-    if (line === null) return this.#count('dropped:down')
-    return line.send(message, mayBeLost)
+    const link = this.#peers.get(tab)?.line ?? null
+    if (link === null) return this.#count('dropped:down')
+    return link.send(message, mayBeLost)
   }
 
   farewell(frames: readonly { readonly tab: TabId; readonly message: Uint8Array }[]): void {
-    sayLastWords(this.#pairs, frames)
+    sendFarewells(this.#peers, frames)
     this.#end()
   }
 
   refuse(tab: TabId, reason: string): void {
-    const pair = this.#pairs.get(tab)
-    const wasUp = pair?.state === 'up'
-    pair?.end({ type: 'refuse', reason })
+    const peer = this.#peers.get(tab)
+    const wasUp = peer?.state === 'up'
+    peer?.end({ type: 'refuse', reason })
     this.#forget(tab, 'refused')
     if (wasUp) this.#listener?.down(tab)
   }
@@ -151,28 +151,28 @@ export class Mesh implements Transport {
     this.#faults.cut(tabs)
   }
 
-  /** Cuts only the direct links. Other tabs may carry frames. */
+  /** Cuts only the direct links to these tabs. Other peers may still relay frames. */
   part(tabs: readonly TabId[]): void {
     this.#faults.part(tabs)
   }
 
   heal(): void {
-    for (const tab of this.#faults.heal(this.#options.clock.now())) this.#pairs.get(tab)?.retryNow()
+    for (const tab of this.#faults.heal(this.#options.clock.now())) this.#peers.get(tab)?.retryNow()
     this.#alarm.plan()
   }
 
   rest(tabs: readonly TabId[]): void {
-    for (const pair of this.#pairs.values()) pair.rest(tabs.includes(pair.tab))
+    for (const peer of this.#peers.values()) peer.rest(tabs.includes(peer.tab))
   }
 
   vote(votes: boolean): void {
-    if (this.#crowd.vote(votes)) this.#alarm.plan()
+    if (this.#topology.vote(votes)) this.#alarm.plan()
   }
 
-  /** The network or the page is back, so try everything that is waiting. */
+  /** Retries all pending connections at once. Call it when the network is back or the page resumes. */
   retryNow(): void {
-    this.#introducer?.retryNow()
-    for (const pair of this.#pairs.values()) pair.retryNow()
+    this.#signaling?.retryNow()
+    for (const peer of this.#peers.values()) peer.retryNow()
     this.#alarm.plan()
   }
 
@@ -180,27 +180,27 @@ export class Mesh implements Transport {
     this.farewell([])
   }
 
-  #begin(): void {
-    if (this.#introducer !== null || this.#hello === null || this.#listener === null || this.#isClosed) return
-    this.#introducer = this.#options.introduce({
-      up: (joined) => this.#introduced(joined),
-      down: () => this.#alone(),
-      full: () => this.#alone(true),
-      joined: (tab) => this.#present(tab),
-      left: (tab) => this.#absent(tab),
-      signal: (from, bytes) => this.#signaled(from, bytes),
+  #start(): void {
+    if (this.#signaling !== null || this.#hello === null || this.#listener === null || this.#isClosed) return
+    this.#signaling = this.#options.introduce({
+      up: (joined) => this.#handleSignalingUp(joined),
+      down: () => this.#handleSignalingDown(),
+      full: () => this.#handleSignalingDown(true),
+      joined: (tab) => this.#handleJoined(tab),
+      left: (tab) => this.#handleLeft(tab),
+      signal: (from, bytes) => this.#handleSignal(from, bytes),
       kept: (status) => this.#setKeepStatus(status),
       count: (what) => this.#count(what),
     })
-    this.#ways.begin()
+    this.#relays.begin()
   }
 
-  #introduced(joined: Joined): void {
+  #handleSignalingUp(joined: Joined): void {
     this.joined = joined
-    this.#isIntroduced = true
+    this.#isSignalingUp = true
     const present = new Set(joined.tabs)
-    for (const tab of this.#pairs.keys()) if (!present.has(tab)) this.#absent(tab)
-    for (const tab of present) this.#present(tab)
+    for (const tab of this.#peers.keys()) if (!present.has(tab)) this.#handleLeft(tab)
+    for (const tab of present) this.#handleJoined(tab)
     this.#listener?.signaling('up')
     this.#setKeepStatus(joined)
   }
@@ -210,49 +210,49 @@ export class Mesh implements Transport {
     this.onKeepStatus()
   }
 
-  #alone(isRoomFull = false): void {
+  #handleSignalingDown(isRoomFull = false): void {
     this.#isRoomFull = isRoomFull
-    if (!this.#isIntroduced) return
-    this.#isIntroduced = false
+    if (!this.#isSignalingUp) return
+    this.#isSignalingUp = false
     this.#listener?.signaling('down')
   }
 
-  #present(tab: TabId): void {
-    this.#pairOf(tab)?.present(true)
+  #handleJoined(tab: TabId): void {
+    this.#peerOf(tab)?.present(true)
     this.#alarm.plan()
   }
 
-  /** An existing link stays, unless it leads over the signaling server, which has lost the tab. */
-  #absent(tab: TabId): void {
-    const pair = this.#pairs.get(tab)
-    if (pair?.state === 'up') this.#listener?.left(tab)
-    pair?.present(false)
+  /** Handles a tab that left the signaling room. An existing link stays up, unless it depends on the signaling server. */
+  #handleLeft(tab: TabId): void {
+    const peer = this.#peers.get(tab)
+    if (peer?.state === 'up') this.#listener?.left(tab)
+    peer?.present(false)
     this.#prune(tab)
   }
 
-  #signaled(from: TabId, bytes: Uint8Array): void {
-    if (this.#options.isProven(from) && this.#ways.signaled(from, bytes)) return undefined
-    const pair = this.#pairOf(from)
-    if (pair === null) return this.#count('refused:stranger')
-    pair.receive(bytes)
+  #handleSignal(from: TabId, bytes: Uint8Array): void {
+    if (this.#options.isProven(from) && this.#relays.signaled(from, bytes)) return undefined
+    const peer = this.#peerOf(from)
+    if (peer === null) return this.#count('refused:stranger')
+    peer.receive(bytes)
     return this.#prune(from)
   }
 
-  /** Null for this tab itself, for tabs that never get a link again, and if there are too many tabs. */
-  #pairOf(tab: TabId): MeshPeer | null {
-    const known = this.#pairs.get(tab)
+  /** Gets or creates a peer. Null for this tab itself, for tabs that are closed for good, and if there are too many peers. */
+  #peerOf(tab: TabId): MeshPeer | null {
+    const known = this.#peers.get(tab)
     if (known !== undefined) return known
-    if (tab === this.#options.tab || this.#closed.has(tab) || this.#isClosed || this.#pairs.size >= PAIRS_MAX) return null
-    const pair = new MeshPeer(tab, this.#owner)
-    this.#pairs.set(tab, pair)
-    return pair
+    if (tab === this.#options.tab || this.#closed.has(tab) || this.#isClosed || this.#peers.size >= PEERS_MAX) return null
+    const peer = new MeshPeer(tab, this.#owner)
+    this.#peers.set(tab, peer)
+    return peer
   }
 
   #prune(tab: TabId): void {
-    if (this.#pairs.get(tab)?.isIdle === true) this.#pairs.delete(tab)
+    if (this.#peers.get(tab)?.isIdle === true) this.#peers.delete(tab)
   }
 
-  #tell(tab: TabId, event: PairEvent): void {
+  #handlePeerEvent(tab: TabId, event: PairEvent): void {
     const listener = this.#listener
     switch (event.type) {
       case 'up':
@@ -263,7 +263,7 @@ export class Mesh implements Transport {
       case 'down':
         return listener?.down(tab)
       case 'carry':
-        return this.#ways.hear(tab, event)
+        return this.#relays.hear(tab, event)
       case 'message':
         return listener?.message(tab, event.message)
       case 'gone':
@@ -275,27 +275,27 @@ export class Mesh implements Transport {
   }
 
   #forget(tab: TabId, why: 'gone' | 'refused'): void {
-    this.#pairs.get(tab)?.destroy()
-    this.#pairs.delete(tab)
+    this.#peers.get(tab)?.destroy()
+    this.#peers.delete(tab)
     this.#closed.add(tab, why)
-    this.#ways.forget(tab)
+    this.#relays.forget(tab)
     this.#alarm.plan()
   }
 
   #end(): void {
     this.#isClosed = true
-    this.#isIntroduced = false
-    this.#ways.end()
-    this.#introducer?.close()
+    this.#isSignalingUp = false
+    this.#relays.end()
+    this.#signaling?.close()
     this.#alarm.end()
   }
 
-  #pass(now: Millis, isLate: boolean): void {
-    this.#ways.pass()
-    this.#crowd.pass(now)
-    for (const pair of this.#pairs.values()) {
-      pair.pass(now, isLate)
-      this.#prune(pair.tab)
+  #tick(now: Millis, isLate: boolean): void {
+    this.#relays.pass()
+    this.#topology.pass(now)
+    for (const peer of this.#peers.values()) {
+      peer.pass(now, isLate)
+      this.#prune(peer.tab)
     }
   }
 
@@ -304,30 +304,30 @@ export class Mesh implements Transport {
   }
 }
 
-// A single timer for whatever is due first.
+// The mesh's single timer, set to the earliest deadline.
 
-/** If our own timer is later than this, frames may be waiting behind it. */
+/** If our own timer fires later than this, received frames may be queued behind it. */
 const LATE: Millis = 125
 
 export class Alarm {
   readonly #clock: Clock
   readonly #dueAt: () => Millis
-  readonly #pass: (now: Millis, isLate: boolean) => void
+  readonly #tick: (now: Millis, isLate: boolean) => void
   #wake: { readonly at: Millis; readonly cancel: () => void } | null = null
   #isOver = false
 
-  constructor(clock: Clock, dueAt: () => Millis, pass: (now: Millis, isLate: boolean) => void) {
+  constructor(clock: Clock, dueAt: () => Millis, tick: (now: Millis, isLate: boolean) => void) {
     this.#clock = clock
     this.#dueAt = dueAt
-    this.#pass = pass
+    this.#tick = tick
   }
 
-  /** Something may be due earlier than before. */
+  /** Moves the timer forward if the earliest deadline is now sooner. */
   plan(): void {
     const at = this.#isOver ? Infinity : this.#dueAt()
     if (at === Infinity || (this.#wake !== null && this.#wake.at <= at)) return
     this.#wake?.cancel()
-    this.#wake = { at, cancel: this.#clock.wake(at, () => this.#ring(at)) }
+    this.#wake = { at, cancel: this.#clock.wake(at, () => this.#fire(at)) }
   }
 
   end(): void {
@@ -336,17 +336,17 @@ export class Alarm {
     this.#wake = null
   }
 
-  #ring(at: Millis): void {
+  #fire(at: Millis): void {
     this.#wake = null
     const now = this.#clock.now()
-    this.#pass(now, now - Math.max(at, 0) >= LATE)
+    this.#tick(now, now - Math.max(at, 0) >= LATE)
     this.plan()
   }
 }
 
-// Tabs to which no link is made any more.
+// Tabs that are gone or refused, and are never connected again.
 
-/** The oldest are forgotten. Their pages closed long ago. */
+/** Beyond this many, the oldest entries are evicted. Their pages closed long ago. */
 const CLOSED_MAX = 1_000
 
 class ClosedTabs {
@@ -367,21 +367,21 @@ class ClosedTabs {
   }
 }
 
-// What a closing page sends: one last frame to each tab that it reaches.
+// The farewell of a closing page: one last frame to each peer.
 
 const NO_MESSAGE = new Uint8Array(0)
 
-/** Ends and removes all pairs, in the order of `frames`. */
-function sayLastWords(pairs: Map<TabId, MeshPeer>, frames: Parameters<Transport['farewell']>[0]): void {
+/** Sends each peer a `bye` frame and removes it, in the order of `frames`. */
+function sendFarewells(peers: Map<TabId, MeshPeer>, frames: Parameters<Transport['farewell']>[0]): void {
   const last = new Map(frames.map(({ tab, message }) => [tab, message]))
-  // First to tabs that others carry to, because those links close together with the direct ones.
+  // Relayed peers go first, because their frames travel over the direct links that are about to close.
   for (const isDirect of [false, true]) {
-    for (const tab of new Set([...last.keys(), ...pairs.keys()])) {
-      const pair = pairs.get(tab)
-      if (pair === undefined || (pair.direct !== null) !== isDirect) continue
+    for (const tab of new Set([...last.keys(), ...peers.keys()])) {
+      const peer = peers.get(tab)
+      if (peer === undefined || (peer.direct !== null) !== isDirect) continue
       const message = last.get(tab) ?? NO_MESSAGE
-      pair.end({ type: 'bye', message: message.byteLength > LIMITS.farewellBytes ? NO_MESSAGE : message })
-      pairs.delete(tab)
+      peer.end({ type: 'bye', message: message.byteLength > LIMITS.farewellBytes ? NO_MESSAGE : message })
+      peers.delete(tab)
     }
   }
 }

@@ -1,4 +1,4 @@
-/** The parts that a mesh is made of, what its pairs share, and the events that they report. */
+/** The mesh's options, the context that its peers share, and the events that peers report. */
 import type { Clock, Millis, TabId } from '../host/ports.ts'
 import type { IceServer } from '../signaling.ts'
 import type { Topology, CrowdRules } from './topology.ts'
@@ -12,31 +12,31 @@ export interface MeshOptions {
   readonly clock: Clock
   readonly openChannel: OpenChannel
   readonly introduce: Introduce
-  /** Null if the tabs of this browser cannot talk to each other. */
+  /** Opens the channel to other tabs of this browser. Null if there is no such channel. */
   readonly openNear: ((events: NearEvents) => LocalChannel) | null
-  /** This mesh runs in the signaling server, which delivers its signals at once and without a limit. */
+  /** True if this mesh runs inside the signaling server, which delivers its signals at once and without a rate limit. */
   readonly isInServer?: boolean
-  /** For pieces that other tabs carry. */
+  /** Encrypts the fragments that other peers relay. */
   readonly seal: Seal
-  /** True if the tab's id proves that it knows the link's secret. */
+  /** True if the tab's id proves that it knows the share link's secret. */
   readonly isProven: (tab: TabId) => boolean
-  /** Whether a tab without that proof may be answered after this HELLO. Called for each HELLO. */
+  /** Whether a tab without that proof may be answered, given its HELLO. Called for each HELLO. */
   readonly admits: (hello: Uint8Array) => boolean
-  /** For tests. */
+  /** Overrides the topology rules in tests. */
   readonly crowd?: CrowdRules
 }
 
 export type PairState = 'waiting' | 'connecting' | 'up' | 'silent'
 
 /**
- * The state of links to the tabs in the room: all are up, some are being made, or some do not come up. `full`: the signaling server lets
- * no more tabs into the room.
+ * Connectivity to the tabs in the room. `linked`: all links are up. `trying`: some are still connecting. `apart`: some fail to connect.
+ * `full`: the signaling server refused this tab because the room is full.
  */
 export type Reach = 'linked' | 'trying' | 'apart' | 'full'
 
 export type PairEvent =
   | Exclude<LineEvent, { readonly type: 'closed' | 'bye' | 'refused' }>
-  /** The other page is closed for good. Its last `message` and a `down` came before. */
+  /** The peer's page has closed for good. Its last `message` and a `down` event precede this. */
   | { readonly type: 'gone' }
   | { readonly type: 'refused'; readonly reason: string }
 
@@ -47,29 +47,29 @@ export interface PairOwner {
   random(): number
   hello(): Uint8Array
   isCut(tab: TabId): boolean
-  /** Only the direct link is cut. */
+  /** True if an injected fault cuts only the direct link. */
   isParted(tab: TabId): boolean
-  /** One of the two is a keeper, so they meet over the signaling server only (N13). */
+  /** True if this tab or the peer is a keeper, so that they connect only through the signaling server (N13). */
   isServed(tab: TabId): boolean
   readonly isInServer: boolean
-  /** The tab's id proves that it knows the link's secret. */
+  /** True if the tab's id proves that it knows the share link's secret. */
   isProven(tab: TabId): boolean
   /** Whether a tab without that proof may be answered. */
   admits(hello: Uint8Array): boolean
   ice(): readonly IceServer[]
-  /** The signaling server is connected. */
+  /** True while the signaling server is connected. */
   isIntroduced(): boolean
   readonly crowd: Topology
-  /** It is connected, and there are not too many attempts. */
+  /** True if signaling is up and the limit on concurrent connection attempts is not reached. */
   canStart(): boolean
   nextEpoch(): number
   signal(to: TabId, bytes: Uint8Array): void
-  /** Indirect connections, for tabs without a direct link. */
+  /** The router for tabs without a direct link. */
   ways(): RelayRouter
-  /** This many bytes were sent or received, without those carried for others. */
+  /** Reports bytes sent or received, excluding those relayed for other tabs. */
   moved(bytes: number): void
   count(what: string): void
   tell(tab: TabId, event: PairEvent): void
-  /** Something may be due earlier than before. */
+  /** Called when a deadline may have moved earlier. */
   reschedule(): void
 }

@@ -1,6 +1,6 @@
 /**
- * Finds tabs that carry frames to tabs without a direct link, and carries frames for others. A tab carries only between two tabs that it
- * has direct links to, so frames never leave the room or travel in circles.
+ * Finds relay peers for tabs without a direct link, and relays frames for others. A tab relays only between two tabs that it has direct
+ * links to, so frames never leave the room or loop.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import type { RelayFrame } from './frames.ts'
@@ -12,27 +12,27 @@ export interface CarriersOwner {
   random(): number
   /** Tabs with a direct link that is up. */
   linked(): readonly TabId[]
-  /** The direct link to that tab. Null if it is not up. */
+  /** The direct link to `tab`, or null unless it is up. */
   line(tab: TabId): PeerLink | null
-  /** Encrypts and authenticates pieces between the two ends. */
+  /** Encrypts and authenticates fragments end to end. */
   readonly seal: Seal
   count(what: string): void
-  /** A carrier to that tab was found. */
+  /** Called when a relay path to `tab` was found. */
   found(tab: TabId): void
-  /** There is no carrier to that tab any more. */
+  /** Called when the relay peer for `tab` was lost. */
   lost(tab: TabId): void
-  /** A piece from that tab arrived. */
-  arrived(from: TabId, piece: Uint8Array): void
+  /** Called with a fragment that arrived from the tab `from`. */
+  arrived(from: TabId, fragment: Uint8Array): void
 }
 
-/** A tab carries as many bytes as it sends and receives itself, plus this many a second. */
+/** The relay budget: a tab relays as many bytes as it sends and receives itself, plus this many per second. */
 const SPARE_PER_SECOND = 256 * 1024
 const ALLOWANCE_MAX = 1024 * 1024
 const NOTHING = new Uint8Array(0)
 
 export class PeerRelay {
   readonly #owner: CarriersOwner
-  readonly #carriers = new Map<TabId, TabId>()
+  readonly #relayPeers = new Map<TabId, TabId>()
   #allowance = ALLOWANCE_MAX
   #allowedAt: Millis
 
@@ -41,86 +41,86 @@ export class PeerRelay {
     this.#allowedAt = owner.now()
   }
 
-  /** The carrier to that tab. Null if there is none. */
+  /** The relay peer for `tab`, or null if there is none. */
   to(tab: TabId): TabId | null {
-    const carrier = this.#carriers.get(tab)
-    return carrier !== undefined && this.#owner.line(carrier) !== null ? carrier : null
+    const relayPeer = this.#relayPeers.get(tab)
+    return relayPeer !== undefined && this.#owner.line(relayPeer) !== null ? relayPeer : null
   }
 
-  /** Asks some connected tabs whether they reach that tab. */
+  /** Asks `howMany` randomly chosen direct peers whether they can relay to `tab`. */
   seek(tab: TabId, howMany: number): void {
     const asked = this.#owner.linked().map((one) => ({ one, rank: this.#owner.random() }))
-    for (const { one } of asked.toSorted((a, b) => a.rank - b.rank).slice(0, howMany)) this.#say(one, 'ask', tab)
+    for (const { one } of asked.toSorted((a, b) => a.rank - b.rank).slice(0, howMany)) this.#sendFrame(one, 'ask', tab)
   }
 
-  /** Returns false if the piece was not sent. */
-  send(tab: TabId, piece: Uint8Array): boolean {
-    const carrier = this.to(tab)
-    return carrier !== null && this.#say(carrier, 'to', tab, this.#owner.seal.seal(tab, piece))
+  /** Returns false if the fragment was not sent. */
+  send(tab: TabId, fragment: Uint8Array): boolean {
+    const relayPeer = this.to(tab)
+    return relayPeer !== null && this.#sendFrame(relayPeer, 'to', tab, this.#owner.seal.seal(tab, fragment))
   }
 
   forget(tab: TabId): void {
-    this.#carriers.delete(tab)
+    this.#relayPeers.delete(tab)
   }
 
-  /** The link to that carrier is down, so look for others. */
-  down(carrier: TabId): void {
-    for (const [tab, by] of this.#carriers) if (by === carrier) this.#lose(tab)
+  /** Drops all routes through a relay peer whose direct link went down. */
+  down(relayPeer: TabId): void {
+    for (const [tab, by] of this.#relayPeers) if (by === relayPeer) this.#lose(tab)
   }
 
-  /** Tells all linked tabs that this one no longer reaches that tab. */
+  /** Notifies all direct peers that this tab can no longer relay to `tab`. */
   withdraw(tab: TabId): void {
-    for (const one of this.#owner.linked()) this.#say(one, 'cannot', tab)
+    for (const one of this.#owner.linked()) this.#sendFrame(one, 'cannot', tab)
   }
 
-  /** This tab sent or received this many bytes for itself. */
+  /** Adds this tab's own traffic to its relay budget. */
   moved(bytes: number): void {
     this.#allowance = Math.min(ALLOWANCE_MAX, this.#allowance + bytes)
   }
 
-  hear(from: TabId, { step, tab, piece }: RelayFrame): void {
+  hear(from: TabId, { step, tab, piece: fragment }: RelayFrame): void {
     switch (step) {
       case 'ask':
-        return void this.#say(from, this.#owner.line(tab) === null ? 'cannot' : 'can', tab)
+        return void this.#sendFrame(from, this.#owner.line(tab) === null ? 'cannot' : 'can', tab)
       case 'can':
-        return this.to(tab) === null ? this.#take(tab, from) : undefined
+        return this.to(tab) === null ? this.#useRelay(tab, from) : undefined
       case 'cannot':
-        return this.#carriers.get(tab) === from ? this.#lose(tab) : undefined
+        return this.#relayPeers.get(tab) === from ? this.#lose(tab) : undefined
       case 'to':
-        return this.#pass(from, tab, piece)
+        return this.#forward(from, tab, fragment)
       case 'from':
-        return this.#open(from, tab, piece)
+        return this.#receive(from, tab, fragment)
     }
   }
 
-  #open(carrier: TabId, from: TabId, sealed: Uint8Array): void {
-    const piece = this.#owner.seal.open(from, sealed)
-    if (piece === null) return this.#owner.count('refused:seal')
-    if (this.to(from) === null) this.#take(from, carrier)
-    return this.#owner.arrived(from, piece)
+  #receive(relayPeer: TabId, from: TabId, encrypted: Uint8Array): void {
+    const fragment = this.#owner.seal.open(from, encrypted)
+    if (fragment === null) return this.#owner.count('refused:seal')
+    if (this.to(from) === null) this.#useRelay(from, relayPeer)
+    return this.#owner.arrived(from, fragment)
   }
 
-  #take(tab: TabId, carrier: TabId): void {
-    this.#carriers.set(tab, carrier)
+  #useRelay(tab: TabId, relayPeer: TabId): void {
+    this.#relayPeers.set(tab, relayPeer)
     this.#owner.found(tab)
   }
 
   #lose(tab: TabId): void {
-    this.#carriers.delete(tab)
+    this.#relayPeers.delete(tab)
     this.#owner.lost(tab)
   }
 
-  #pass(from: TabId, to: TabId, piece: Uint8Array): void {
-    if (this.#owner.line(to) === null) return void this.#say(from, 'cannot', to)
+  #forward(from: TabId, to: TabId, fragment: Uint8Array): void {
+    if (this.#owner.line(to) === null) return void this.#sendFrame(from, 'cannot', to)
     const now = this.#owner.now()
     this.#allowance = Math.min(ALLOWANCE_MAX, this.#allowance + ((now - this.#allowedAt) / 1_000) * SPARE_PER_SECOND)
     this.#allowedAt = now
-    if (this.#allowance < piece.byteLength) return this.#owner.count('dropped:carried')
-    this.#allowance -= piece.byteLength
-    this.#owner.count(this.#say(to, 'from', from, piece) ? 'carried' : 'dropped:carried')
+    if (this.#allowance < fragment.byteLength) return this.#owner.count('dropped:carried')
+    this.#allowance -= fragment.byteLength
+    this.#owner.count(this.#sendFrame(to, 'from', from, fragment) ? 'carried' : 'dropped:carried')
   }
 
-  #say(to: TabId, step: RelayFrame['step'], tab: TabId, piece: Uint8Array = NOTHING): boolean {
-    return this.#owner.line(to)?.carry({ type: 'carry', step, tab, piece }) ?? false
+  #sendFrame(to: TabId, step: RelayFrame['step'], tab: TabId, fragment: Uint8Array = NOTHING): boolean {
+    return this.#owner.line(to)?.carry({ type: 'carry', step, tab, piece: fragment }) ?? false
   }
 }

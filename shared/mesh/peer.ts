@@ -1,6 +1,6 @@
 /**
- * The connection between this tab and one other: the direct link, and a detour while there is none. Messages take the direct link if it
- * is up. A change between the two looks like a link that went down and came up again.
+ * The connection to one peer: the direct link, and a relayed connection while there is none. Messages use the direct link if it is up. A
+ * switch between the two is reported as a `down` followed by an `up`.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { RelayedConnection } from './relayed-connection.ts'
@@ -10,24 +10,24 @@ import type { PairEvent, PairOwner, PairState, Reach } from './options.ts'
 import { detourSilence } from './link-timeouts.ts'
 import type { PeerPath } from './types.ts'
 
-/** A page that is there is linked sooner, even where each way takes a second. */
-const APART_AFTER: Millis = 8_000
-/** A tab that was linked may have crashed. The signaling server needs ten seconds to notice. */
-const APART_AGAIN_AFTER: Millis = 15_000
-/** How long the first direct link may take before a detour is searched for. After a lost link it is searched for at once. */
-const DETOUR_AFTER: Millis = 3_000
-/** In a large room, links are made one after the other, and names come after the list. */
-const DETOUR_AFTER_LARGE = { wanted: 15_000, unwanted: 5_000 } as const
+/** A peer counts as unreachable after this long. A live page connects sooner, even with a one-way latency of a second. */
+const UNREACHABLE_AFTER: Millis = 8_000
+/** The same timeout after a lost link. The peer may have crashed, which the signaling server takes ten seconds to notice. */
+const UNREACHABLE_AGAIN_AFTER: Millis = 15_000
+/** How long the first direct link may take before a relay is sought. After a lost link, one is sought at once. */
+const RELAY_AFTER: Millis = 3_000
+/** The same delay in a large room, where direct links are made a few at a time and peers' names matter less than the list. */
+const RELAY_AFTER_LARGE = { wanted: 15_000, unwanted: 5_000 } as const
 const SPREAD = 3
-/** Without a signaling server there will be no direct link. It may still be connecting. */
-const ALONE_AFTER: Millis = 1_000
-/** Where a browser has many tabs, each of them is slower to connect to it. */
-const ALONE_AFTER_EACH: Millis = 500
+/** The same delay without signaling, when no direct link can form. It is not zero, because the signaling client may still be connecting. */
+const OFFLINE_RELAY_AFTER: Millis = 1_000
+/** Extra delay per peer beyond `FEW`, because each tab connects to the signaling server more slowly in a browser with many tabs. */
+const OFFLINE_DELAY_PER_PEER: Millis = 500
 const FEW = 4
 
-/** The worst state of several pairs. */
-export function worstReach(pairs: Iterable<MeshPeer>, now: Millis): Reach {
-  const all = [...pairs].map((pair) => pair.reach(now))
+/** The worst connectivity among the peers. */
+export function worstReach(peers: Iterable<MeshPeer>, now: Millis): Reach {
+  const all = [...peers].map((peer) => peer.reach(now))
   return all.includes('apart') ? 'apart' : all.includes('trying') ? 'trying' : 'linked'
 }
 
@@ -35,49 +35,49 @@ export class MeshPeer {
   readonly tab: TabId
   readonly #owner: PairOwner
   readonly #direct: DirectConnection
-  readonly #detour: RelayedConnection
-  readonly #isServed: boolean
+  readonly #relayed: RelayedConnection
+  readonly #involvesKeeper: boolean
   #isClosed = false
-  /** From 0 to 1: how early among the pairs of a large room this one looks for a detour. */
-  #turn: number | null = null
+  /** A random number from 0 to 1 that staggers when the peers in a large room seek a relay. */
+  #jitter: number | null = null
 
   constructor(tab: TabId, owner: PairOwner) {
     this.tab = tab
     this.#owner = owner
-    const isServed = owner.isServed(tab)
-    this.#isServed = isServed
+    const involvesKeeper = owner.isServed(tab)
+    this.#involvesKeeper = involvesKeeper
     this.#direct = new DirectConnection(tab, {
       ...owner,
-      canStart: () => !isServed && owner.canStart(),
+      canStart: () => !involvesKeeper && owner.canStart(),
       isCut: () => owner.isCut(tab) || owner.isParted(tab),
-      tell: (_, event) => this.#heardDirect(event),
+      tell: (_, event) => this.#handleDirectEvent(event),
     })
-    this.#detour = new RelayedConnection({
+    this.#relayed = new RelayedConnection({
       now: () => owner.now(),
       hello: () => owner.hello(),
       isCut: () => owner.isCut(tab),
-      // Nobody else could have sealed a piece.
+      // Only a tab that knows the secret could have encrypted a relayed fragment.
       isProven: true,
       admits: () => false,
       reschedule: () => owner.reschedule(),
       count: (what) => owner.count(what),
       moved: (bytes) => owner.moved(bytes),
-      tell: (event) => this.#heardDetour(event),
+      tell: (event) => this.#handleRelayedEvent(event),
       isCarried: () => owner.ways().to(tab) !== null,
-      isSlow: () => !isServed && owner.ways().to(tab) === 'server',
-      isLoose: () => !isServed && owner.crowd.isLoose(tab),
-      isServed,
+      isSlow: () => !involvesKeeper && owner.ways().to(tab) === 'server',
+      isLoose: () => !involvesKeeper && owner.crowd.isLoose(tab),
+      isServed: involvesKeeper,
       isInServer: owner.isInServer,
-      silence: () => detourSilence(tab, owner, this.#detour.line?.isUp === true),
-      slack: () => (isServed || owner.crowd.wants(tab) ? 0 : owner.crowd.slackFor(tab)),
+      silence: () => detourSilence(tab, owner, this.#relayed.line?.isUp === true),
+      slack: () => (involvesKeeper || owner.crowd.wants(tab) ? 0 : owner.crowd.slackFor(tab)),
       seek: () => owner.ways().seek(tab),
-      carry: (piece) => owner.ways().send(tab, piece),
+      carry: (fragment) => owner.ways().send(tab, fragment),
       inVain: () => owner.ways().inVain(tab),
     })
   }
 
   get state(): PairState {
-    return this.#detour.line?.isUp === true ? 'up' : this.#direct.state
+    return this.#relayed.line?.isUp === true ? 'up' : this.#direct.state
   }
 
   get isConnecting(): boolean {
@@ -85,167 +85,169 @@ export class MeshPeer {
   }
 
   get isIdle(): boolean {
-    return this.#direct.isIdle && this.#detour.line === null
+    return this.#direct.isIdle && this.#relayed.line === null
   }
 
-  /** The direct link while it is up. Only this one carries for others. */
+  /** The direct link while it is up. Only direct links relay for other tabs. */
   get direct(): PeerLink | null {
     return this.#direct.line
   }
 
-  /** The line in use, if messages can be sent. */
+  /** The link in use, direct or relayed. Null if neither is up. */
   get line(): PeerLink | null {
-    const detour = this.#detour.line
-    return this.#direct.line ?? (detour?.isUp === true ? detour : null)
+    const relayed = this.#relayed.line
+    return this.#direct.line ?? (relayed?.isUp === true ? relayed : null)
   }
 
   get way(): PeerPath {
-    const isDetour = this.direct === null && !this.#isServed && this.#owner.crowd.wants(this.tab)
-    return (isDetour ? this.#owner.ways().to(this.tab) : null) ?? 'straight'
+    const isRelayed = this.direct === null && !this.#involvesKeeper && this.#owner.crowd.wants(this.tab)
+    return (isRelayed ? this.#owner.ways().to(this.tab) : null) ?? 'straight'
   }
 
   get dueAt(): Millis {
-    return Math.min(this.#direct.dueAt, Math.max(this.#detourFrom, this.#detour.dueAt))
+    return Math.min(this.#direct.dueAt, Math.max(this.#relayFrom, this.#relayed.dueAt))
   }
 
-  /** Whether the other tab is in the room without a working link. `apart` if that has lasted longer than connecting or closing takes. */
+  /**
+   * `trying` while the peer is in the room without a needed link, and `apart` once that has lasted longer than connecting or closing takes.
+   */
   reach(now: Millis): Reach {
     const isMissed = this.line === null && !this.#owner.isCut(this.tab) && this.#owner.crowd.wants(this.tab)
     const missing = isMissed ? this.#direct.missing : null
     if (missing === null) return 'linked'
-    const patience = (missing.isAgain ? APART_AGAIN_AFTER : APART_AFTER) + this.#owner.crowd.slackFor(this.tab)
-    return now - missing.since >= patience ? 'apart' : 'trying'
+    const timeout = (missing.isAgain ? UNREACHABLE_AGAIN_AFTER : UNREACHABLE_AFTER) + this.#owner.crowd.slackFor(this.tab)
+    return now - missing.since >= timeout ? 'apart' : 'trying'
   }
 
   present(isPresent: boolean): void {
     this.#direct.present(isPresent)
-    if (isPresent || !this.#isServed) return
-    // There is no other way to a keeper, so nobody has to wait for silence.
-    const wasUp = this.#detour.line?.isUp === true
-    this.#detour.destroy()
-    if (wasUp) this.#tell({ type: 'down' })
+    if (isPresent || !this.#involvesKeeper) return
+    // The server is the only path to or from a keeper, so close at once instead of waiting for the timeout.
+    const wasUp = this.#relayed.line?.isUp === true
+    this.#relayed.destroy()
+    if (wasUp) this.#emit({ type: 'down' })
   }
 
   pass(now: Millis, isLate: boolean): void {
     this.#direct.pass(now, isLate)
-    if (now >= this.#detourFrom) this.#detour.pass(now, isLate)
+    if (now >= this.#relayFrom) this.#relayed.pass(now, isLate)
   }
 
-  /** Both tabs rest, or no longer. */
-  rest(rests: boolean): void {
-    this.#direct.line?.rest(rests)
-    this.#detour.line?.rest(rests)
+  /** Enters or leaves idle mode on both links. */
+  rest(isIdle: boolean): void {
+    this.#direct.line?.rest(isIdle)
+    this.#relayed.line?.rest(isIdle)
   }
 
-  /** Conditions have improved, so do not wait for the next attempt. */
+  /** Retries without waiting for the backoff. Call it when network conditions have improved. */
   retryNow(): void {
     this.#direct.retryNow()
-    this.#detour.retryNow()
+    this.#relayed.retryNow()
   }
 
-  /** A signal arrived. Older builds offer a direct link to a keeper, too. */
+  /** Handles a WebRTC signal. Ignored if a keeper is involved, because older builds offer direct links to keepers too. */
   receive(bytes: Uint8Array): void {
-    if (!this.#isServed) this.#direct.receive(bytes)
+    if (!this.#involvesKeeper) this.#direct.receive(bytes)
   }
 
-  /** A carrier was found. */
+  /** Called when a relay path to the peer was found. */
   found(): void {
-    if (this.#owner.now() >= this.#detourFrom) this.#detour.begin()
+    if (this.#owner.now() >= this.#relayFrom) this.#relayed.begin()
     this.#owner.reschedule()
   }
 
-  /** There is no carrier any more. What it was given last may be lost. */
+  /** Called when the relay peer was lost. The last frames sent through it may be lost too. */
   lost(): void {
-    this.#detour.line?.announceAgain()
-    this.#detour.retryNow()
+    this.#relayed.line?.announceAgain()
+    this.#relayed.retryNow()
     this.#owner.reschedule()
   }
 
-  /** A piece arrived over a carrier. If the direct link is up, the other side does not know that yet. */
-  arrived(piece: Uint8Array): void {
+  /** Handles a relayed fragment. Ignored if the direct link is up, which the peer does not know yet. */
+  arrived(fragment: Uint8Array): void {
     if (this.direct !== null || this.#isClosed) return
-    this.#detour.receive(piece)
+    this.#relayed.receive(fragment)
     this.#owner.reschedule()
   }
 
-  /** Sends the last frame on every open channel, whether or not anybody answers there. */
+  /** Sends a final frame on every open channel, even a silent one, and closes them. */
   end(frame: LastFrame): void {
     this.#isClosed = true
-    this.#detour.line?.end(frame)
+    this.#relayed.line?.end(frame)
     this.#owner.ways().flush(this.tab)
     this.#direct.end(frame)
   }
 
   destroy(): void {
     this.#isClosed = true
-    this.#detour.destroy()
+    this.#relayed.destroy()
     this.#direct.destroy()
   }
 
-  /** When a detour is needed. Never while the direct link is up, or if the other tab is not in the room. */
-  get #detourFrom(): Millis {
-    if (this.#detour.line !== null) return this.direct === null ? -Infinity : Infinity
+  /** The time from which a relayed connection is needed. Infinity while the direct link is up or the peer is not in the room. */
+  get #relayFrom(): Millis {
+    if (this.#relayed.line !== null) return this.direct === null ? -Infinity : Infinity
     const { missing } = this.#direct
     if (missing === null || this.#isClosed || this.#owner.isCut(this.tab) || !this.#owner.isProven(this.tab)) return Infinity
-    return missing.since + (missing.isAgain || this.#isServed ? 0 : this.#detourAfter)
+    return missing.since + (missing.isAgain || this.#involvesKeeper ? 0 : this.#relayDelay)
   }
 
-  get #detourAfter(): Millis {
-    if (!this.#owner.isIntroduced()) return ALONE_AFTER + Math.max(0, this.#owner.crowd.others - FEW) * ALONE_AFTER_EACH
-    if (!this.#owner.crowd.isLoose(this.tab)) return DETOUR_AFTER
-    const slack = this.#owner.crowd.slackFor(this.tab)
-    if (this.#owner.crowd.wants(this.tab)) return DETOUR_AFTER_LARGE.wanted + slack
-    // There are hundreds of such pairs, and a few voters carry for all of them. So they begin at different times.
-    return DETOUR_AFTER_LARGE.unwanted + (slack === 0 ? 0 : SPREAD * slack * (this.#turn ??= this.#owner.random()))
+  get #relayDelay(): Millis {
+    if (!this.#owner.isIntroduced()) return OFFLINE_RELAY_AFTER + Math.max(0, this.#owner.crowd.others - FEW) * OFFLINE_DELAY_PER_PEER
+    if (!this.#owner.crowd.isLoose(this.tab)) return RELAY_AFTER
+    const extraTimeout = this.#owner.crowd.slackFor(this.tab)
+    if (this.#owner.crowd.wants(this.tab)) return RELAY_AFTER_LARGE.wanted + extraTimeout
+    // Stagger the start, because a few voters relay for hundreds of such pairs of tabs.
+    return RELAY_AFTER_LARGE.unwanted + (extraTimeout === 0 ? 0 : SPREAD * extraTimeout * (this.#jitter ??= this.#owner.random()))
   }
 
-  #heardDirect(event: PairEvent): void {
+  #handleDirectEvent(event: PairEvent): void {
     if (event.type === 'up') this.#owner.ways().forget(this.tab)
-    if (event.type === 'up' && this.#detour.line !== null) {
-      const wasUp = this.#detour.line.isUp
-      this.#detour.destroy()
-      if (wasUp) this.#tell({ type: 'down' })
+    if (event.type === 'up' && this.#relayed.line !== null) {
+      const wasUp = this.#relayed.line.isUp
+      this.#relayed.destroy()
+      if (wasUp) this.#emit({ type: 'down' })
     }
-    if (event.type === 'down') this.#detour.retryNow()
+    if (event.type === 'down') this.#relayed.retryNow()
     if (event.type === 'down') this.#owner.ways().down(this.tab)
     if (event.type === 'gone' || event.type === 'refused') this.#end()
-    this.#tell(event)
+    this.#emit(event)
   }
 
-  #heardDetour(event: LineEvent): void {
+  #handleRelayedEvent(event: LineEvent): void {
     switch (event.type) {
-      // Nothing is carried over a detour, so that pieces never travel in circles.
+      // A relayed connection never relays for others, so that fragments cannot loop.
       case 'carry':
       case 'closed':
         return undefined
       case 'bye':
-        if (this.line !== null && event.message.byteLength > 0) this.#tell({ type: 'message', message: event.message })
-        return this.#over({ type: 'gone' })
+        if (this.line !== null && event.message.byteLength > 0) this.#emit({ type: 'message', message: event.message })
+        return this.#terminate({ type: 'gone' })
       case 'refused':
-        return this.#over(event)
+        return this.#terminate(event)
       case 'up':
-        this.#detour.retryNow()
-        return this.#tell(event)
+        this.#relayed.retryNow()
+        return this.#emit(event)
       case 'down':
       case 'hello':
       case 'message':
-        return this.#tell(event)
+        return this.#emit(event)
     }
   }
 
-  #over(event: PairEvent): void {
+  #terminate(event: PairEvent): void {
     this.#end()
-    this.#tell(event)
+    this.#emit(event)
   }
 
-  /** The other tab is closed for good, however this became known. */
+  /** Cleans up after the peer has closed for good, whichever link reported it. */
   #end(): void {
     const wasUp = this.line !== null
     this.destroy()
-    if (wasUp) this.#tell({ type: 'down' })
+    if (wasUp) this.#emit({ type: 'down' })
   }
 
-  #tell(event: PairEvent): void {
+  #emit(event: PairEvent): void {
     this.#owner.tell(this.tab, event)
   }
 }

@@ -1,4 +1,7 @@
-/** Indirect connections to tabs without a direct link, the best first: within this browser, over another tab, over the signaling server. */
+/**
+ * Chooses the path to a tab without a direct link. In order of preference: this browser's BroadcastChannel, a relay peer, the signaling
+ * server.
+ */
 import type { Millis, TabId } from '../host/ports.ts'
 import type { RelayFrame } from './frames.ts'
 import { PeerRelay, type CarriersOwner } from './peer-relay.ts'
@@ -7,56 +10,59 @@ import { framesIn, ServerRelay } from './server-relay.ts'
 import type { LocalChannel, NearEvents, PeerPath } from './types.ts'
 
 export interface WaysOwner extends CarriersOwner {
-  /** Null if the browser does not support it. */
+  /** Opens the channel to other tabs of this browser. Null if the browser has none. */
   readonly openNear: ((events: NearEvents) => LocalChannel) | null
-  /** The tab is in this browser, even if the signaling server does not know it. */
+  /** Reports a tab in this browser, which the signaling server may not know about. */
   present(tab: TabId): void
-  /** The signaling server is connected. */
+  /** True while the signaling server is connected. */
   isIntroduced(): boolean
-  /** See PairOwner. */
+  /** True if this tab or `tab` is a keeper (N13). */
   isServed(tab: TabId): boolean
   readonly crowd: Topology
   readonly isInServer: boolean
   signal(to: TabId, bytes: Uint8Array): void
-  /** Something may be due earlier than before. */
+  /** Called when a deadline may have moved earlier. */
   reschedule(): void
 }
 
-/** The server is the last resort, so other tabs are asked this often before. In a large room a link to somebody who votes may take longer. */
-const ASKED_BEFORE = 3
-const ASKED_BEFORE_LOOSE = 12
-/** How many tabs are asked at a time. In a small room that is all. In a large one, whoever votes can carry. */
-const ASKED = 4
+/**
+ * The number of searches for a relay peer before falling back to the server. Higher in a large room, where the link to a voter may take
+ * longer.
+ */
+const SEARCHES_BEFORE_SERVER = 3
+const SEARCHES_BEFORE_SERVER_SPARSE = 12
+/** The number of peers asked per search, which in a small room is all of them. A large room asks one, because any voter can relay. */
+const PEERS_PER_SEARCH = 4
 
 export class RelayRouter {
   readonly #owner: WaysOwner
-  readonly #carriers: PeerRelay
-  #near: LocalChannel | null = null
-  readonly #neighbours = new Set<TabId>()
+  readonly #peerRelay: PeerRelay
+  #localChannel: LocalChannel | null = null
+  readonly #localTabs = new Set<TabId>()
   readonly #server: ServerRelay
-  /** How often other tabs were asked without success, for each tab. */
-  readonly #asked = new Map<TabId, number>()
+  /** The number of unsuccessful searches for a relay peer, by target tab. */
+  readonly #searches = new Map<TabId, number>()
 
   constructor(owner: WaysOwner) {
     this.#owner = owner
-    this.#carriers = new PeerRelay(owner)
+    this.#peerRelay = new PeerRelay(owner)
     this.#server = new ServerRelay(owner)
   }
 
-  /** Starts to look for tabs of this browser. */
+  /** Starts discovering the other tabs of this browser. */
   begin(): void {
-    this.#near = this.#owner.openNear?.({ here: (tab) => this.#here(tab), arrived: (from, piece) => this.#arrived(from, piece) }) ?? null
-    this.#near?.call(null)
+    this.#localChannel = this.#owner.openNear?.({ here: (tab) => this.#handleLocalTab(tab), arrived: (from, fragment) => this.#handleLocalFragment(from, fragment) }) ?? null
+    this.#localChannel?.call(null)
   }
 
-  /** Null if no way is known. */
+  /** The best path to `tab`, or null if none is known. */
   to(tab: TabId): PeerPath | null {
     if (this.#owner.isServed(tab)) return this.#owner.isIntroduced() ? 'server' : null
-    if (this.#neighbours.has(tab) && this.#isNearUsed(tab)) return 'near'
-    const over = this.#carriers.to(tab)
+    if (this.#localTabs.has(tab) && this.#usesLocalChannel(tab)) return 'near'
+    const over = this.#peerRelay.to(tab)
     if (over !== null) return { over }
-    const patience = this.#owner.crowd.isLoose(tab) ? ASKED_BEFORE_LOOSE : ASKED_BEFORE
-    return this.#owner.isIntroduced() && (this.#asked.get(tab) ?? 0) >= patience ? 'server' : null
+    const searches = this.#owner.crowd.isLoose(tab) ? SEARCHES_BEFORE_SERVER_SPARSE : SEARCHES_BEFORE_SERVER
+    return this.#owner.isIntroduced() && (this.#searches.get(tab) ?? 0) >= searches ? 'server' : null
   }
 
   get dueAt(): Millis {
@@ -69,89 +75,89 @@ export class RelayRouter {
 
   seek(tab: TabId): void {
     if (this.#owner.isServed(tab)) return this.#owner.found(tab)
-    if (this.#isNearUsed(tab)) this.#near?.call(tab)
-    this.#carriers.seek(tab, this.#owner.crowd.isLoose(tab) ? 1 : ASKED)
-    this.#asked.set(tab, (this.#asked.get(tab) ?? 0) + 1)
+    if (this.#usesLocalChannel(tab)) this.#localChannel?.call(tab)
+    this.#peerRelay.seek(tab, this.#owner.crowd.isLoose(tab) ? 1 : PEERS_PER_SEARCH)
+    this.#searches.set(tab, (this.#searches.get(tab) ?? 0) + 1)
     if (this.to(tab) === 'server') this.#owner.found(tab)
   }
 
-  /** Returns false if the piece was not sent. */
-  send(tab: TabId, piece: Uint8Array): boolean {
-    const way = this.to(tab)
-    if (way === 'server') return this.#byServer(tab, piece)
-    if (way !== 'near') return this.#carriers.send(tab, piece)
-    this.#near!.send(tab, piece)
+  /** Returns false if the fragment was not sent. */
+  send(tab: TabId, fragment: Uint8Array): boolean {
+    const path = this.to(tab)
+    if (path === 'server') return this.#sendViaServer(tab, fragment)
+    if (path !== 'near') return this.#peerRelay.send(tab, fragment)
+    this.#localChannel!.send(tab, fragment)
     return true
   }
 
-  /** Nobody answers over this way. */
+  /** Drops the current path to a tab that does not answer on it. */
   inVain(tab: TabId): void {
-    this.#neighbours.delete(tab)
-    this.#carriers.forget(tab)
+    this.#localTabs.delete(tab)
+    this.#peerRelay.forget(tab)
   }
 
-  /** The tab has a direct link, or is gone. */
+  /** Drops all relay state for a tab that now has a direct link or is gone. */
   forget(tab: TabId): void {
     this.inVain(tab)
-    this.#asked.delete(tab)
+    this.#searches.delete(tab)
     this.#server.forget(tab)
   }
 
-  /** Returns false unless the signal has frames that were sent in this way. */
+  /** Delivers the frames in a signal from the server relay. Returns false for any other kind of signal. */
   signaled(from: TabId, signal: Uint8Array): boolean {
     const frames = framesIn(signal)
     if (frames === null) return false
-    // The other side has already asked all other tabs.
-    this.#asked.set(from, ASKED_BEFORE_LOOSE)
+    // The peer has already searched for a relay peer unsuccessfully, so reply through the server at once.
+    this.#searches.set(from, SEARCHES_BEFORE_SERVER_SPARSE)
     for (const frame of frames) this.#owner.arrived(from, frame)
     return true
   }
 
-  /** The direct link to that tab is down. It carries nothing for this tab, and this tab nothing to it. */
+  /** Handles the loss of the direct link to `tab`: it can no longer relay for this tab, nor this tab to it. */
   down(tab: TabId): void {
-    this.#carriers.down(tab)
-    if (this.#owner.crowd.isLoose(tab)) this.#carriers.withdraw(tab)
+    this.#peerRelay.down(tab)
+    if (this.#owner.crowd.isLoose(tab)) this.#peerRelay.withdraw(tab)
   }
 
-  hear(from: TabId, carry: RelayFrame): void {
-    this.#carriers.hear(from, carry)
+  hear(from: TabId, frame: RelayFrame): void {
+    this.#peerRelay.hear(from, frame)
   }
 
-  /** This tab sent or received this many bytes for itself. */
+  /** Adds this tab's own traffic to its relay budget. */
   moved(bytes: number): void {
-    this.#carriers.moved(bytes)
+    this.#peerRelay.moved(bytes)
   }
 
-  /** The last frame to that tab was sent. */
+  /** Sends the frames queued for `tab` at once, after the final frame. */
   flush(tab: TabId): void {
     this.#server.flush(tab)
   }
 
   end(): void {
     this.#server.end()
-    this.#near?.close()
-    this.#near = null
+    this.#localChannel?.close()
+    this.#localChannel = null
   }
 
-  /** What is said within a browser reaches all its tabs. Where there are many, others carry, who reach only the one that is meant. */
-  #isNearUsed(tab: TabId): boolean {
+  /** BroadcastChannel delivers to every tab of the browser. In a large room, prefer a peer relay, which delivers only to the addressee. */
+  #usesLocalChannel(tab: TabId): boolean {
     return !this.#owner.crowd.isLoose(tab) || this.#owner.crowd.isAlone
   }
 
-  #byServer(tab: TabId, frame: Uint8Array): boolean {
+  #sendViaServer(tab: TabId, frame: Uint8Array): boolean {
     const isTaken = this.#server.send(tab, frame)
     this.#owner.reschedule()
     return isTaken
   }
 
-  #here(tab: TabId): void {
-    this.#neighbours.add(tab)
+  #handleLocalTab(tab: TabId): void {
+    this.#localTabs.add(tab)
     this.#owner.present(tab)
     this.#owner.found(tab)
   }
 
-  #arrived(from: TabId, piece: Uint8Array): void {
-    this.#neighbours.add(from)
-    this.#owner.arrived(from, piece)
+  #handleLocalFragment(from: TabId, fragment: Uint8Array): void {
+    this.#localTabs.add(from)
+    this.#owner.arrived(from, fragment)
   }
 }

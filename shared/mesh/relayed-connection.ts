@@ -1,25 +1,25 @@
 /**
- * An indirect connection to one tab while there is no direct link: a line whose frames are carried by others. It opens when a carrier is
- * found or the other side sends a greeting, and is given up if nobody answers.
+ * A relayed connection to one peer while there is no direct link, and the rate-limited channel beneath it. The connection opens when a
+ * relay path is found or the peer starts a handshake, and is dropped if the peer does not answer.
  */
 import type { Millis } from '../host/ports.ts'
 import { PeerLink, type LineOwner } from './link.ts'
 import type { Channel, ChannelEvents, Capacity } from './types.ts'
 
 export interface DetourOwner extends LineOwner, LongWayOwner {
-  /** True if there is a carrier to the other side. */
+  /** True if a relay path to the peer is known. */
   isCarried(): boolean
-  /** Looks for a carrier. */
+  /** Searches for a relay path. */
   seek(): void
-  /** How much longer the pauses between searches are, while there is no line. */
+  /** Extra delay between searches while no relayed link is open. */
   slack(): Millis
-  /** Nobody answers over this carrier. */
+  /** Called when the peer does not answer on the current relay path. */
   inVain(): void
 }
 
-const SEEK_EVERY = { first: 250, max: 5_000 } as const
-/** After this many silent periods, nobody is there. */
-const PATIENCE = 3
+const SEARCH_BACKOFF = { first: 250, max: 5_000 } as const
+/** The relayed link is dropped after being down for this many silence timeouts. */
+const TIMEOUTS_BEFORE_DROP = 3
 
 export class RelayedConnection {
   readonly #owner: DetourOwner
@@ -32,49 +32,49 @@ export class RelayedConnection {
     this.#retryAt = owner.now()
   }
 
-  /** Null without a carrier. The line may still be greeting. */
+  /** The relayed link, which may still be in its handshake. Null until a relay path is found. */
   get line(): PeerLink | null {
     return this.#open?.line ?? null
   }
 
   get dueAt(): Millis {
     if (this.#open === null) return this.#retryAt
-    const { line, way } = this.#open
-    return Math.min(line.dueAt, way.dueAt, this.#owner.isCarried() && !this.#owner.isSlow() ? Infinity : this.#retryAt, this.#endOf(line))
+    const { line: link, way: channel } = this.#open
+    return Math.min(link.dueAt, channel.dueAt, this.#owner.isCarried() && !this.#owner.isSlow() ? Infinity : this.#retryAt, this.#deadlineOf(link))
   }
 
-  /** Called repeatedly while there is no direct link. */
+  /** Advances the timers. Called repeatedly while there is no direct link. */
   pass(now: Millis, isLate: boolean): void {
     this.#open?.line.pass(now, isLate)
     this.#open?.way.pass()
-    if (this.#open !== null && now >= this.#endOf(this.#open.line)) {
+    if (this.#open !== null && now >= this.#deadlineOf(this.#open.line)) {
       this.destroy()
       this.#owner.inVain()
-      this.#later(now)
+      this.#scheduleSearch(now)
     }
     if (now < this.#retryAt) return
-    // Over the signaling server it works, but a better carrier is still searched for.
+    // Use the server relay if that is all there is, but keep searching for a relay peer.
     if (this.#owner.isCarried()) this.begin()
     if (this.#owner.isCarried() && !this.#owner.isSlow()) return
-    this.#later(now)
+    this.#scheduleSearch(now)
     this.#owner.seek()
   }
 
-  /** There is a carrier, or the other side has sent a greeting. */
+  /** Opens the link, once there is a relay path or the peer has started a handshake. */
   begin(): void {
     if (this.#open !== null) return
-    let way: RelayChannel | null = null
-    const line = new PeerLink(this.#owner, (events) => (way = new RelayChannel(this.#owner, events)))
-    this.#open = { line, way: way! }
+    let channel: RelayChannel | null = null
+    const link = new PeerLink(this.#owner, (events) => (channel = new RelayChannel(this.#owner, events)))
+    this.#open = { line: link, way: channel! }
     this.#open.way.open()
   }
 
-  receive(piece: Uint8Array): void {
+  receive(fragment: Uint8Array): void {
     this.begin()
-    this.#open!.way.receive(piece)
+    this.#open!.way.receive(fragment)
   }
 
-  /** A link or a carrier was lost, or the network may be back. Look for another one at once. */
+  /** Searches again at once. Call it when a link or relay peer was lost, or the network may be back. */
   retryNow(): void {
     this.#retryAt = this.#owner.now()
     this.#tries = 0
@@ -85,48 +85,47 @@ export class RelayedConnection {
     this.#open = null
   }
 
-  #later(now: Millis): void {
-    this.#retryAt = now + Math.min(SEEK_EVERY.max, SEEK_EVERY.first * 2 ** this.#tries) + (this.#open === null ? this.#owner.slack() : 0)
+  #scheduleSearch(now: Millis): void {
+    this.#retryAt = now + Math.min(SEARCH_BACKOFF.max, SEARCH_BACKOFF.first * 2 ** this.#tries) + (this.#open === null ? this.#owner.slack() : 0)
     this.#tries += 1
   }
 
-  #endOf(line: PeerLink): Millis {
-    return line.isUp ? Infinity : line.since! + PATIENCE * this.#owner.silence()
+  #deadlineOf(link: PeerLink): Millis {
+    return link.isUp ? Infinity : link.since! + TIMEOUTS_BEFORE_DROP * this.#owner.silence()
   }
 }
 
-// A channel whose frames are carried by others, one piece at a time and no faster than they can forward it, so that nothing accumulates
-// there.
+// The relay channel sends one fragment at a time and no faster than the relay can forward, so that nothing queues up there.
 
 export interface LongWayOwner {
   now(): Millis
-  /** True over the signaling server, except to and from a keeper. */
+  /** True if the path is the server relay, except to and from a keeper. */
   isSlow(): boolean
-  /** The two have no need of a direct link (N15). Never true with a keeper, which must know at once who is in use (A17). */
+  /** True if the two tabs need no direct link (N15). Never true with a keeper, which must know at once which tabs are in use (A17). */
   isLoose(): boolean
-  /** See PairOwner. */
+  /** True if this tab or the peer is a keeper (N13). */
   readonly isServed: boolean
   readonly isInServer: boolean
-  /** Returns false if the piece was not sent. */
-  carry(piece: Uint8Array): boolean
+  /** Relays a fragment. Returns false if it was not sent. */
+  carry(fragment: Uint8Array): boolean
 }
 
-/** A piece has to fit into a frame of the carrier, or into a signal, together with its header. */
-const PIECE_BYTES = 15 * 1024
-const PACES = {
+/** A fragment and its header must fit into one relay frame or one signal. */
+const FRAGMENT_BYTES = 15 * 1024
+const RATES = {
   carried: { perSecond: 128 * 1024, bulk: 64 * 1024 },
   slow: { perSecond: 48 * 1024, bulk: 32 * 1024 },
   toKeeper: { perSecond: 256 * 1024, bulk: 32 * 1024 },
   fromKeeper: { perSecond: 4 * 1024 * 1024, bulk: 128 * 1024 },
 } as const
-/** Between two tabs of a large room that need nothing of each other. */
-const LOOSE_HELLO_PAUSE: Millis = 2_000
+/** The minimum interval between HELLO updates for two tabs in a large room that need no direct link. */
+const SPARSE_HELLO_PAUSE: Millis = 2_000
 const QUEUE_BYTES = 256 * 1024
 
 export class RelayChannel implements Channel {
   readonly #owner: LongWayOwner
   readonly #events: Omit<ChannelEvents, 'signal'>
-  /** How many bytes counted as under way at that time. */
+  /** Leaky bucket: the bytes that counted as in flight at `#levelAt`. */
   #level = 0
   #levelAt: Millis = 0
   #isFull = false
@@ -137,13 +136,13 @@ export class RelayChannel implements Channel {
   }
 
   get capacity(): Capacity {
-    return { frame: PIECE_BYTES, bulk: this.#pace.bulk, helloPause: this.#owner.isLoose() ? LOOSE_HELLO_PAUSE : 0 }
+    return { frame: FRAGMENT_BYTES, bulk: this.#rate.bulk, helloPause: this.#owner.isLoose() ? SPARSE_HELLO_PAUSE : 0 }
   }
 
-  /** When the channel takes bulk again. */
+  /** When the channel accepts bulk data again. */
   get dueAt(): Millis {
     if (!this.#isFull) return Infinity
-    return this.#levelAt + Math.ceil(Math.max(0, ((this.#level - this.#drained) / this.#pace.perSecond) * 1_000)) + 1
+    return this.#levelAt + Math.ceil(Math.max(0, ((this.#level - this.#drained) / this.#rate.perSecond) * 1_000)) + 1
   }
 
   open(): void {
@@ -156,8 +155,8 @@ export class RelayChannel implements Channel {
     this.#events.drained()
   }
 
-  receive(piece: Uint8Array): void {
-    this.#events.frame(piece)
+  receive(fragment: Uint8Array): void {
+    this.#events.frame(fragment)
   }
 
   send(frame: Uint8Array): boolean {
@@ -170,7 +169,7 @@ export class RelayChannel implements Channel {
   }
 
   buffered(): number {
-    return Math.max(0, this.#level - ((this.#owner.now() - this.#levelAt) / 1_000) * this.#pace.perSecond)
+    return Math.max(0, this.#level - ((this.#owner.now() - this.#levelAt) / 1_000) * this.#rate.perSecond)
   }
 
   signal(): void {}
@@ -183,13 +182,13 @@ export class RelayChannel implements Channel {
 
   finish(): void {}
 
-  get #pace(): (typeof PACES)[keyof typeof PACES] {
-    if (this.#owner.isServed) return this.#owner.isInServer ? PACES.fromKeeper : PACES.toKeeper
-    return this.#owner.isSlow() ? PACES.slow : PACES.carried
+  get #rate(): (typeof RATES)[keyof typeof RATES] {
+    if (this.#owner.isServed) return this.#owner.isInServer ? RATES.fromKeeper : RATES.toKeeper
+    return this.#owner.isSlow() ? RATES.slow : RATES.carried
   }
 
-  /** At this level there is room for another piece. */
+  /** The low-water mark, at which another fragment fits. */
   get #drained(): number {
-    return this.#pace.bulk / 2
+    return this.#rate.bulk / 2
   }
 }

@@ -1,4 +1,7 @@
-/** A mesh for those who know the secret of one link: their ids prove it, and what others pass on for them is sealed. */
+/**
+ * A mesh for the tabs that know one share link's secret. Their tab ids prove that, and signals and relayed fragments are encrypted end to
+ * end.
+ */
 import type { TabId } from '../host/ports.ts'
 import { derive } from '../wire/hash.ts'
 import type { ListKeys } from '../wire/keys.ts'
@@ -7,18 +10,18 @@ import type { MeshOptions } from './options.ts'
 import { isProven } from './tab-id.ts'
 import { Seal, sealedBy } from './encryption.ts'
 
-type Keyed = Omit<MeshOptions, 'seal' | 'isProven'> & { readonly keys: ListKeys }
+type KeyedMeshOptions = Omit<MeshOptions, 'cipher' | 'isProven'> & { readonly keys: ListKeys }
 
-const REMEMBERED = 1_000
+const PROOF_CACHE_MAX = 1_000
 
-/** Connects to nobody until it has a listener and a HELLO. */
-export function keyedMesh({ keys, ...options }: Keyed): Mesh {
-  const { tab, introduce } = options
+/** Creates the mesh. It starts connecting only once it has a listener and a HELLO. */
+export function keyedMesh({ keys, ...options }: KeyedMeshOptions): Mesh {
+  const { tab, introduce: openSignaling } = options
   const proven = new Map<TabId, boolean>()
-  // This is asked all the time, and takes long to compute.
+  // Cached, because the check is frequent and expensive.
   const knowsSecret = (other: TabId): boolean => {
     const known = proven.get(other) ?? isProven(keys.signalKey, other)
-    if (proven.size >= REMEMBERED) proven.clear()
+    if (proven.size >= PROOF_CACHE_MAX) proven.clear()
     proven.set(other, known)
     return known
   }
@@ -26,6 +29,6 @@ export function keyedMesh({ keys, ...options }: Keyed): Mesh {
     ...options,
     isProven: knowsSecret,
     seal: new Seal(derive(keys.signalKey, 'pieces', 32), tab),
-    introduce: sealedBy(new Seal(keys.signalKey, tab), knowsSecret, introduce),
+    introduce: sealedBy(new Seal(keys.signalKey, tab), knowsSecret, openSignaling),
   })
 }

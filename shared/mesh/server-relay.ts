@@ -1,79 +1,79 @@
 /**
- * Frames sent as signals over the signaling server: the only way to a keeper, and the last resort to other tabs. They are collected, so
- * that this tab sends at most ten signals and 64 KiB a second, however many tabs it reaches in this way. To a keeper it sends twenty
- * signals a second. A signal has the byte 3, then frames, each preceded by its length as a u16.
+ * Relays frames as signals through the signaling server: the only path to a keeper, and the last resort for other tabs. Frames are batched
+ * so that this tab sends at most ten signals and 64 KiB per second, however many tabs it reaches this way, or twenty signals per second to
+ * a keeper. Format: the byte 3, then frames, each preceded by its length as a u16.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 
 const VERSION = 3
 const LENGTH_BYTES = 2
-/** Leaves room for the seal. */
+/** Leaves space for the encryption overhead. */
 const SIGNAL_BYTES = LIMITS.signalBytes - 256
 const SIGNAL_EVERY: Millis = 100
-/** As many as the server accepts from a tab. */
+/** The fastest signal rate that the server accepts from a tab. */
 const TO_KEEPER_EVERY: Millis = 1_000 / LIMITS.signalsPerSecond
 const BYTES_PER_SECOND = 64 * 1024
-/** The most bytes that wait for one tab. More would be outdated before they are sent. */
-const WAITING_BYTES = 48 * 1024
+/** The queue limit per tab. More data would be stale before it was sent. */
+const QUEUE_BYTES = 48 * 1024
 
-interface ServerWayOwner {
+interface ServerRelayOwner {
   now(): Millis
   signal(to: TabId, bytes: Uint8Array): void
-  /** See PairOwner. */
+  /** True if this tab or `tab` is a keeper (N13). */
   isServed(tab: TabId): boolean
   readonly isInServer: boolean
 }
 
 export class ServerRelay {
-  readonly #owner: ServerWayOwner
-  readonly #waiting = new Map<TabId, Uint8Array[]>()
+  readonly #owner: ServerRelayOwner
+  readonly #queues = new Map<TabId, Uint8Array[]>()
   #nextAt: Millis = -Infinity
 
-  constructor(owner: ServerWayOwner) {
+  constructor(owner: ServerRelayOwner) {
     this.#owner = owner
   }
 
   get dueAt(): Millis {
-    return this.#waiting.size === 0 ? Infinity : this.#nextAt
+    return this.#queues.size === 0 ? Infinity : this.#nextAt
   }
 
-  /** Returns false if too much is waiting. */
+  /** Queues a frame. Returns false if the tab's queue is full. */
   send(to: TabId, frame: Uint8Array): boolean {
-    const waiting = this.#waiting.get(to) ?? []
-    if (waiting.reduce((sum, one) => sum + one.byteLength, frame.byteLength) > WAITING_BYTES) return false
-    this.#waiting.set(to, [...waiting, frame.slice()])
+    const queue = this.#queues.get(to) ?? []
+    if (queue.reduce((sum, one) => sum + one.byteLength, frame.byteLength) > QUEUE_BYTES) return false
+    this.#queues.set(to, [...queue, frame.slice()])
     this.pass()
     return true
   }
 
-  /** Sends one signal at a time, to each tab in turn. */
+  /** Sends the next signal if one is due, serving the tabs round-robin. */
   pass(): void {
     if (this.#owner.now() >= this.#nextAt) this.#next()
   }
 
-  /** The page is closing, so the last frames do not wait. */
+  /** Sends one last signal to each tab without waiting, because the page is closing. */
   end(): void {
-    for (let left = this.#waiting.size; left > 0; left -= 1) this.#next()
+    for (let left = this.#queues.size; left > 0; left -= 1) this.#next()
   }
 
-  /** These were the last frames to this tab, so they do not wait. */
+  /** Sends everything queued for `tab` without waiting. Call it after the final frame. */
   flush(tab: TabId): void {
-    while (this.#waiting.has(tab)) this.#next(tab)
+    while (this.#queues.has(tab)) this.#next(tab)
   }
 
   forget(tab: TabId): void {
-    this.#waiting.delete(tab)
+    this.#queues.delete(tab)
   }
 
-  /** By default to the tab that has waited for longest. */
-  #next(to = [...this.#waiting.keys()][0]): void {
-    const frames = to === undefined ? undefined : this.#waiting.get(to)
+  /** Sends one signal, by default to the tab that has waited longest. */
+  #next(to = [...this.#queues.keys()][0]): void {
+    const frames = to === undefined ? undefined : this.#queues.get(to)
     if (to === undefined || frames === undefined) return
     const count = howManyFit(frames)
-    this.#waiting.delete(to)
-    if (count < frames.length) this.#waiting.set(to, frames.slice(count))
-    const bytes = joined(frames.slice(0, count))
+    this.#queues.delete(to)
+    if (count < frames.length) this.#queues.set(to, frames.slice(count))
+    const bytes = packFrames(frames.slice(0, count))
     this.#nextAt = this.#owner.now() + this.#pauseAfter(to, bytes)
     this.#owner.signal(to, bytes)
   }
@@ -84,7 +84,7 @@ export class ServerRelay {
   }
 }
 
-/** Null if the signal has other contents or is incomplete. */
+/** Splits a signal into frames. Returns null if it is another kind of signal or is truncated. */
 export function framesIn(signal: Uint8Array): readonly Uint8Array[] | null {
   if (signal[0] !== VERSION) return null
   const view = new DataView(signal.buffer, signal.byteOffset, signal.byteLength)
@@ -99,14 +99,14 @@ export function framesIn(signal: Uint8Array): readonly Uint8Array[] | null {
   return frames
 }
 
-/** At least one, because a single frame always fits. */
+/** The number of frames that fit into one signal. At least one, because a single frame always fits. */
 function howManyFit(frames: readonly Uint8Array[]): number {
   let bytes = 1
   const end = frames.findIndex((frame) => (bytes += LENGTH_BYTES + frame.byteLength) > SIGNAL_BYTES)
   return end === -1 ? frames.length : Math.max(end, 1)
 }
 
-function joined(frames: readonly Uint8Array[]): Uint8Array {
+function packFrames(frames: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(frames.reduce((sum, frame) => sum + LENGTH_BYTES + frame.byteLength, 1))
   const view = new DataView(bytes.buffer)
   bytes[0] = VERSION

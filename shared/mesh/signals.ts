@@ -1,6 +1,6 @@
 /**
- * The signals that two tabs exchange through the signaling server, as bytes. Pure. Everything that arrives is checked line by line before
- * simple-peer sees it, because one invalid signal destroys a peer. Candidates are rebuilt from the parts that were recognised.
+ * The codec for WebRTC signals that two tabs exchange through the signaling server. Pure. Incoming SDP is validated line by line before
+ * simple-peer sees it, because one invalid signal destroys a peer. ICE candidates are rebuilt from their recognised parts.
  */
 import { LIMITS } from '../limits.ts'
 import { decodeUtf8, encodeUtf8 } from './utf8.ts'
@@ -11,11 +11,11 @@ export interface Candidate {
   readonly sdpMLineIndex: number
 }
 
-/** `epoch` numbers the attempts of the initiating page. Signals of other attempts are dropped. */
+/** `epoch` numbers the initiator's connection attempts. Signals from other attempts are dropped. */
 export type Signal =
   | { readonly type: 'offer' | 'answer'; readonly epoch: number; readonly sdp: string }
   | { readonly type: 'candidates'; readonly epoch: number; readonly candidates: readonly Candidate[] }
-  /** The side that does not initiate asks for a link. */
+  /** The non-initiating tab requests an offer. */
   | { readonly type: 'want' }
 
 export const CANDIDATES_MAX = 32
@@ -24,7 +24,7 @@ export function encodeSignal(signal: Signal): Uint8Array {
   return encodeUtf8(JSON.stringify(signal))
 }
 
-/** Null if simple-peer could not use it. */
+/** Returns null for any signal that simple-peer could not use. */
 export function decodeSignal(bytes: Uint8Array): Signal | null {
   if (bytes.byteLength > LIMITS.signalBytes) return null
   const value = parse(bytes)
@@ -46,7 +46,7 @@ function parse(bytes: Uint8Array): unknown {
   }
 }
 
-/** A single data section, with all attributes that ICE and DTLS need. */
+/** Accepts only SDP with a single data-channel section and all attributes that ICE and DTLS need. */
 function isDescription(sdp: unknown): sdp is string {
   if (typeof sdp !== 'string' || !sdp.startsWith('v=0\r\n') || !sdp.endsWith('\r\n')) return false
   const lines = sdp.slice(0, -2).split('\r\n')
@@ -67,7 +67,9 @@ function isDescription(sdp: unknown): sdp is string {
 const CANDIDATE =
   /^candidate:([A-Za-z0-9+/]{1,32}) ([12]) (udp|tcp) (\d{1,10}) ([0-9A-Za-z.:-]{1,255}) (\d{1,5}) typ (host|srflx|prflx|relay)((?: [\x21-\x7e]+ [\x21-\x7e]+)*)$/i
 
-/** Only standard extensions are kept. A wrong `ufrag`, for example, would make browsers reject the candidate. */
+/**
+ * Validates and rebuilds an ICE candidate, keeping only standard extensions. A wrong `ufrag`, for example, would make browsers reject it.
+ */
 export function readCandidate(value: unknown): Candidate | null {
   if (typeof value !== 'object' || value === null) return null
   const { candidate, sdpMid, sdpMLineIndex } = value as Readonly<Record<string, unknown>>
@@ -76,9 +78,9 @@ export function readCandidate(value: unknown): Candidate | null {
   if (match === null) return null
   const [, foundation, component, protocol, priority, address, port, type, extensions = ''] = match
   if (Number(port) > 65_535 || Number(priority) > 0xffffffff || !isAddress(address!)) return null
-  const kept = [related(extensions), tcpType(extensions)]
-  if (kept.includes(null) || (protocol!.toLowerCase() === 'tcp' && kept[1] === '')) return null
-  const text = `candidate:${foundation} ${component} ${protocol} ${priority} ${address} ${port} typ ${type}${kept.join('')}`
+  const retained = [related(extensions), tcpType(extensions)]
+  if (retained.includes(null) || (protocol!.toLowerCase() === 'tcp' && retained[1] === '')) return null
+  const text = `candidate:${foundation} ${component} ${protocol} ${priority} ${address} ${port} typ ${type}${retained.join('')}`
   return { candidate: text, sdpMid, sdpMLineIndex }
 }
 

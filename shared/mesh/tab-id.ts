@@ -1,6 +1,6 @@
 /**
- * Tab ids that prove knowledge of the link's secret. The signaling server names the tabs in a room but does not know the secret. So a tab
- * that the server invents can be recognised.
+ * Tab ids that prove knowledge of the share link's secret. The signaling server announces the tabs in a room but does not know the secret,
+ * so a tab id that it forges can be detected.
  */
 import type { TabId } from '../host/ports.ts'
 import { derive } from '../wire/hash.ts'
@@ -8,34 +8,39 @@ import { derive } from '../wire/hash.ts'
 const RANDOM_BYTES = 12
 const PROOF_BYTES = 8
 const DIGITS = 2 * RANDOM_BYTES
-/** The last of them say that the tab can do without most links (N15). Those of an older build do so once in 65,536 times. */
-const SPARING = 'f1e7'
+/**
+ * The random digits end in this marker if the tab supports the sparse topology (N15). An older build's id matches by chance once in 65,536
+ * times.
+ */
+const SPARSE_MARKER = 'f1e7'
 
 /**
- * 20 random hexadecimal digits, four that tell the build's habits, and 16 that are derived from all these and the key. `random`: 12 bytes
- * from a cryptographic source.
+ * Generates a tab id: 20 random hexadecimal digits, the four-digit sparse marker, and a 16-digit proof derived from those and the key.
+ * `random` must be 12 cryptographically random bytes.
  */
 export function mintTab(signalKey: Uint8Array, random: Uint8Array): TabId {
   if (random.length !== RANDOM_BYTES) throw new Error('a tab id is made of 12 bytes')
-  const digits = hex(random).slice(0, -SPARING.length) + SPARING
+  const digits = hex(random).slice(0, -SPARSE_MARKER.length) + SPARSE_MARKER
   return digits + proofOf(signalKey, digits)
 }
 
-/** True if the tab makes few links in a large room. */
-export const isSparing = (tab: TabId): boolean => tab.slice(DIGITS - SPARING.length, DIGITS) === SPARING
+/** True if the tab uses the sparse topology in a large room. */
+export const isSparing = (tab: TabId): boolean => tab.slice(DIGITS - SPARSE_MARKER.length, DIGITS) === SPARSE_MARKER
 
-/** A keeper's id begins with these digits (N13). That of a page does so once in four billion times. It is then reached more slowly. */
+/**
+ * The prefix of a keeper's id (N13). A page's id has it by chance once in four billion times, which only makes that page slower to reach.
+ */
 const KEEPER = '0'.repeat(8)
 
-/** How the id of a keeper begins that does not run in the signaling server, so that Stop does not reach it. */
+/** The id prefix of a keeper that runs outside the signaling server, where a Stop does not reach it. */
 const REMOTE_KEEPER = `${KEEPER}ffff`
 
-/** The same for a keeper: a member that runs on a server. */
+/** Generates a tab id for a keeper. */
 export function mintKeeper(signalKey: Uint8Array, random: Uint8Array, isRemote = false): TabId {
-  const beginning = isRemote ? [0, 0, 0, 0, 0xff, 0xff] : [0, 0, 0, 0, random[4]! & 0x7f]
+  const prefix = isRemote ? [0, 0, 0, 0, 0xff, 0xff] : [0, 0, 0, 0, random[4]! & 0x7f]
   return mintTab(
     signalKey,
-    random.map((byte, k) => beginning[k] ?? byte),
+    random.map((byte, k) => prefix[k] ?? byte),
   )
 }
 
@@ -43,7 +48,7 @@ export const isRemoteKeeper = (tab: TabId): boolean => tab.startsWith(REMOTE_KEE
 
 export const isKeeper = (tab: TabId): boolean => tab.startsWith(KEEPER)
 
-/** Older builds have ids of 32 digits, without a proof. */
+/** Whether the id contains a valid proof. Older builds have 32-digit ids without one. */
 export function isProven(signalKey: Uint8Array, tab: TabId): boolean {
   return tab.length === DIGITS + 2 * PROOF_BYTES && tab.slice(DIGITS) === proofOf(signalKey, tab.slice(0, DIGITS))
 }

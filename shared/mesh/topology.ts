@@ -1,6 +1,6 @@
 /**
- * Which direct links a tab makes in a large room (N15). Tabs that vote link to everybody, and the others wait for them. Two tabs without a
- * vote have no direct link: somebody who votes carries between them (N7). In a small room every two tabs have one.
+ * Decides which direct links a tab makes (N15). A small room is a full mesh. In a large room, voters connect to every tab, and the other
+ * tabs wait for that. Two non-voters have no direct link; a voter relays between them (N7).
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
@@ -9,12 +9,12 @@ import { isSparing } from './tab-id.ts'
 export interface CrowdRules {
   /** A room with more other tabs than this is large. */
   readonly others: number
-  /** True for a tab whose build follows these rules. Every tab links to the others, and they to everybody. */
+  /** True for a tab whose build follows these rules. Tabs of other builds keep direct links with every tab. */
   readonly isSparing: (tab: TabId) => boolean
 }
 
-/** A pair, as far as it matters here. */
-interface Counted {
+/** The part of a `MeshPeer` that the topology needs. */
+interface PeerSummary {
   readonly tab: TabId
   readonly isConnecting: boolean
   readonly direct: object | null
@@ -22,47 +22,47 @@ interface Counted {
 
 export const CROWD_RULES: CrowdRules = { others: LIMITS.linkedTabs, isSparing }
 
-/** The most attempts at a time. Chromium allows only about 500 connections in a page, including closed ones. */
+/** The maximum number of concurrent connection attempts. Chromium allows only about 500 connections per page, including closed ones. */
 const ATTEMPTS_MAX = 16
-/** In a large room each takes longer, so whoever came first is linked first. */
+/** Fewer in a large room, where each attempt takes longer, so that tabs that joined first are connected first. */
 const ATTEMPTS_MAX_LARGE = 4
-/** Nobody came for this long, so a newcomer links to the first tab of the room itself, and then to one more after each pause. */
-const ALONE_AFTER: Millis = 4_000
+/** If no voter has connected for this long, a new tab connects to the room's first tab itself, and then to one more after each pause. */
+const FALLBACK_AFTER: Millis = 4_000
 const PAUSE: Millis = 2_000
-/** For each tab by which a room is larger than a small one. With this, a tab sends about as many pings in a room of any size. */
-const SLACK_FOR_EACH: Millis = 750
+/** Extra timeout per tab above the size of a small room. It keeps a tab's ping rate about constant at any room size. */
+const EXTRA_TIMEOUT_PER_TAB: Millis = 750
 
 export class Topology {
   readonly #rules: CrowdRules
-  /** With all other tabs, in the order in which they came into the room. */
-  readonly #pairs: ReadonlyMap<TabId, Counted>
+  /** All other tabs, in the order in which they joined the room. */
+  readonly #peers: ReadonlyMap<TabId, PeerSummary>
   #votes = false
   #wasLinked = false
-  /** To how many tabs this one links by itself, the first ones of the room. */
-  #called = 0
-  /** When it links to one more. Infinity while it has a direct link. */
+  /** The number of tabs, counted from the room's first, that this tab connects to as a fallback. */
+  #fallbackCount = 0
+  /** When to connect to one more fallback tab. Infinity while this tab has a direct link. */
   #nextAt: Millis = Infinity
 
-  constructor(rules: CrowdRules, pairs: ReadonlyMap<TabId, Counted>) {
+  constructor(rules: CrowdRules, peers: ReadonlyMap<TabId, PeerSummary>) {
     this.#rules = rules
-    this.#pairs = pairs
+    this.#peers = peers
   }
 
-  /** True if there are not too many attempts at links. */
+  /** True if the limit on concurrent connection attempts is not reached. */
   canStart(): boolean {
     let left = this.#isLarge ? ATTEMPTS_MAX_LARGE : ATTEMPTS_MAX
-    for (const { isConnecting } of this.#pairs.values()) if (isConnecting && --left === 0) return false
+    for (const { isConnecting } of this.#peers.values()) if (isConnecting && --left === 0) return false
     return true
   }
 
   /** The number of other tabs in the room. */
   get others(): number {
-    return this.#pairs.size
+    return this.#peers.size
   }
 
-  /** How much longer than in a small room this tab waits for that one, before it tries again or gives up (N16). */
+  /** How much longer than in a small room to wait for `tab` before retrying or giving up (N16). */
   slackFor(tab: TabId): Millis {
-    return this.isLoose(tab) ? this.#slack : 0
+    return this.isLoose(tab) ? this.#extraTimeout : 0
   }
 
   /** True if this tab has no direct link. */
@@ -72,62 +72,62 @@ export class Topology {
 
   /** The tabs with a direct link. */
   linked(): readonly TabId[] {
-    return [...this.#pairs.values()].flatMap(({ tab, direct }) => (direct === null ? [] : [tab]))
+    return [...this.#peers.values()].flatMap(({ tab, direct }) => (direct === null ? [] : [tab]))
   }
 
-  /** True if the room is large, and that tab makes no direct link without a reason. */
+  /** True if the room is large and `tab` makes direct links only when it needs them. */
   isLoose(tab: TabId): boolean {
     return this.#isLarge && this.#rules.isSparing(tab)
   }
 
-  /** True if this tab needs a direct link to that one. */
+  /** True if this tab needs a direct link to `tab`. */
   wants(tab: TabId): boolean {
     return !this.isLoose(tab) || this.#votes || this.#isAmongFirst(tab)
   }
 
-  /** Returns false if that was known. */
+  /** Sets whether this tab is a voter. Returns true if that changed. */
   vote(votes: boolean): boolean {
     const isNew = votes !== this.#votes
     this.#votes = votes
     return isNew
   }
 
-  /** In a small room nothing is due, so that a lone tab can rest. */
+  /** In a small room nothing is ever due, so that a lone tab can stay idle. */
   get dueAt(): Millis {
-    return this.#isLarge ? this.#callAt : Infinity
+    return this.#isLarge ? this.#fallbackAt : Infinity
   }
 
-  /** Called often. */
+  /** Adds fallback tabs over time while this tab has no direct link. Called on every tick of the mesh. */
   pass(now: Millis): void {
     if (this.linked().length > 0) {
       this.#wasLinked = true
-      this.#called = 0
+      this.#fallbackCount = 0
       this.#nextAt = Infinity
       return
     }
-    // Whoever has lost all its links waits for nobody.
-    if (this.#nextAt === Infinity) this.#nextAt = this.#wasLinked ? now : now + ALONE_AFTER
-    if (now < this.#callAt) return
-    this.#called += 1
+    // A tab that has lost all its links starts connecting at once.
+    if (this.#nextAt === Infinity) this.#nextAt = this.#wasLinked ? now : now + FALLBACK_AFTER
+    if (now < this.#fallbackAt) return
+    this.#fallbackCount += 1
     this.#nextAt = now + PAUSE
   }
 
-  /** A newcomer waits for its turn, because those who vote link to a few at a time. */
-  get #callAt(): Millis {
-    return this.#nextAt + (this.#wasLinked ? 0 : this.#slack)
+  /** A new tab waits longer in a larger room, because voters connect to only a few tabs at a time. */
+  get #fallbackAt(): Millis {
+    return this.#nextAt + (this.#wasLinked ? 0 : this.#extraTimeout)
   }
 
-  get #slack(): Millis {
-    return Math.max(0, this.others - LIMITS.linkedTabs) * SLACK_FOR_EACH
+  get #extraTimeout(): Millis {
+    return Math.max(0, this.others - LIMITS.linkedTabs) * EXTRA_TIMEOUT_PER_TAB
   }
 
   get #isLarge(): boolean {
-    return this.#pairs.size > this.#rules.others
+    return this.#peers.size > this.#rules.others
   }
 
   #isAmongFirst(tab: TabId): boolean {
-    let left = this.#called
-    for (const one of this.#pairs.keys()) {
+    let left = this.#fallbackCount
+    for (const one of this.#peers.keys()) {
       if (left-- <= 0) return false
       if (one === tab) return true
     }

@@ -1,4 +1,4 @@
-/** The two interfaces below the mesh, so that the mesh can be tested without a browser. */
+/** The interfaces beneath the mesh (data channel, signaling client, same-browser channel), so that it can be tested without a browser. */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import type { IceServer, Joined, KeepRequest, KeepStatus, SignalingRefusal } from '../signaling.ts'
@@ -11,13 +11,13 @@ export type ChannelSignal =
 /** One peer connection with its data channel, ordered and reliable while it lasts. Its methods do not throw. */
 export interface Channel {
   readonly capacity: Capacity
-  /** Returns false if the frame was not accepted. With `mayBeLost` it may be lost or overtaken, and never delays a later one. */
+  /** Returns false if the frame was not accepted. With `mayBeLost` the frame may be lost or reordered, and never delays a later one. */
   send(frame: Uint8Array, mayBeLost?: boolean): boolean
   /** How many accepted bytes have not been sent yet. */
   buffered(): number
-  /** Only signals that `decodeSignal` has accepted. */
+  /** Applies a remote signal. Pass only signals that `decodeSignal` has accepted. */
   signal(signal: ChannelSignal): void
-  /** False before ICE has found the other side, and after it has lost it. */
+  /** False before ICE has connected to the peer, and after it has lost the peer. */
   isConnected(): boolean
   /** Closes at once. The last frame arrives if nothing was buffered before it. No events follow. */
   destroy(): void
@@ -26,20 +26,20 @@ export interface Channel {
 }
 
 export interface Capacity {
-  /** `frame` and `bulk` are in bytes. */
+  /** The maximum frame size in bytes. */
   readonly frame: number
-  /** How much bulk may be buffered before a small message, or before the last one of a closing page. */
+  /** The maximum bytes of bulk data that may be buffered ahead of a small message or a closing page's last message. */
   readonly bulk: number
-  /** A HELLO that has changed is told again after this pause at the earliest. */
+  /** The minimum interval between HELLO updates. */
   readonly helloPause: Millis
 }
 
 export interface ChannelEvents {
   /** Never called before the function that creates the channel has returned. */
   opened(): void
-  /** Null for anything but binary data. */
+  /** Called for each received frame. `bytes` is null if the data was not binary. */
   frame(bytes: Uint8Array | null): void
-  /** `buffered` has fallen to DRAINED_BYTES or less. */
+  /** Called when `buffered` has fallen to DRAINED_BYTES or less. */
   drained(): void
   signal(signal: ChannelSignal): void
   /** Called at most once, and not after `destroy`. */
@@ -48,18 +48,21 @@ export interface ChannelEvents {
 
 /** The limits of a data channel. */
 export const DIRECT_CAPACITY: Capacity = { frame: LIMITS.frameBytes, bulk: 96 * 1024, helloPause: 0 }
-/** At this level the channel asks for more. */
+/** The low-water mark at which a data channel emits `drained`. */
 export const DRAINED_BYTES = 32 * 1024
 
 export type OpenChannel = (options: { readonly initiator: boolean; readonly ice: readonly IceServer[] }, events: ChannelEvents) => Channel
 
 /** The connection to the signaling server. It reconnects by itself. */
 export interface SignalingClient {
-  /** Lost while there is no connection. */
+  /** Sends a signal to a tab. It is dropped while the client is disconnected. */
   signal(to: TabId, bytes: Uint8Array): void
-  /** The network may be back, so try now. */
+  /** Reconnects without waiting for the backoff, because the network may be back. */
   retryNow(): void
-  /** Asks the signaling server to keep the list, or to forget it. Resolves with why it did not, or null. A keeper never asks. */
+  /**
+   * Asks the signaling server to keep the list or to stop keeping it. Resolves to the refusal, or null on success. A keeper never calls
+   * this.
+   */
   keep?(request: KeepRequest): Promise<SignalingRefusal | null>
   close(): void
 }
@@ -67,31 +70,34 @@ export interface SignalingClient {
 export interface IntroducerEvents {
   up(joined: Joined): void
   down(): void
-  /** There are as many tabs in the room as may be. This one keeps trying. */
+  /** The join was refused because the room is full. The client keeps retrying. */
   full(): void
   joined(tab: TabId): void
   left(tab: TabId): void
   signal(from: TabId, bytes: Uint8Array): void
-  /** Somebody pressed Keep or Stop. */
+  /** The list's keep status changed, as when a user pressed Keep or Stop. */
   kept?(status: KeepStatus): void
-  /** Something was not understood, or was refused. */
+  /** Counts a malformed or refused message. */
   count(what: string): void
 }
 
-/** How frames reach another tab. `near`: within this browser. */
+/**
+ * How frames reach a peer. `straight`: the direct link. `near`: this browser's BroadcastChannel. `over`: a relay peer. `server`: the
+ * signaling server.
+ */
 export type PeerPath = 'straight' | 'near' | { readonly over: TabId } | 'server'
 
 /** The connection to the other tabs of this browser. */
 export interface LocalChannel {
-  /** Asks whether that tab is there. Null asks all. */
+  /** Probes whether the tab `to` is in this browser. Null probes all tabs. */
   call(to: TabId | null): void
-  send(to: TabId, piece: Uint8Array): void
+  send(to: TabId, fragment: Uint8Array): void
   close(): void
 }
 
 export interface NearEvents {
   here(tab: TabId): void
-  arrived(from: TabId, piece: Uint8Array): void
+  arrived(from: TabId, fragment: Uint8Array): void
 }
 
 export type Introduce = (events: IntroducerEvents) => SignalingClient

@@ -1,4 +1,7 @@
-/** A stage on separate machines. The server runs on `server`, and each browser on the machine with which its name begins. */
+/**
+ * A test environment on separate hosts. The server runs on the host `server`, and each browser on the host named by the first letter of its
+ * name.
+ */
 import { startChromium } from '../support/browser.ts'
 import type { StartProxy } from '../support/proxies.ts'
 import { serveKeeper, type SiteApart } from '../support/site.ts'
@@ -7,31 +10,31 @@ import type { Wires } from './wires.ts'
 
 const PORT = 3000
 const HTTPS_PORT = 3443
-/** The browsers know its address. */
+/** The browsers resolve this name to the server's address. */
 const NAME = 'lists.example.org'
 
-/** `settings`: those of the signaling server. The second result is that server, once a scene plays. */
+/** `settings` configures the signaling server. The second result returns that server once a scenario is running. */
 export function stageOn(
-  wires: Wires,
+  network: Wires,
   settings: Readonly<Record<string, string>>,
   startProxy: StartProxy | null,
 ): readonly [TestEnvironment, () => SiteApart] {
   let site: SiteApart
   const serve = async (): Promise<SiteApart> =>
-    (site = await (startProxy === null ? serveByHttps(wires, settings) : serveBehind(startProxy, wires)))
-  // The browsers accept every certificate, as a person would accept that of the server.
-  const args = ['--ignore-certificate-errors', `--host-resolver-rules=MAP ${NAME} ${wires.address('server')}`]
-  return [new TestEnvironment(serve, (name, options) => startChromium({ ...options, within: wires.at(name[0]!), args })), () => site]
+    (site = await (startProxy === null ? serveByHttps(network, settings) : serveBehind(startProxy, network)))
+  // The browsers accept any certificate, as a user would accept the server's self-signed one.
+  const args = ['--ignore-certificate-errors', `--host-resolver-rules=MAP ${NAME} ${network.address('server')}`]
+  return [new TestEnvironment(serve, (name, options) => startChromium({ ...options, within: network.at(name[0]!), args })), () => site]
 }
 
-async function serveByHttps(wires: Wires, settings: Readonly<Record<string, string>>): Promise<SiteApart> {
-  const place = { host: wires.address('server'), port: PORT, within: wires.at('server') }
+async function serveByHttps(network: Wires, settings: Readonly<Record<string, string>>): Promise<SiteApart> {
+  const place = { host: network.address('server'), port: PORT, within: network.at('server') }
   const site = await serveKeeper({ HTTPS_PORT: String(HTTPS_PORT), CERTIFICATES: 'off', ...settings }, place)
   return { ...site, url: `https://${place.host}:${HTTPS_PORT}/` }
 }
 
-async function serveBehind(startProxy: StartProxy, wires: Wires): Promise<SiteApart> {
-  const within = wires.at('server')
+async function serveBehind(startProxy: StartProxy, network: Wires): Promise<SiteApart> {
+  const within = network.at('server')
   const url = `https://${NAME}/`
   const site = await serveKeeper({ PUBLIC_URL: url, TRUST_PROXY: '1', STUN_PORT: 'off' }, { host: '127.0.0.1', port: PORT, within })
   const endProxy = await startProxy({ url: new URL(url), port: PORT, within })

@@ -1,4 +1,4 @@
-/** Runs scenes on separate machines, or says why that is not possible. */
+/** Runs scenarios on separate hosts, or skips them with the reason why that is impossible. */
 import { afterAll, afterEach, describe, test } from 'vitest'
 import { findProgram } from '../support/programs.ts'
 import { startCaddy, startNginx } from '../support/proxies.ts'
@@ -9,8 +9,8 @@ import { stageOn } from './environment.ts'
 import { startTurn } from './turn.ts'
 import { whyNoMachines, Wires } from './wires.ts'
 
-/** The program that runs on the server's machine beside the server. */
-const BESIDE: { readonly [place in Place]: string | null } = {
+/** The extra program that each network setup runs on the server's host. */
+const EXTRA_PROGRAM: { readonly [place in Place]: string | null } = {
   'one network': null,
   subnets: 'turnserver',
   'subnets, and a wrong TURN password': 'turnserver',
@@ -26,22 +26,22 @@ interface Machines {
   close(): Promise<void>
 }
 
-/** `isWanted` selects the scenes. */
+/** `isWanted` selects the scenarios to run. */
 export function playOnMachines(isWanted: (isQuick: boolean) => boolean): void {
   const why = whyNoMachines()
-  describe.skipIf(why !== null)(`machines of their own${why === null ? '' : ` (skipped: ${why})`}`, () => {
+  describe.skipIf(why !== null)(`browsers on separate hosts${why === null ? '' : ` (skipped: ${why})`}`, () => {
     let machines: Machines | null = null
     const end = async (): Promise<void> => {
       const ended = machines
       machines = null
       await ended?.close()
     }
-    // The scenes share the browsers. Faults are removed after each one, except a delay, which needs new machines.
+    // The scenarios share the browsers. Faults are removed after each one, except a delay, which needs new hosts.
     afterEach(() => (machines?.wires.isSlow === true ? end() : machines?.wires.heal()))
     afterAll(end)
     for (const { title, isQuick, place = 'one network', play } of machineScenes) {
       if (!isWanted(isQuick)) continue
-      const program = BESIDE[place]
+      const program = EXTRA_PROGRAM[place]
       const isMissing = program !== null && findProgram(program) === null
       test.skipIf(isMissing)(`${title}${isMissing ? ` (skipped: needs ${program})` : ''}`, async () => {
         if (machines?.place !== place) await end()
@@ -55,7 +55,7 @@ export function playOnMachines(isWanted: (isQuick: boolean) => boolean): void {
 
 function machinesAt(place: Place): Machines {
   const wires = new Wires(HOSTS, place === 'one network' ? 'one' : 'apart')
-  const turn = BESIDE[place] !== 'turnserver' ? null : startTurn(wires, 'server', place === 'subnets' ? 'right password' : 'wrong password')
+  const turn = EXTRA_PROGRAM[place] !== 'turnserver' ? null : startTurn(wires, 'server', place === 'subnets' ? 'right password' : 'wrong password')
   const startProxy = place === 'behind nginx' ? startNginx : place === 'behind Caddy' ? startCaddy : null
   const [environment, site] = stageOn(wires, turn?.settings ?? {}, startProxy)
   return {

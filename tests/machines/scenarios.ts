@@ -1,4 +1,4 @@
-/** What must hold between separate machines, whatever is wrong with their network. */
+/** End-to-end scenarios between separate hosts, with faults in their network. */
 import { expect } from 'vitest'
 import { KEEPER_LIMITS } from '../../server/keeper/keeper.ts'
 import { leftBehind, nobodyThere, pockets, serverKilled, twoAges } from '../support/available.ts'
@@ -11,16 +11,19 @@ import type { Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 import type { Wires } from './wires.ts'
 
-/** All but the first: machines reach only the server's machine. With `subnets` it runs coturn; behind a proxy it has only the ports of that. */
+/**
+ * The network setup. In all but the first, hosts reach only the server's host. With `subnets` that host runs coturn; behind a proxy it
+ * exposes only the proxy's ports.
+ */
 export type Place = 'one network' | 'subnets' | 'subnets, and a wrong TURN password' | 'behind nginx' | 'behind Caddy'
 
-interface MachineScene {
+interface MachineScenario {
   readonly title: string
-  /** Runs with the whole suite. The others run only with `npm run machines`. */
+  /** True if the scenario runs with the normal suite. The others run only with `npm run machines`. */
   readonly isQuick: boolean
-  /** One network by default. */
+  /** Defaults to `one network`. */
   readonly place?: Place
-  readonly play: (scenario: Scenario, wires: Wires, site: SiteApart) => Promise<void>
+  readonly play: (scenario: Scenario, network: Wires, site: SiteApart) => Promise<void>
 }
 
 const THREE = ['a', 'b', 'c'] as const
@@ -35,75 +38,75 @@ async function roles(scenario: Scenario, tabs: readonly Tab[]): Promise<readonly
 
 const hostOf = (tab: Tab): string => tab.name[0]!
 
-/** Each tab adds an item, and all agree on all of them. */
+/** Adds an item in each tab, and expects all tabs to agree on all items. */
 async function allEdit(scenario: Scenario, tabs: readonly Tab[], when: string): Promise<void> {
   const before = (await tabs[0]!.items()).length
   for (const tab of tabs) await tab.add(`${when} ${tab.name}`)
   expect(await scenario.agree(tabs)).toHaveLength(before + tabs.length)
 }
 
-/** How a tab's table shows that frames take a detour. */
-const ROUND = /, over /
+/** The text with which the cluster table marks a relayed connection. */
+const RELAYED = /, over /
 
-async function isRound(tab: Tab): Promise<boolean> {
-  return (await tab.page.getByRole('row').filter({ hasText: ROUND }).count()) > 0
+async function isRelayed(tab: Tab): Promise<boolean> {
+  return (await tab.page.getByRole('row').filter({ hasText: RELAYED }).count()) > 0
 }
 
-async function keptApart(scenario: Scenario, apart: (leader: string, follower: string) => void, wires: Wires): Promise<void> {
+async function expectRelayDuring(scenario: Scenario, apart: (leader: string, follower: string) => void, network: Wires): Promise<void> {
   const tabs = await scenario.cluster(THREE, 'Apart')
   const [leader, follower] = await roles(scenario, tabs)
   await follower.cluster.click()
   apart(hostOf(leader), hostOf(follower))
-  await scenario.until('frames go over the third', () => isRound(follower))
+  await scenario.until('frames are relayed by the third host', () => isRelayed(follower))
   await allEdit(scenario, tabs, 'round')
-  wires.heal()
-  await scenario.until('frames go straight again', async () => !(await isRound(follower)))
+  network.heal()
+  await scenario.until('the link is direct again', async () => !(await isRelayed(follower)))
   await allEdit(scenario, tabs, 'straight')
 }
 
-/** Of tabs that reach each other, however long it takes. */
-const UNTRUE = /Nobody with this list|your networks keep you apart|cannot reach others|No way to the others/
+/** Messages that would be false for tabs that can reach each other, however slowly. */
+const FALSE_ALARMS = /Nobody with this list|your networks keep you apart|cannot reach others|No way to the others/
 
-const slow = (title: string, spoil: (wires: Wires) => Promise<void> | void): MachineScene => ({
+const slow = (title: string, degrade: (network: Wires) => Promise<void> | void): MachineScenario => ({
   title,
   isQuick: false,
-  async play(scenario, wires) {
-    await spoil(wires)
+  async play(scenario, network) {
+    await degrade(network)
     for (const host of THREE) await keepWords((await scenario.environment.machine(host)).context)
     const tabs = await scenario.cluster(THREE, 'Slow')
     await allEdit(scenario, tabs, 'first')
-    for (const { page } of tabs) expect(await wordsOf(page)).not.toMatch(UNTRUE)
+    for (const { page } of tabs) expect(await wordsOf(page)).not.toMatch(FALSE_ALARMS)
     const [leader, ...others] = await roles(scenario, tabs)
     await leader.close()
     await allEdit(scenario, others, 'without a leader')
   },
 })
 
-const delayed = (ms: number): MachineScene =>
-  slow(`${ms} ms of delay at each machine`, async (wires) => {
-    for (const host of THREE) await wires.delay(host, ms)
+const delayed = (ms: number): MachineScenario =>
+  slow(`a cluster agrees on edits and fails over with ${ms} ms of delay at each host`, async (network) => {
+    for (const host of THREE) await network.delay(host, ms)
   })
 
-export const machineScenes: readonly MachineScene[] = [
+export const machineScenes: readonly MachineScenario[] = [
   {
-    title: 'N7: a leader and a follower that cannot reach each other go on over the third machine',
+    title: 'N7: a leader and a follower that cannot reach each other are relayed by the third host',
     isQuick: true,
-    play: (scenario, wires) => keptApart(scenario, (leader, follower) => wires.part(leader, follower), wires),
+    play: (scenario, network) => expectRelayDuring(scenario, (leader, follower) => network.part(leader, follower), network),
   },
   {
-    title: 'N7: so do they where only one does not hear the other',
+    title: 'N7: the third host relays when packets from the leader to a follower are dropped in one direction only',
     isQuick: false,
-    play: (scenario, wires) => keptApart(scenario, (leader, follower) => wires.deafen(follower, leader), wires),
+    play: (scenario, network) => expectRelayDuring(scenario, (leader, follower) => network.deafen(follower, leader), network),
   },
   {
-    title: 'A17: beside a server that keeps the list, one machine goes on alone, and the next one finds everything',
+    title: 'A17: with a keeper, one host can edit alone, and a host that joins later gets all edits',
     isQuick: false,
-    async play(scenario, wires) {
+    async play(scenario, network) {
       scenario.expectTrouble(AWAY)
       const [a, b] = (await scenario.cluster(['a', 'b'], 'Kept')) as readonly [Tab, Tab]
       await keepIt(a)
       await untilServerLeads(scenario, b)
-      wires.unplug('a')
+      network.unplug('a')
       await b.add('Tent')
       await untilAgreed(scenario, b, 'Tent')
       // If both voters were gone within a second, the server would have to wait for one of them.
@@ -113,23 +116,23 @@ export const machineScenes: readonly MachineScene[] = [
       await c.row('Tent').waitFor()
       await c.add('Lamp')
       await untilAgreed(scenario, c, 'Tent', 'Lamp')
-      wires.plug('a')
+      network.plug('a')
       expect(await scenario.agree([a, c])).toEqual(['Tent', 'Lamp'])
     },
   },
   {
-    title: 'the cable of the leader is pulled amid edits: the others go on, and nothing is lost once it is back',
+    title: 'the followers continue when the leader is unplugged during edits, and no edit is lost once it is back',
     isQuick: true,
-    async play(scenario, wires) {
+    async play(scenario, network) {
       scenario.expectTrouble(AWAY)
       const tabs = await scenario.cluster(THREE, 'Cable')
       const [leader, ...others] = await roles(scenario, tabs)
       for (const tab of tabs) await tab.pour(tab.name)
       await scenario.until('edits are agreed', async () => tabs.every(({ agreed }) => agreed.length > 5))
-      wires.unplug(hostOf(leader))
+      network.unplug(hostOf(leader))
       const before = others.map(({ agreed }) => agreed.length)
       await scenario.until('the others go on', async () => others.every(({ agreed }, i) => agreed.length > before[i]! + 5))
-      wires.plug(hostOf(leader))
+      network.plug(hostOf(leader))
       for (const tab of tabs) await tab.stopPouring()
       const texts = await scenario.agree(tabs)
       for (const tab of tabs) expect(texts).toEqual(expect.arrayContaining([...tab.agreed]))
@@ -137,31 +140,31 @@ export const machineScenes: readonly MachineScene[] = [
     },
   },
   {
-    title: 'without a gateway and without multicast they are linked straight',
+    title: 'tabs connect directly on a network without a gateway or multicast',
     isQuick: true,
-    async play(scenario, wires) {
-      wires.dropMulticast()
+    async play(scenario, network) {
+      network.dropMulticast()
       const tabs = await scenario.cluster(THREE, 'Bare')
       await allEdit(scenario, tabs, 'bare')
       for (const tab of tabs) {
         await tab.cluster.click()
-        await scenario.until('all links are direct', async () => !(await isRound(tab)))
+        await scenario.until('all links are direct', async () => !(await isRelayed(tab)))
       }
     },
   },
   {
-    title: 'the machine of the server is gone and a tab is reloaded meanwhile: the others go on, and it comes back',
+    title: 'tabs keep editing while the server is unplugged, and a tab that was reloaded meanwhile rejoins afterwards',
     isQuick: false,
-    async play(scenario, wires) {
+    async play(scenario, network) {
       scenario.expectTrouble(AWAY)
       const tabs = await scenario.cluster(THREE, 'Server')
       await allEdit(scenario, tabs, 'before')
       const [reloaded, ...others] = await roles(scenario, tabs)
       const { link } = reloaded
-      wires.unplug('server')
-      const loading = reloaded.page.reload().catch(() => {}) // No server has the page now.
+      network.unplug('server')
+      const loading = reloaded.page.reload().catch(() => {}) // The reload fails, because the server is unreachable.
       await allEdit(scenario, others, 'without a server')
-      wires.plug('server')
+      network.plug('server')
       await loading
       await scenario.until('the page is there again', async () => (await reloaded.page.goto(link))?.ok() !== false)
       await scenario.seated(tabs)
@@ -169,13 +172,13 @@ export const machineScenes: readonly MachineScene[] = [
     },
   },
   {
-    title: 'subnets that reach only the server: all are linked by way of its TURN server',
+    title: 'tabs on subnets that reach only the server connect through its TURN server',
     isQuick: false,
     place: 'subnets',
     async play(scenario) {
       const tabs = await scenario.cluster(THREE, 'Subnets')
       for (const tab of tabs) await tab.cluster.click()
-      await scenario.until('all links are direct', async () => !(await Promise.all(tabs.map(isRound))).includes(true))
+      await scenario.until('all links are direct', async () => !(await Promise.all(tabs.map(isRelayed))).includes(true))
       await allEdit(scenario, tabs, 'relayed')
       const [leader, ...others] = await roles(scenario, tabs)
       await leader.close()
@@ -183,7 +186,7 @@ export const machineScenes: readonly MachineScene[] = [
     },
   },
   {
-    title: 'a wrong TURN password: they go on over the signaling server, and the page names the password',
+    title: 'with a wrong TURN password, tabs use the server relay and the page reports the refused password',
     isQuick: false,
     place: 'subnets, and a wrong TURN password',
     async play(scenario) {
@@ -199,13 +202,13 @@ export const machineScenes: readonly MachineScene[] = [
       }
     },
   },
-  ...[leftBehind, twoAges, nobodyThere, pockets, serverKilled].map(({ title, play }): MachineScene => ({
+  ...[leftBehind, twoAges, nobodyThere, pockets, serverKilled].map(({ title, play }): MachineScenario => ({
     title,
     isQuick: false,
     play: (scenario, _, site) => play(scenario, site),
   })),
   {
-    title: 'behind nginx, with port 443 alone: tabs meet, and the server keeps their list',
+    title: 'behind nginx with only port 443 open, tabs connect and the server keeps their list',
     isQuick: true,
     place: 'behind nginx',
     async play(scenario, _, site) {
@@ -215,7 +218,7 @@ export const machineScenes: readonly MachineScene[] = [
     },
   },
   {
-    title: 'behind Caddy, with port 443 alone: tabs meet, and the server takes so many new lists from each machine',
+    title: 'behind Caddy with only port 443 open, tabs connect and the server limits new lists per client address',
     isQuick: true,
     place: 'behind Caddy',
     async play(scenario) {
@@ -232,6 +235,6 @@ export const machineScenes: readonly MachineScene[] = [
   },
   delayed(60),
   delayed(250),
-  slow('5 % of all frames are lost', (wires) => wires.lose(5)),
-  slow('20 % of all frames are lost', (wires) => wires.lose(20)),
+  slow('a cluster agrees on edits and fails over with 5 % packet loss', (network) => network.lose(5)),
+  slow('a cluster agrees on edits and fails over with 20 % packet loss', (network) => network.lose(20)),
 ]

@@ -1,6 +1,6 @@
 /**
- * Separate machines on this computer: a Linux network namespace for each, on one isolated bridge. Links can be cut, and frames lost or
- * delayed. Needs root, iproute2 and nftables; delays also need vde2.
+ * Simulates separate hosts on this computer: a Linux network namespace for each, on one isolated bridge. Links can be cut, and packets
+ * dropped or delayed. Needs root, iproute2 and nftables; delays also need vde2.
  */
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 const NETWORK = '10.88'
-/** Filters what arrives at a host: from whom nothing does, what is lost, and whether multicast is received. */
+/** The nftables input filter of each host: blocked senders, multicast, and random loss. */
 const FAULTS = `table inet faults {
   set deaf { type ipv4_addr; }
   chain groups { }
@@ -16,7 +16,7 @@ const FAULTS = `table inet faults {
   chain arrives { type filter hook input priority -10; iifname != "eth0" accept; ip saddr @deaf drop; jump groups; jump loss; }
 }`
 
-/** Why this computer cannot have such machines. Null if it can. */
+/** Why this computer cannot simulate hosts, or null if it can. */
 export function whyNoMachines(): string | null {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return 'needs root on Linux'
   const name = `flotilla-probe-${process.pid}`
@@ -30,12 +30,12 @@ export function whyNoMachines(): string | null {
     try {
       run('ip', 'netns', 'delete', name)
     } catch {
-      // It did not exist.
+      // The namespace was never created.
     }
   }
 }
 
-/** `one`: all reach each other without a router. `apart`: each has its own subnet and reaches only the first host. */
+/** `one`: all hosts share a subnet. `apart`: each host has its own subnet and reaches only the first host. */
 export type Layout = 'one' | 'apart'
 
 export class Wires {
@@ -55,7 +55,7 @@ export class Wires {
     for (const host of hosts) this.#connect(host)
   }
 
-  /** True if a host is delayed. A delay stays. */
+  /** True if any host has a delay. `heal` does not remove delays. */
   get isSlow(): boolean {
     return this.#delays.size > 0
   }
@@ -70,7 +70,7 @@ export class Wires {
     return ['ip', 'netns', 'exec', `${this.#prefix}-${host}`]
   }
 
-  /** Adds a default route. Nothing answers behind it. */
+  /** Adds a default route to a gateway that does not exist. */
   gateway(): void {
     for (const host of this.#hosts) this.#on(host, 'ip', 'route', 'replace', 'default', 'via', `${NETWORK}.0.254`)
   }
@@ -88,17 +88,17 @@ export class Wires {
     this.deafen(other, one)
   }
 
-  /** The host receives nothing from the other, which still receives everything from it. */
+  /** Drops all packets that `host` receives from `from`. The other direction is unaffected. */
   deafen(host: string, from: string): void {
     this.#on(host, 'nft', 'add', 'element', 'inet', 'faults', 'deaf', `{ ${this.address(from)} }`)
   }
 
-  /** As in many company and guest networks: the .local names of WebRTC are not found. */
+  /** Blocks multicast, as many company and guest networks do, so that WebRTC's mDNS names do not resolve. */
   dropMulticast(): void {
     for (const host of this.#hosts) this.#on(host, 'nft', 'add', 'rule', 'inet', 'faults', 'groups', 'ip', 'daddr', '224.0.0.0/4', 'drop')
   }
 
-  /** This percentage of all frames is lost. */
+  /** Randomly drops this percentage of all packets. */
   lose(percent: number): void {
     const rule = ['numgen', 'random', 'mod', '100', '<', String(percent), 'drop']
     for (const host of this.#hosts) this.#on(host, 'nft', 'add', 'rule', 'inet', 'faults', 'loss', ...rule)
@@ -124,7 +124,7 @@ export class Wires {
     this.#onBridge('ip', 'link', 'set', `out-${host}`, 'master', 'net', 'up')
     const start = (...command: readonly string[]): ChildProcess => {
       const [first, ...rest] = [...this.#inBridge, ...command]
-      // Both programs read commands from their input, and end with it.
+      // Both programs read commands from stdin and exit when it closes.
       return spawn(first!, rest, { stdio: ['pipe', 'ignore', 'ignore'] })
     }
     const hub = start('vde_switch', '--hub', '--tap', `in-${host}`, '--sock', socket)
@@ -136,7 +136,7 @@ export class Wires {
     this.#onBridge('ip', 'link', 'set', `port-${host}`, 'master', `slow-${host}`)
   }
 
-  /** Ends the delays and removes the machines. Everything that ran on them must have ended. */
+  /** Stops the delays and removes the hosts. All processes on them must have exited. */
   down(): void {
     for (const { folder, processes } of this.#delays.values()) {
       for (const one of processes) one.kill()
@@ -163,12 +163,12 @@ export class Wires {
     this.#onBridge('ip', 'link', 'set', `port-${host}`, 'master', 'net', 'up')
     this.#on(host, 'ip', 'address', 'add', `${this.address(host)}/24`, 'dev', 'eth0')
     this.#on(host, 'ip', 'link', 'set', 'eth0', 'up')
-    if (this.layout === 'apart') this.#keepApart(host)
+    if (this.layout === 'apart') this.#isolate(host)
     this.#on(host, 'nft', FAULTS)
   }
 
-  /** The first host does not forward anything. */
-  #keepApart(host: string): void {
+  /** Isolates a host in its own subnet. The first host joins every subnet but does not route between them. */
+  #isolate(host: string): void {
     const [first] = this.#hosts
     const subnets = this.#hosts.slice(1).map((_, i) => this.#subnetOf(i + 2))
     if (host === first) return subnets.forEach((subnet) => this.#on(host, 'ip', 'address', 'add', `${subnet}.1/24`, 'dev', 'eth0'))

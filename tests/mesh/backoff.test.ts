@@ -2,7 +2,7 @@ import fc from '../support/fast-check.ts'
 import { expect, test } from 'vitest'
 import { failuresKept, RETRY, retryDelay } from '../../shared/mesh/backoff.ts'
 
-test('the delay doubles up to ten seconds, with full jitter', () => {
+test('the reconnect delay doubles up to ten seconds, with full jitter', () => {
   expect([0, 1, 2, 3, 20, 1_000].map((failures) => Math.round(retryDelay(failures, 1)))).toEqual([250, 500, 1_000, 2_000, 10_000, 10_000])
   fc.assert(
     fc.property(fc.nat(), fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }), (failures, random) => {
@@ -12,6 +12,6 @@ test('the delay doubles up to ten seconds, with full jitter', () => {
   )
 })
 
-test('a link that lasted a minute clears the record', () => {
+test('a link that stayed up for a minute resets the failure count', () => {
   expect([failuresKept(5, 59_999), failuresKept(5, 60_000)]).toEqual([5, 0])
 })

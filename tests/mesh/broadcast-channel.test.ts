@@ -1,24 +1,24 @@
-/** The real BroadcastChannel, which Node has as well. */
+/** Tests the same-browser channel with Node's real BroadcastChannel. */
 import { afterEach, expect, test } from 'vitest'
 import { openNear } from '../../client/network/broadcast-channel.ts'
 import type { LocalChannel } from '../../shared/mesh/types.ts'
 
 const open: LocalChannel[] = []
 afterEach(() => {
-  for (const near of open.splice(0)) near.close()
+  for (const channel of open.splice(0)) channel.close()
 })
 
 function tab(room: string, name: string): { readonly near: LocalChannel; readonly told: readonly string[] } {
-  const told: string[] = []
-  const near = openNear(room, name, {
-    here: (other) => told.push(`here ${other}`),
-    arrived: (from, piece) => told.push(`${from} says ${new TextDecoder().decode(piece)}`),
+  const events: string[] = []
+  const channel = openNear(room, name, {
+    here: (other) => events.push(`here ${other}`),
+    arrived: (from, fragment) => events.push(`${from} says ${new TextDecoder().decode(fragment)}`),
   })
-  open.push(near)
-  return { near, told }
+  open.push(channel)
+  return { near: channel, told: events }
 }
 
-test('tabs of one list in one browser find each other, and what one says to another no third hears', async () => {
+test('tabs of one room discover each other over BroadcastChannel, and only the addressee receives a fragment', async () => {
   const [a, b, c, elsewhere] = [tab('one', 'a'), tab('one', 'b'), tab('one', 'c'), tab('two', 'd')]
   a.near.call(null)
   await expect.poll(() => a.told.toSorted()).toEqual(['here b', 'here c'])
@@ -29,12 +29,12 @@ test('tabs of one list in one browser find each other, and what one says to anot
   expect(elsewhere.told).toEqual([])
 })
 
-test('frames of another build on the channel are ignored', async () => {
+test('malformed BroadcastChannel messages from another build are ignored', async () => {
   const a = tab('three', 'a')
   const other = new BroadcastChannel('flotilla:room:three')
-  const notes = [null, 'x', {}, { from: 1, to: null, isAnswer: false, piece: null }, { from: 'b', to: 'a', isAnswer: true, piece: null }]
-  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel reaches its own origin only
-  for (const note of notes) other.postMessage(note)
+  const messages = [null, 'x', {}, { from: 1, to: null, isAnswer: false, piece: null }, { from: 'b', to: 'a', isAnswer: true, piece: null }]
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a BroadcastChannel has no target origin
+  for (const message of messages) other.postMessage(message)
   await expect.poll(() => a.told).toEqual(['here b'])
   other.close()
 })

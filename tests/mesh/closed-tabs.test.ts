@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { MemoryAir } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
-test('E26: a tab that the signaling server loses sight of is named while its link is up, and not when the link is down too', async () => {
+test('E26: the mesh reports `left` for a tab that drops off the signaling server only while its link is up', async () => {
   const clock = new MemoryClock()
   const air = new MemoryAir(clock)
   const [a, b] = [air.open('a'), air.open('b')]
@@ -18,7 +18,7 @@ test('E26: a tab that the signaling server loses sight of is named while its lin
   expect(a.told).toEqual(['up b', 'left b', 'down b'])
 })
 
-test('N13: a keeper has lost a tab as soon as the signaling server has, and finds it again', async () => {
+test("N13: a keeper's link goes down as soon as the tab leaves the signaling server, and comes up when it rejoins", async () => {
   const clock = new MemoryClock()
   const air = new MemoryAir(clock)
   const [a, keeper] = [air.open('a'), air.open('00000000')]
@@ -31,7 +31,7 @@ test('N13: a keeper has lost a tab as soon as the signaling server has, and find
   expect(keeper.told.slice(3)).toEqual(['up a'])
 })
 
-test('N13: whoever refuses a keeper tells it, although a tab may send it only twenty signals a second', async () => {
+test('N13: a refusal reaches a keeper at once, despite the limit of twenty signals per second', async () => {
   const clock = new MemoryClock()
   const air = new MemoryAir(clock)
   const [a, keeper] = [air.open('a'), air.open('00000000')]

@@ -21,8 +21,8 @@ const frames: fc.Arbitrary<ChannelFrame> = fc.oneof(
     .chain((part) => fc.nat(part.count - 1).map((index) => ({ type: 'part' as const, ...part, index }))),
 )
 
-describe('Frames', () => {
-  test('every frame is read as it was written', () => {
+describe('Frame codec', () => {
+  test('every frame survives an encode and decode round trip', () => {
     fc.assert(
       fc.property(frames, (frame) => {
         expect(decodeFrame(encodeFrame(frame))).toEqual({ ok: true, value: frame })
@@ -30,7 +30,7 @@ describe('Frames', () => {
     )
   })
 
-  test('any bytes end in a frame or a typed refusal', () => {
+  test('decodeFrame returns a frame or a typed refusal for any input', () => {
     fc.assert(
       fc.property(fc.oneof(fc.uint8Array(), fc.anything()), (input) => {
         const decoded = decodeFrame(input)
@@ -41,30 +41,30 @@ describe('Frames', () => {
   })
 
   test.each<[string, Uint8Array | null, string]>([
-    ['nothing', new Uint8Array(0), 'empty'],
-    ['text', null, 'not-binary'],
-    ['more than a frame', new Uint8Array(LIMITS.frameBytes + 1).fill(5), 'too-long'],
-    ['a type of tomorrow', new Uint8Array([99]), 'unknown-type'],
-    ['a hello too long', new Uint8Array(LIMITS.helloBytes + 2).fill(1), 'bad-hello'],
-    ['a ping with cargo', new Uint8Array([4, 0]), 'bad-ping'],
-    ['a farewell too long', new Uint8Array(LIMITS.farewellBytes + 2).fill(8), 'bad-bye'],
-    ['a piece for nobody', new Uint8Array([9, 3, 0, 1, 2]), 'bad-carry'],
-    ['a piece for a tab whose name is cut off', new Uint8Array([9, 3, 9, 97]), 'bad-carry'],
-    ['a part without a piece', new Uint8Array([6, 0, 0, 0, 1, 0, 0, 0, 2]), 'bad-part'],
-    ['a part beyond its count', new Uint8Array([6, 0, 0, 0, 1, 0, 2, 0, 2, 1]), 'bad-part'],
-    ['a count beyond the largest message', new Uint8Array([6, 0, 0, 0, 1, 0, 0, 2, 1, 1]), 'bad-part'],
-  ])('%s is refused', (_, input, error) => expect(decodeFrame(input)).toEqual({ ok: false, error }))
+    ['an empty frame', new Uint8Array(0), 'empty'],
+    ['non-binary data', null, 'not-binary'],
+    ['an oversized frame', new Uint8Array(LIMITS.frameBytes + 1).fill(5), 'too-long'],
+    ['an unknown frame type', new Uint8Array([99]), 'unknown-type'],
+    ['an oversized HELLO', new Uint8Array(LIMITS.helloBytes + 2).fill(1), 'bad-hello'],
+    ['a ping with a payload', new Uint8Array([4, 0]), 'bad-ping'],
+    ['an oversized farewell', new Uint8Array(LIMITS.farewellBytes + 2).fill(8), 'bad-bye'],
+    ['a relay frame with an empty tab id', new Uint8Array([9, 3, 0, 1, 2]), 'bad-carry'],
+    ['a relay frame with a truncated tab id', new Uint8Array([9, 3, 9, 97]), 'bad-carry'],
+    ['an empty fragment', new Uint8Array([6, 0, 0, 0, 1, 0, 0, 0, 2]), 'bad-part'],
+    ['a fragment whose index is out of range', new Uint8Array([6, 0, 0, 0, 1, 0, 2, 0, 2, 1]), 'bad-part'],
+    ['a fragment count beyond the largest message', new Uint8Array([6, 0, 0, 0, 1, 0, 0, 2, 1, 1]), 'bad-part'],
+  ])('decodeFrame refuses %s', (_, input, error) => expect(decodeFrame(input)).toEqual({ ok: false, error }))
 })
 
-describe('Parts', () => {
-  const take = (message: Uint8Array, number: number): readonly Uint8Array[] =>
+describe('Fragmentation', () => {
+  const fragmentsOf = (message: Uint8Array, number: number): readonly Uint8Array[] =>
     Array.from({ length: partCount(message, FRAME) }, (_, index) => encodeFrame(partOf(message, number, index, FRAME)))
 
-  test('N4: no frame is longer than the limit, and the largest message comes together again', () => {
+  test('N4: a maximum-size message is split into frames within the size limit and reassembled intact', () => {
     const message = Uint8Array.from({ length: LIMITS.messageBytes }, (_, at) => at % 251)
     let assembly: Assembly | null = null
     let whole: Uint8Array | null = null
-    for (const frame of take(message, 7)) {
+    for (const frame of fragmentsOf(message, 7)) {
       expect(frame.byteLength).toBeLessThanOrEqual(LIMITS.frameBytes)
       const decoded = decodeFrame(frame)
       if (!decoded.ok || decoded.value.type !== 'part') throw new Error('not a part')
@@ -75,7 +75,7 @@ describe('Parts', () => {
     expect(whole !== null && Buffer.compare(whole, message)).toBe(0)
   })
 
-  test('whatever is missing, repeated or mixed, only whole messages come out, and memory stays bounded', () => {
+  test('reassembly yields only complete messages and uses bounded memory when fragments are lost, repeated or interleaved', () => {
     const messages = [0, 1, 2].map((at) => new Uint8Array(50_000).fill(at + 1))
     const parts = messages.flatMap((message, number) =>
       Array.from({ length: partCount(message, FRAME) }, (_, index) => partOf(message, number, index, FRAME)),
@@ -93,14 +93,14 @@ describe('Parts', () => {
     )
   })
 
-  test('pieces that add up to more than a message are dropped', () => {
-    const piece = new Uint8Array(LIMITS.frameBytes)
+  test('reassembly drops fragments whose total exceeds the message size limit', () => {
+    const fragment = new Uint8Array(LIMITS.frameBytes)
     let assembly: Assembly | null = null
     for (let index = 0; index < 256; index += 1) {
-      const assembled = assemble(assembly, { type: 'part', number: 1, index, count: 257, piece })
+      const assembled = assemble(assembly, { type: 'part', number: 1, index, count: 257, piece: fragment })
       assembly = assembled.type === 'incomplete' ? assembled.assembly : null
       expect(assembled.type).toBe('incomplete')
     }
-    expect(assemble(assembly, { type: 'part', number: 1, index: 256, count: 257, piece })).toEqual({ type: 'gap' })
+    expect(assemble(assembly, { type: 'part', number: 1, index: 256, count: 257, piece: fragment })).toEqual({ type: 'gap' })
   })
 })

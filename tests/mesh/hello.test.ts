@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { MemoryAir } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
-describe('hello, repeated when hosting changes', () => {
-  test('a hello that a cut dropped is told when the cut is over, though the link never went down', async () => {
+describe('HELLO updates', () => {
+  test('a HELLO update dropped by a short cut is resent after healing, although the link never went down', async () => {
     const clock = new MemoryClock()
     const air = new MemoryAir(clock)
     const [a, b] = [air.open('a'), air.open('b')]

@@ -1,4 +1,7 @@
-/** A hostile signaling server may swap, repeat, reflect, invent and withhold signals. It learns nothing. */
+/**
+ * Tests the mesh against a hostile signaling server that swaps, replays, reflects, forges and withholds signals. The server must learn
+ * nothing.
+ */
 import { beforeEach, describe, expect, test } from 'vitest'
 import { decodeFrame } from '../../shared/mesh/frames.ts'
 import { mintTab } from '../../shared/mesh/tab-id.ts'
@@ -12,8 +15,8 @@ const idOf = (fill: number): string => mintTab(signalKey, new Uint8Array(12).fil
 const [A, B] = [idOf(1), idOf(2)]
 const MEMBER = 'hello of a member'
 const ours: Secrecy = { signalKey, admits: (hello) => new TextDecoder().decode(hello) === MEMBER }
-/** Lower and higher than every real id, so that the invented tab initiates or answers. */
-const MADE_UP = ['0000', 'zzzz'] as const
+/** Ids below and above every real id, so that the forged tab plays both the offerer and the answerer. */
+const FORGED_IDS = ['0000', 'zzzz'] as const
 
 let clock: MemoryClock
 let air: MemoryAir
@@ -25,8 +28,8 @@ beforeEach(() => {
 
 const framesAt = (tab: AirTab): readonly unknown[] => tab.ends.flatMap(({ heard }) => heard).map((bytes) => decodeFrame(bytes))
 
-/** Between `a` and `b` are two pages with their names, each of which talks to the other one. */
-function betweenThem(a: AirTab, b: AirTab): readonly AirTab[] {
+/** Sets up a man in the middle: two impostors with the ids of `a` and `b` each receive the other real tab's signals. */
+function manInTheMiddle(a: AirTab, b: AirTab): readonly AirTab[] {
   const [asA, asB] = [air.intrude(a.tab), air.intrude(b.tab)]
   air.carry = (from, to, bytes) => {
     if (from === a) asB.receive(a.tab, bytes)
@@ -36,16 +39,16 @@ function betweenThem(a: AirTab, b: AirTab): readonly AirTab[] {
   return [asA, asB]
 }
 
-describe('N11: a signaling server that puts its own fingerprints into the signals', () => {
-  test('is linked with both tabs of an older build, and reads their hellos', async () => {
-    const spies = betweenThem(air.open('a'), air.open('b'))
+describe('N11: a signaling server that substitutes its own DTLS fingerprints', () => {
+  test('a man-in-the-middle server connects to two older-build tabs and reads their HELLOs', async () => {
+    const spies = manInTheMiddle(air.open('a'), air.open('b'))
     await clock.pass(30_000)
     expect(spies.map(({ told }) => told)).toEqual([['up b'], ['up a']])
   })
 
-  test('hears nothing of tabs that know the secret, and they count what it made up', async () => {
+  test('a man-in-the-middle server receives no frames from tabs that know the secret, and its forged signals are counted', async () => {
     const [a, b] = [air.open(A, ours), air.open(B, ours)]
-    const spies = betweenThem(a, b)
+    const spies = manInTheMiddle(a, b)
     await clock.pass(60_000)
     expect(spies.flatMap(framesAt)).toEqual([])
     expect([a, b, ...spies].flatMap(({ told }) => told)).toEqual([])
@@ -56,9 +59,9 @@ describe('N11: a signaling server that puts its own fingerprints into the signal
   })
 })
 
-test('signals that come again, late, or back to their sender change nothing', async () => {
+test('replayed, delayed and reflected signals do not disturb a link or cause new attempts', async () => {
   const [a, b] = [air.open(A, ours), air.open(B, ours)]
-  const said: (() => void)[] = []
+  const replays: (() => void)[] = []
   air.carry = (from, to, bytes) => {
     const spread = (): void => {
       for (const [sender, receiver] of [
@@ -68,19 +71,19 @@ test('signals that come again, late, or back to their sender change nothing', as
       ] as const)
         air.deliver(sender, receiver, bytes)
     }
-    said.push(spread)
+    replays.push(spread)
     spread()
     spread()
   }
   await clock.pass(1_000)
-  for (const spread of said.toReversed()) spread()
+  for (const spread of replays.toReversed()) spread()
   await clock.pass(60_000)
   expect([a.told, b.told]).toEqual([[`up ${B}`], [`up ${A}`]])
   expect([a, b].map(({ mesh }) => mesh.counts['attempt:made'])).toEqual([1, 1])
 })
 
-describe('N12: a tab that does not show the secret', () => {
-  test.each(MADE_UP)('is told to reload and nothing else, if it is called %s', async (name) => {
+describe('N12: a tab whose id does not prove the secret', () => {
+  test.each(FORGED_IDS)('an unproven tab with id %s receives nothing but a request to reload', async (name) => {
     const a = air.open(A, ours)
     const stranger = air.open(name)
     await clock.pass(60_000)
@@ -88,7 +91,7 @@ describe('N12: a tab that does not show the secret', () => {
     expect([a.told, stranger.told]).toEqual([[], [`refused ${A}`]])
   })
 
-  test.each(MADE_UP)('is linked once it hosts a member of the list, if it is called %s', async (name) => {
+  test.each(FORGED_IDS)('an unproven tab with id %s is linked once its HELLO shows that it hosts a member of the list', async (name) => {
     const a = air.open(A, ours)
     const older = air.open(name)
     await clock.pass(1_000)
@@ -98,7 +101,7 @@ describe('N12: a tab that does not show the secret', () => {
     expect([a.told, older.told]).toEqual([[`up ${name}`], [`up ${A}`]])
   })
 
-  test('is not believed when it says that this page is too old, or copied', async () => {
+  test('a refusal from an unproven tab is ignored', async () => {
     const a = air.open(A, ours)
     const stranger = air.open('zzzz')
     await clock.pass(1_000)
@@ -107,7 +110,7 @@ describe('N12: a tab that does not show the secret', () => {
     expect(a.told).toEqual([])
   })
 
-  test('cannot speak openly under a name that shows it', async () => {
+  test('a plaintext signal sent under a proven tab id is refused', async () => {
     const a = air.open(A, ours)
     air.open(B, ours)
     air.carry = () => {}
@@ -117,7 +120,7 @@ describe('N12: a tab that does not show the secret', () => {
   })
 })
 
-test('a tab that withholds signals keeps others apart, and gains nothing', async () => {
+test('tabs stay unconnected while the server withholds their signals, and connect directly once it stops', async () => {
   const [a, b] = [air.open(A, ours), air.open(B, ours)]
   air.carry = () => {}
   await clock.pass(60_000)
@@ -127,7 +130,7 @@ test('a tab that withholds signals keeps others apart, and gains nothing', async
   expect([a.told.at(-1), b.told.at(-1), a.mesh.wayTo(B)]).toEqual([`up ${B}`, `up ${A}`, 'straight'])
 })
 
-test('frames that it passes on as the last resort are heard once, unchanged, and by nobody else', async () => {
+test('a server-relayed message is delivered once, intact and only to its addressee, even if the server replays, modifies and misroutes it', async () => {
   air.isBlocked = true
   const [a, b] = [air.open(A, ours), air.open(B, ours)]
   const spy = air.open('zzzz')

@@ -1,4 +1,4 @@
-/** The reported reasons for missing links, from what Chromium and Firefox gathered on separate machines with coturn. */
+/** Tests the diagnosis of ICE problems, with results that Chromium and Firefox gathered on separate hosts with coturn. */
 import { expect, test } from 'vitest'
 import { obstacleIn, type Gathered } from '../../client/network/ice-diagnostics.ts'
 
@@ -18,25 +18,25 @@ const gathered = (candidates: readonly string[], rest: Partial<Gathered> = {}): 
 })
 
 test.each([
-  ['both servers answer', [HIDDEN_NAME, OUTSIDE, RELAYED], {}, null],
-  ['a relay is enough', [RELAYED], { isOver: false }, null],
-  ['a wrong password', [HIDDEN_NAME, OUTSIDE], { errors: [{ code: 401, url: TURN_URL }] }, 'turn-refused'],
-  ['a wrong password, in a browser that names no errors', [HIDDEN_NAME, OUTSIDE], {}, 'turn-away'],
-  ['no TURN server there', [HIDDEN_NAME, OUTSIDE], { errors: [{ code: 701, url: TURN_URL }], isOver: false }, 'turn-away'],
-  ['UDP that is blocked', [HIDDEN_NAME], { isOver: false }, 'udp'],
-  ['a setting that hides every address', [], {}, 'hidden'],
-  ['a network without a router, and UDP that is blocked', [], { isOver: false }, 'udp'],
-] as const)('%s', (_, candidates, rest, is) => {
+  ['no problem if STUN and TURN both answer', [HIDDEN_NAME, OUTSIDE, RELAYED], {}, null],
+  ['no problem if there is a relay candidate', [RELAYED], { isOver: false }, null],
+  ['a wrong TURN password is reported as turn-refused', [HIDDEN_NAME, OUTSIDE], { errors: [{ code: 401, url: TURN_URL }] }, 'turn-refused'],
+  ['a wrong TURN password is reported as turn-away if the browser gives no error codes', [HIDDEN_NAME, OUTSIDE], {}, 'turn-away'],
+  ['an unreachable TURN server is reported as turn-away', [HIDDEN_NAME, OUTSIDE], { errors: [{ code: 701, url: TURN_URL }], isOver: false }, 'turn-away'],
+  ['blocked UDP is reported as udp', [HIDDEN_NAME], { isOver: false }, 'udp'],
+  ['finished gathering without candidates is reported as hidden', [], {}, 'hidden'],
+  ['unfinished gathering without candidates is reported as udp', [], { isOver: false }, 'udp'],
+] as const)('ICE diagnosis: %s', (_, candidates, rest, is) => {
   expect(obstacleIn(gathered(candidates, rest), [STUN, TURN])?.is ?? null).toBe(is)
 })
 
-test('the server at fault is named as its administrator knows it', () => {
+test('an ICE problem names the failing STUN or TURN server by host and port', () => {
   expect(obstacleIn(gathered([HIDDEN_NAME], { isOver: false }), [STUN])).toEqual({ is: 'udp', server: 'lists.example.org:3000' })
   const refused = gathered([OUTSIDE], { errors: [{ code: 401, url: TURN_URL }] })
   expect(obstacleIn(refused, [STUN, TURN])).toEqual({ is: 'turn-refused', server: 'turn.example.org:3478' })
 })
 
-test('no network is blamed if a STUN server had nothing to add', () => {
+test('no ICE problem is reported if STUN answered, is on localhost, or is not needed for a host address', () => {
   expect(obstacleIn(gathered([PLAIN]), [STUN])).toBeNull()
   expect(obstacleIn(gathered([HIDDEN_NAME]), [{ urls: ['stun:localhost:3000'] }])).toBeNull()
   expect(obstacleIn(gathered([HIDDEN_NAME, OUTSIDE]), [STUN])).toBeNull()

@@ -1,4 +1,4 @@
-/** Links between tabs that nobody uses. */
+/** Peer links in idle mode. */
 import { expect, test } from 'vitest'
 import { MemoryAir } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
@@ -15,7 +15,7 @@ async function linked(): Promise<{
   return { clock, air, tabs }
 }
 
-test('N3: tabs that rest say something every eight seconds at most, and stay in touch', async () => {
+test('N3: idle tabs send only eight pings a minute, and their link stays up', async () => {
   const { clock, tabs } = await linked()
   const [a, b] = tabs
   a!.mesh.rest(['b'])
@@ -27,7 +27,7 @@ test('N3: tabs that rest say something every eight seconds at most, and stay in 
   expect([...a!.told, ...b!.told].filter((event) => event.startsWith('down'))).toEqual([])
 })
 
-test('N3: what was silent during a rest is not lost when that ends, and is after a second of silence', async () => {
+test('N3: a link that was silent while idle goes down only after one more second of silence once idle mode ends', async () => {
   const { clock, air, tabs } = await linked()
   const [a, b] = tabs
   a!.mesh.rest(['b'])

@@ -1,20 +1,20 @@
-/** A mesh whose code is loaded later. */
+/** Tests `LazyMesh`, which stands in for the mesh until its code has loaded. */
 import { expect, test } from 'vitest'
 import { LazyMesh } from '../../client/network/lazy-mesh.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
 import type { TransportListener } from '../../shared/host/ports.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
-/** What the mesh is told, as text. The code is loaded, or fails to load, when the test says so. */
+/** A LazyMesh over a fake mesh that records its calls as text. The test decides when each load succeeds or fails. */
 function fixture() {
   const told: string[] = []
   const loads: { come(): Promise<void>; fail(): Promise<void> }[] = []
-  const tell =
+  const record =
     (what: string) =>
-    (...given: readonly unknown[]): void =>
-      void told.push([what, ...given.map(String)].join(' '))
-  const methods = ['setHello', 'listen', 'send', 'cut', 'part', 'heal', 'hurry', 'farewell']
-  const mesh = { reach: 'apart', ...Object.fromEntries(methods.map((name) => [name, tell(name)])) } as unknown as Mesh
+    (...args: readonly unknown[]): void =>
+      void told.push([what, ...args.map(String)].join(' '))
+  const methods = ['setHello', 'listen', 'send', 'cut', 'part', 'heal', 'retryNow', 'farewell']
+  const mesh = { reach: 'apart', ...Object.fromEntries(methods.map((name) => [name, record(name)])) } as unknown as Mesh
   const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
   const load = (): Promise<Mesh> =>
     new Promise((resolve, reject) => {
@@ -28,7 +28,7 @@ function fixture() {
 
 const LISTENER = { toString: () => 'host' } as unknown as TransportListener
 
-test('begins as soon as the code is there, with the newest HELLO and all cuts; what is sent before is lost, as without a link', async () => {
+test('LazyMesh replays the newest HELLO and all cuts once the mesh has loaded, and drops messages sent before', async () => {
   const { told, loads, later } = fixture()
   later.setHello(Uint8Array.of(1))
   later.listen(LISTENER)
@@ -45,10 +45,10 @@ test('begins as soon as the code is there, with the newest HELLO and all cuts; w
   later.send('b', Uint8Array.of(4))
   later.retryNow()
   later.close()
-  expect([told.slice(6), later.reach, loads.length]).toEqual([['send b 4 false', 'hurry', 'farewell '], 'apart', 1])
+  expect([told.slice(6), later.reach, loads.length]).toEqual([['send b 4 false', 'retryNow', 'farewell '], 'apart', 1])
 })
 
-test('code that does not come is asked for again later, or at once if the network may be back', async () => {
+test('LazyMesh retries a failed load after a backoff, or at once on retryNow', async () => {
   const { told, loads, clock, later } = fixture()
   later.listen(LISTENER)
   await loads[0]!.fail()
@@ -64,7 +64,7 @@ test('code that does not come is asked for again later, or at once if the networ
   expect([told, loads.length]).toEqual([['listen host'], 3])
 })
 
-test('a page that went meets nobody', async () => {
+test('a closed LazyMesh neither starts a mesh that loads later nor retries a failed load', async () => {
   const late = fixture()
   late.later.listen(LISTENER)
   late.later.close()

@@ -7,7 +7,7 @@ import { MemoryClock } from '../support/memory-clock.ts'
 
 const HELLO = new Uint8Array([1])
 
-/** The two ends of one channel. Each sends something as soon as it is up. */
+/** The two ends of one channel. Each sends a message as soon as its link is up. */
 class Ends {
   readonly links: [Liveness, Liveness]
   readonly under: [ChannelFrame[], ChannelFrame[]] = [[], []]
@@ -35,14 +35,14 @@ class Ends {
   }
 }
 
-describe('HELLO both ways', () => {
+describe('Link handshake and liveness', () => {
   const schedule = fc.array(fc.constantFrom<['deliver' | 'pass', 0 | 1]>(['deliver', 0], ['deliver', 1], ['pass', 0], ['pass', 1]), {
     maxLength: 40,
   })
-  /** An end that has been asking without an answer, as after a cut, or one that has just opened. */
+  /** An end that has just opened, or one that has been sending `ask` without an answer, as after a cut. */
   const start = fc.constantFrom(greet(0), pass(greet(-100), -100, false).link, pass(greet(0), 0, false).link)
 
-  test('N2: the first side that is up sends nothing that the other would drop, in any order of events', () => {
+  test('N2: the first end to come up sends no message that the other would drop, in any order of events', () => {
     fc.assert(
       fc.property(start, start, schedule, (one, other, steps) => {
         const ends = new Ends(one, other)
@@ -61,19 +61,19 @@ describe('HELLO both ways', () => {
     )
   })
 
-  test('a hello that is only told proves nothing about the way there', () => {
+  test("a `tell` frame stores the peer's HELLO but does not complete the handshake", () => {
     const link = hear(greet(0), { type: 'tell', hello: HELLO }, 1).link
     expect([link.name, link.hello]).toEqual(['greeting', HELLO])
   })
 
-  test('a frame that leaves puts off the next ping, but not the next ask', () => {
+  test('sending a frame postpones the next ping, but not the next `ask` of a handshake', () => {
     const greeting = greet(0)
     expect(dueAt(said(greeting, 10, 1_000), 1_000)).toBe(dueAt(greeting, 1_000))
     const { link } = hear(greeting, { type: 'answer', hello: HELLO }, 0, 1_000)
     expect(dueAt(said(link, 10, 1_000), 1_000)).toBe(dueAt(link, 1_000) + 10)
   })
 
-  test('whatever is said tells that a tab is there: pings are for silence alone', async () => {
+  test('a link sends pings only while it has no other traffic', async () => {
     const clock = new MemoryClock()
     const air = new MemoryAir(clock)
     const [a, b] = [air.open('a'), air.open('b')]

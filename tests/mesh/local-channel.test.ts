@@ -1,4 +1,4 @@
-/** Tabs of one browser need neither a network nor a signaling server. In virtual time. */
+/** Tabs of one browser connect without a network or a signaling server. Runs in virtual time. */
 import { expect, test } from 'vitest'
 import { MemoryAir, type AirTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
@@ -14,7 +14,7 @@ function inOneBrowser(): MemoryAir {
 
 const state = ({ mesh }: AirTab, { tab }: AirTab): string | undefined => mesh.links().find((link) => link.tab === tab)?.state
 
-test('N9: without a signaling server they are linked within two seconds, and say farewell', async () => {
+test('N9: tabs of one browser connect within two seconds without a signaling server, and deliver their farewell', async () => {
   const air = inOneBrowser()
   air.hasSignaling = false
   const [a, b] = [air.open('a'), air.open('b')]
@@ -27,7 +27,7 @@ test('N9: without a signaling server they are linked within two seconds, and say
   expect(state(b, a)).toBe('gone')
 })
 
-test('N9: with the network off they are linked until it is back, and then straight', async () => {
+test('N9: tabs of one browser use BroadcastChannel while the network is down, and a direct link once it is back', async () => {
   const air = inOneBrowser()
   air.isBlocked = true
   const [a, b] = [air.open('a'), air.open('b')]
@@ -44,7 +44,7 @@ test('N9: with the network off they are linked until it is back, and then straig
   expect(a.mesh.wayTo('b')).toBe('straight')
 })
 
-test('a direct link that comes up at once is the only one', async () => {
+test('tabs of one browser never open a relayed link if the direct link comes up at once', async () => {
   const air = inOneBrowser()
   const [a, b] = [air.open('a'), air.open('b')]
   await clock.pass(60_000)

@@ -1,4 +1,4 @@
-/** The mesh in virtual time. */
+/** Tests the mesh in virtual time. */
 import fc from '../support/fast-check.ts'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { decodeSignal, encodeSignal } from '../../shared/mesh/signals.ts'
@@ -22,11 +22,11 @@ async function linked(): Promise<readonly [AirTab, AirTab]> {
 }
 
 const last = (tab: AirTab): MemoryEnd => tab.ends.at(-1)!
-const say = (from: AirTab, to: AirTab, text: string): void => from.mesh.send(to.tab, new TextEncoder().encode(text))
-const says = (text: string): string => Buffer.from(text).toString('base64')
+const send = (from: AirTab, to: AirTab, text: string): void => from.mesh.send(to.tab, new TextEncoder().encode(text))
+const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
-describe('making a link', () => {
-  test('N1 N2: the lower tab initiates, whoever comes first, and there is one connection a pair', async () => {
+describe('Connecting', () => {
+  test('N1 N2: the tab with the lower id makes the offer regardless of join order, and each two tabs share one connection', async () => {
     const b = air.open('b')
     await clock.pass(50)
     const a = air.open('a')
@@ -42,7 +42,7 @@ describe('making a link', () => {
     expect([a, b, c].map(({ ends }) => ends.length)).toEqual([2, 2, 2])
   })
 
-  test('an attempt that leads nowhere is given up after ten seconds and tried again, ever more rarely', async () => {
+  test('a connection attempt times out after ten seconds and is retried with backoff', async () => {
     air.isBlocked = true
     air.signalsOnly()
     const [a, b] = [air.open('a'), air.open('b')]
@@ -54,11 +54,11 @@ describe('making a link', () => {
     expect(a.ends.filter(({ isOver }) => !isOver).length).toBeLessThanOrEqual(1)
     air.isBlocked = false
     a.mesh.retryNow()
-    await clock.pass(CONNECT_AT_ALL)
+    await clock.pass(RECONNECT_TIMEOUT)
     expect([a.told, b.told]).toEqual([['up b'], ['up a']])
   })
 
-  test('a hurried tab that does not initiate asks the other side to try now', async () => {
+  test('retryNow on the non-initiating tab makes the initiator reconnect at once', async () => {
     air.isBlocked = true
     air.signalsOnly()
     const [a, b] = [air.open('a'), air.open('b')]
@@ -70,7 +70,7 @@ describe('making a link', () => {
     expect([a.told, b.told]).toEqual([['up b'], ['up a']])
   })
 
-  test('signals of another epoch, of the wrong side and of strangers are dropped and counted', async () => {
+  test('signals with a wrong epoch, from the wrong side or from an invalid sender are dropped and counted', async () => {
     const [a, b] = await linked()
     const [offer] = a.signals
     const [answer] = b.signals
@@ -85,41 +85,41 @@ describe('making a link', () => {
     expect([a.told, b.told]).toEqual([['up b'], ['up a']])
   })
 
-  test('a newer attempt takes the place of a link that its initiator has lost', async () => {
+  test('a new offer replaces a link that only the initiator has seen close', async () => {
     const [a, b] = await linked()
-    // The end of the initiator is gone, and the other side does not notice.
+    // The initiator's end closes without the other side noticing.
     last(a).isDead = true
     last(a).close()
     await clock.pass(500)
     expect(a.told).toEqual(['up b', 'down b', 'up b'])
     expect(b.told).toEqual(['up a', 'down a', 'up a'])
-    say(b, a, 'x')
+    send(b, a, 'x')
     await clock.pass(10)
-    expect(a.told.at(-1)).toBe(`b says ${says('x')}`)
+    expect(a.told.at(-1)).toBe(`b says ${base64('x')}`)
   })
 
-  test('a made-up crowd does not fill the memory', async () => {
+  test('offers from 10,000 forged tab ids do not grow the peer table beyond its limit', async () => {
     const [a] = await linked()
     for (let at = 0; at < 10_000; at += 1) a.receive(`stranger${at}`, encodeSignal({ type: 'offer', epoch: 1, sdp: decodedSdp(a) }))
     expect(a.mesh.links().length).toBeLessThanOrEqual(2 * LIMITS.roomTabs)
   })
 })
 
-const CONNECT_AT_ALL = 15_000
+const RECONNECT_TIMEOUT = 15_000
 function decodedSdp(tab: AirTab): string {
   const signal = decodeSignal(tab.signals[0]!.bytes)
   return signal?.type === 'offer' ? signal.sdp : ''
 }
 
-describe('a link is lost after a second without a frame', () => {
-  test('pings keep it up when nothing else is said', async () => {
+describe('Link timeout after a second of silence', () => {
+  test('pings keep a link up when there is no other traffic', async () => {
     const [a, b] = await linked()
     await clock.pass(60_000)
     expect([a.told, b.told]).toEqual([['up b'], ['up a']])
     expect(last(a).sent).toBeLessThan(60_000 / TIMES.ping + 10)
   })
 
-  test('N3: a machine without power is noticed within its second and a ping', async () => {
+  test('N3: a crashed peer is detected one second after its last frame', async () => {
     const [a, b] = await linked()
     last(b).isDead = true
     await clock.pass(TIMES.linkLost - TIMES.ping - 1)
@@ -128,16 +128,16 @@ describe('a link is lost after a second without a frame', () => {
     expect(a.told).toEqual(['up b', 'down b'])
   })
 
-  test('N3: a stall of our own is forgiven: the frames wait behind the late wake', async () => {
+  test('N3: a tab whose own timer stalls does not drop its link, because frames may be queued behind the timer', async () => {
     const [a, b] = await linked()
     a.stall(5_000)
     await clock.pass(10_000)
     expect(a.told).toEqual(['up b'])
-    // The other side cannot know that.
+    // The peer cannot know about the stall, so it times out.
     expect(b.told).toEqual(['up a', 'down a', 'up a'])
   })
 
-  test('but only once: a clock that is always late still notices a dead peer', async () => {
+  test('a tab whose timers are always late extends the timeout only once, and still detects a dead peer', async () => {
     const [a, b] = await linked()
     last(b).isDead = true
     for (let at = 0; at < 2; at += 1) {
@@ -147,23 +147,23 @@ describe('a link is lost after a second without a frame', () => {
     expect(a.told).toEqual(['up b', 'down b'])
   })
 
-  test('messages during a silence are dropped, and a link that is heard again says so before anything else', async () => {
+  test('messages sent during a cut are dropped, and a recovered link reports `up` before any message', async () => {
     const [a, b] = await linked()
     a.mesh.cut(['b'])
     await clock.pass(1_500)
-    say(a, b, 'lost')
-    say(b, a, 'lost')
+    send(a, b, 'lost')
+    send(b, a, 'lost')
     a.mesh.heal()
     await clock.pass(3)
-    say(a, b, 'found')
-    say(b, a, 'found')
+    send(a, b, 'found')
+    send(b, a, 'found')
     await clock.pass(10)
-    expect(a.told).toEqual(['up b', 'down b', 'up b', `b says ${says('found')}`])
-    expect(b.told).toEqual(['up a', 'down a', 'up a', `a says ${says('found')}`])
+    expect(a.told).toEqual(['up b', 'down b', 'up b', `b says ${base64('found')}`])
+    expect(b.told).toEqual(['up a', 'down a', 'up a', `a says ${base64('found')}`])
     expect([a.ends.length, b.ends.length]).toEqual([1, 1])
   })
 
-  test('a long cut makes no new connection on the side that cut, whichever that is', async () => {
+  test('a link recovers from a long cut on the same connection, whichever side made the cut', async () => {
     const [a, b] = await linked()
     a.mesh.cut(['b'])
     await clock.pass(120_000)
@@ -177,7 +177,7 @@ describe('a link is lost after a second without a frame', () => {
     expect([a.told.at(-1), b.told.at(-1), a.ends.length]).toEqual(['up b', 'up a', 1])
   })
 
-  test('once ICE has lost the other side a new attempt is made beside the old line, and takes its place', async () => {
+  test('a new connection replaces a silent link once ICE has lost the peer', async () => {
     const [a, b] = await linked()
     last(a).isDead = last(b).isDead = true
     last(a).hasIce = false
@@ -194,7 +194,7 @@ describe('a link is lost after a second without a frame', () => {
 })
 
 describe('Without the signaling server', () => {
-  test('links stay, are told of changes, and nobody is introduced twice when it is back', async () => {
+  test('links and HELLO updates survive a signaling outage, and no second connection is made afterwards', async () => {
     const [a, b] = await linked()
     a.leave()
     b.leave()
@@ -209,7 +209,7 @@ describe('Without the signaling server', () => {
     expect(a.told).toEqual(['up b', 'left b'])
   })
 
-  test('a tab whose socket is gone is not called, and one that said goodbye never again', async () => {
+  test('the mesh does not reconnect to a tab that left the signaling room, and never to one that sent a farewell', async () => {
     const [a, b] = await linked()
     b.leave()
     last(a).isDead = last(b).isDead = true
@@ -224,7 +224,7 @@ describe('Without the signaling server', () => {
     c.mesh.farewell([])
     await clock.pass(10)
     expect(a.told.slice(-3)).toEqual(['up c', 'left c', 'down c'])
-    // A socket that is left over from a broken connection.
+    // Simulates a stale socket left over from a broken connection.
     c.arrive()
     await clock.pass(60_000)
     expect(a.mesh.links()).toEqual([{ tab: 'c', state: 'gone' }])
@@ -234,31 +234,31 @@ describe('Without the signaling server', () => {
 describe('Bulk and small messages', () => {
   const large = new Uint8Array(1024 * 1024)
 
-  test('N4: a small message does not wait behind a large one', async () => {
+  test('N4: a small message overtakes a queued large one', async () => {
     const [a, b] = await linked()
     last(a).load = LIMITS.bufferedBytes
     a.mesh.send('b', large)
-    say(a, b, 'small')
+    send(a, b, 'small')
     await clock.pass(10)
-    expect(b.told.at(-1)).toBe(`a says ${says('small')}`)
+    expect(b.told.at(-1)).toBe(`a says ${base64('small')}`)
     last(a).drain()
     await clock.pass(10)
     expect(b.told).toHaveLength(3)
   })
 
-  test('frames that are never read are dropped, not gathered for ever', async () => {
+  test("messages are dropped and counted when the bulk queue or the channel's buffer is full", async () => {
     const [a, b] = await linked()
     last(a).load = LIMITS.bufferedBytes
     for (let at = 0; at < 20; at += 1) a.mesh.send('b', large)
     expect(a.mesh.counts['dropped:full']).toBe(12)
     last(a).load = LIMITS.bufferedBytes + 1
-    say(a, b, 'too much')
+    send(a, b, 'too much')
     expect(a.mesh.counts['dropped:full']).toBe(13)
   })
 })
 
-describe('Whatever arrives', () => {
-  test('frames of any bytes are read or counted, and the link stays', async () => {
+describe('Malformed input', () => {
+  test('a link stays up when it receives random frames, and counts the invalid ones', async () => {
     const [a, b] = await linked()
     const harmless = fc.uint8Array({ maxLength: 64 }).filter((bytes) => bytes[0] !== 7 && bytes[0] !== 8)
     fc.assert(
@@ -270,12 +270,12 @@ describe('Whatever arrives', () => {
     await clock.pass(100)
     expect(b.mesh.counts).toMatchObject({ 'refused:not-binary': 1, 'refused:too-long': 1 })
     expect(b.mesh.counts['refused:unknown-type']).toBeGreaterThan(100)
-    say(a, b, 'still here')
+    send(a, b, 'still here')
     await clock.pass(10)
-    expect(b.told.at(-1)).toBe(`a says ${says('still here')}`)
+    expect(b.told.at(-1)).toBe(`a says ${base64('still here')}`)
   })
 
-  test('signals of any bytes from anybody are read or counted', async () => {
+  test('links stay up when random or replayed signals arrive from any sender, and invalid ones are counted', async () => {
     const [a, b] = await linked()
     const junk = fc.oneof(
       fc.uint8Array(),

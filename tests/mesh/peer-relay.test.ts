@@ -1,4 +1,4 @@
-/** Frames between two tabs without a link are carried by a third one, in virtual time. */
+/** Tests relaying through a third tab between two tabs without a direct link. Runs in virtual time. */
 import { beforeEach, describe, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import { MemoryAir, type AirTab } from '../support/fake-network.ts'
@@ -20,76 +20,76 @@ async function linked(...names: readonly string[]): Promise<readonly AirTab[]> {
 }
 
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text)
-const says = (text: string): string => Buffer.from(text).toString('base64')
+const base64 = (text: string): string => Buffer.from(text).toString('base64')
 /** True if both receive each other's messages. */
-async function areInTouch(one: AirTab, other: AirTab, word: string): Promise<boolean> {
-  one.mesh.send(other.tab, bytesOf(word))
-  other.mesh.send(one.tab, bytesOf(word))
+async function canExchangeMessages(one: AirTab, other: AirTab, text: string): Promise<boolean> {
+  one.mesh.send(other.tab, bytesOf(text))
+  other.mesh.send(one.tab, bytesOf(text))
   await clock.pass(10)
-  return other.told.includes(`${one.tab} says ${says(word)}`) && one.told.includes(`${other.tab} says ${says(word)}`)
+  return other.told.includes(`${one.tab} says ${base64(text)}`) && one.told.includes(`${other.tab} says ${base64(text)}`)
 }
-const carried = (tab: AirTab): number => tab.mesh.counts['carried'] ?? 0
+const relayedCount = (tab: AirTab): number => tab.mesh.counts['carried'] ?? 0
 
-describe('N7: frames go over a third tab if there is no direct link', () => {
-  test('two that lost each other are in touch again as soon as they know it', async () => {
+describe('N7: relaying through a third tab', () => {
+  test('two tabs reconnect through a relay peer as soon as their direct link times out', async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
     air.part('a', 'b')
     await clock.pass(1_400)
     expect(a!.told).toEqual(['up b', 'up c', 'down b', 'up b'])
-    expect(await areInTouch(a!, b!, 'round')).toBe(true)
-    expect(carried(c!)).toBeGreaterThan(0)
+    expect(await canExchangeMessages(a!, b!, 'round')).toBe(true)
+    expect(relayedCount(c!)).toBeGreaterThan(0)
   })
 
-  test('it stays up for as long as it is needed', async () => {
+  test('a relayed link stays up for five minutes while the direct link is cut', async () => {
     const [a, b] = await linked('a', 'b', 'c')
     air.part('a', 'b')
     await clock.pass(300_000)
     expect([a!.told.length, b!.told.length]).toEqual([4, 4])
-    expect(await areInTouch(a!, b!, 'still')).toBe(true)
+    expect(await canExchangeMessages(a!, b!, 'still')).toBe(true)
   })
 
-  test('a tab that hears the other but is not heard is helped as fast', async () => {
+  test('two tabs switch to a relay peer when their direct link fails in one direction only', async () => {
     const [a, b] = await linked('a', 'b', 'c')
     air.deafen('b', 'a')
     await clock.pass(2_500)
-    expect(await areInTouch(a!, b!, 'both ways')).toBe(true)
+    expect(await canExchangeMessages(a!, b!, 'both ways')).toBe(true)
     await clock.pass(60_000)
     expect([a!.told.filter((event) => event === 'up b').length, b!.told.filter((event) => event === 'up a').length]).toEqual([2, 2])
   })
 
-  test('a newcomer that reaches only one of two has both within four seconds', async () => {
+  test('a new tab that can reach only one of two tabs is relayed to the other within four seconds', async () => {
     const [a] = await linked('a', 'b')
     air.part('a', 'c')
     const c = air.open('c')
     await clock.pass(3_900)
-    expect(await areInTouch(a!, c, 'welcome')).toBe(true)
+    expect(await canExchangeMessages(a!, c, 'welcome')).toBe(true)
   })
 
-  test('a direct link takes over as soon as there is one, and nothing is carried any more', async () => {
+  test('relaying stops as soon as the direct link is restored', async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
     air.part('a', 'b')
     for (const tab of [a!, b!]) for (const end of tab.ends) if (end.hasIce) end.hasIce = false
     await clock.pass(60_000)
     air.heal()
     await clock.pass(500)
-    const before = carried(c!)
-    expect(await areInTouch(a!, b!, 'straight')).toBe(true)
+    const before = relayedCount(c!)
+    expect(await canExchangeMessages(a!, b!, 'straight')).toBe(true)
     await clock.pass(10_000)
-    expect(carried(c!)).toBe(before)
+    expect(relayedCount(c!)).toBe(before)
   })
 
-  test('another tab takes over from a carrier that goes, without a word or with one', async () => {
+  test('another tab takes over relaying when the relay peer crashes', async () => {
     const [a, b, c, d] = await linked('a', 'b', 'c', 'd')
     air.part('a', 'b')
     await clock.pass(2_000)
-    const [carrier, other] = carried(c!) > 0 ? [c!, d!] : [d!, c!]
-    for (const end of carrier.ends) end.isDead = true
+    const [relayPeer, other] = relayedCount(c!) > 0 ? [c!, d!] : [d!, c!]
+    for (const end of relayPeer.ends) end.isDead = true
     await clock.pass(2_500)
-    expect(await areInTouch(a!, b!, 'by another')).toBe(true)
-    expect(carried(other)).toBeGreaterThan(0)
+    expect(await canExchangeMessages(a!, b!, 'by another')).toBe(true)
+    expect(relayedCount(other)).toBeGreaterThan(0)
   })
 
-  test('a farewell goes the long way too, before the carrier hears its own', async () => {
+  test("a closing tab's farewell reaches a relayed peer before the link to the relay peer closes", async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
     air.part('a', 'b')
     await clock.pass(2_000)
@@ -98,12 +98,12 @@ describe('N7: frames go over a third tab if there is no direct link', () => {
       { tab: 'b', message: bytesOf('bye b') },
     ])
     await clock.pass(10)
-    expect(b!.told.slice(-2)).toEqual([`a says ${says('bye b')}`, 'down a'])
-    expect(c!.told.slice(-2)).toEqual([`a says ${says('bye c')}`, 'down a'])
+    expect(b!.told.slice(-2)).toEqual([`a says ${base64('bye b')}`, 'down a'])
+    expect(c!.told.slice(-2)).toEqual([`a says ${base64('bye c')}`, 'down a'])
     expect(b!.mesh.links()).toContainEqual({ tab: 'a', state: 'gone' })
   })
 
-  test('a tab that is cut off by the fault switch is reached by no other way', async () => {
+  test('`cut` blocks relayed paths to a tab too, whereas `part` allows relaying', async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
     a!.mesh.cut(['b'])
     await clock.pass(60_000)
@@ -114,15 +114,15 @@ describe('N7: frames go over a third tab if there is no direct link', () => {
     a!.mesh.heal()
     a!.mesh.part(['b'])
     await clock.pass(2_000)
-    expect(await areInTouch(a!, b!, 'over c')).toBe(true)
-    expect(carried(c!)).toBeGreaterThan(0)
+    expect(await canExchangeMessages(a!, b!, 'over c')).toBe(true)
+    expect(relayedCount(c!)).toBeGreaterThan(0)
   })
 })
 
-describe('N8: a carrier is a help, not a victim', () => {
+describe("N8: limits on a relay peer's load", () => {
   const sentBy = (tab: AirTab): number => tab.ends.reduce((sum, end) => sum + end.sentBytes, 0)
 
-  test('it passes on no more than it says and hears itself, where two others talk as much as it does', async () => {
+  test('a relay peer forwards about as much as its own traffic when the relayed tabs send at the same rate', async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
     const talk = async (): Promise<number> => {
       const before = sentBy(c!)
@@ -138,11 +138,11 @@ describe('N8: a carrier is a help, not a victim', () => {
     await clock.pass(2_000)
     const all = await talk()
     expect(all).toBeGreaterThan(own)
-    // The carrier receives as much as it sends. Each piece also has names and a seal.
+    // The relay peer receives as much as it sends. Each fragment also has a tab id and encryption overhead.
     expect(all - own).toBeLessThan(2.2 * own)
   })
 
-  test('if many want more of it than that, the rest is dropped', async () => {
+  test('a relay peer drops traffic beyond its relay budget', async () => {
     const names = ['a', 'b', 'd', 'e', 'f']
     const [c, ...others] = await linked('c', ...names)
     for (const one of names) for (const other of names) if (one < other) air.part(one, other)
@@ -156,18 +156,18 @@ describe('N8: a carrier is a help, not a victim', () => {
     expect(sentBy(c!) - before).toBeLessThan((1 + 20 / 4 + 1) * 1024 * 1024)
   })
 
-  test('nothing makes more than two hops', async () => {
+  test('tabs that are three hops apart use the server relay, because peer relaying is limited to two hops', async () => {
     const [a, b, c, d] = await linked('a', 'b', 'c', 'd')
     air.part('a', 'b')
     air.part('a', 'd')
     air.part('b', 'c')
     await clock.pass(10_000)
-    expect(await areInTouch(a!, d!, 'over c')).toBe(true)
-    expect(await areInTouch(b!, c!, 'over d')).toBe(true)
+    expect(await canExchangeMessages(a!, d!, 'over c')).toBe(true)
+    expect(await canExchangeMessages(b!, c!, 'over d')).toBe(true)
     expect([a!.mesh.wayTo('b'), b!.mesh.wayTo('a')]).toEqual(['server', 'server'])
   })
 
-  test('more than it can bear is dropped at its source, and a large message arrives whole', async () => {
+  test('a large relayed message arrives intact, and excess traffic is dropped at the sender rather than at the relay peer', async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
     air.part('a', 'b')
     await clock.pass(2_000)

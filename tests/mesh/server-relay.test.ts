@@ -1,4 +1,4 @@
-/** Frames over the signaling server, if nothing else reaches the other tab. */
+/** Tests relaying through the signaling server, the last resort when no other path reaches a tab. */
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import { framesIn, ServerRelay } from '../../shared/mesh/server-relay.ts'
@@ -6,8 +6,8 @@ import { LIMITS } from '../../shared/limits.ts'
 import { MemoryAir } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
-describe('N10: by way of the signaling server', () => {
-  test('two tabs without any other link are in touch within ten seconds, and directly once they can be', async () => {
+describe('N10: relaying through the signaling server', () => {
+  test('two tabs with no other path connect through the server within ten seconds, and directly once that is possible', async () => {
     const clock = new MemoryClock()
     const air = new MemoryAir(clock)
     air.isBlocked = true
@@ -25,7 +25,7 @@ describe('N10: by way of the signaling server', () => {
     expect(a.mesh.wayTo('b')).toBe('straight')
   })
 
-  test('a third tab is better, as soon as there is one', async () => {
+  test('two tabs switch from the server relay to a relay peer when a third tab joins', async () => {
     const clock = new MemoryClock()
     const air = new MemoryAir(clock)
     air.part('a', 'b')
@@ -38,7 +38,7 @@ describe('N10: by way of the signaling server', () => {
     expect(a.told).toEqual(['up b', 'up c'])
   })
 
-  test('a dozen tabs that have nothing else wait for their turns, and no link is lost over that', async () => {
+  test('twelve tabs that all depend on the rate-limited server relay lose no link under heartbeat traffic', async () => {
     const clock = new MemoryClock()
     const air = new MemoryAir(clock)
     air.isBlocked = true
@@ -54,18 +54,18 @@ describe('N10: by way of the signaling server', () => {
     for (const { told } of [leader!, ...others]) expect(told.filter((event) => /^(?:up|down) /.test(event))).toHaveLength(others.length)
   })
 
-  test.each([100, 15_000])('a tab sends at most ten signals and 64 KiB a second to the server: frames of up to %i bytes', async (most) => {
+  test.each([100, 15_000])('the server relay sends at most ten signals and 64 KiB per second, with frames of up to %i bytes', async (maxBytes) => {
     const clock = new MemoryClock()
     const sent: { readonly at: number; readonly bytes: number }[] = []
-    const way = new ServerRelay({
+    const relay = new ServerRelay({
       now: () => clock.now(),
       signal: (_, bytes) => sent.push({ at: clock.now(), bytes: bytes.byteLength }),
       isServed: () => false,
       isInServer: false,
     })
     for (let at = 0; at < 30_000; at += 10) {
-      way.send(`tab${at % 7}`, new Uint8Array((at * 37) % most))
-      way.pass()
+      relay.send(`tab${at % 7}`, new Uint8Array((at * 37) % maxBytes))
+      relay.pass()
       await clock.pass(10)
     }
     expect(sent.length).toBeGreaterThan(100)
@@ -74,15 +74,15 @@ describe('N10: by way of the signaling server', () => {
     expect(Math.max(...sent.map(({ bytes }) => bytes))).toBeLessThan(LIMITS.signalBytes)
   })
 
-  test('frames come out as they went in, and whatever else arrives is none', () => {
+  test('frames batched into signals are unpacked unchanged, and unpacking random bytes does not throw', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 300 }), { minLength: 1, maxLength: 10 }), (frames) => {
         const signals: Uint8Array[] = []
         let now = 0
-        const way = new ServerRelay({ now: () => now, signal: (_, bytes) => signals.push(bytes), isServed: () => false, isInServer: false })
-        for (const frame of frames) way.send('b', frame)
+        const relay = new ServerRelay({ now: () => now, signal: (_, bytes) => signals.push(bytes), isServed: () => false, isInServer: false })
+        for (const frame of frames) relay.send('b', frame)
         now = 1_000
-        way.pass()
+        relay.pass()
         expect(signals.flatMap((signal) => framesIn(signal) ?? [])).toEqual(frames)
       }),
     )

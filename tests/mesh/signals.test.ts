@@ -4,7 +4,7 @@ import { decodeSignal, encodeSignal, readCandidate, type Signal } from '../../sh
 import { readIceServer, readJoined, readJoinRequest, readSignal, readSignalRequest, readTabEvent } from '../../shared/signaling.ts'
 import { LIMITS } from '../../shared/limits.ts'
 
-/** As Chromium and Firefox write them. */
+/** Session descriptions as Chromium and Firefox write them. */
 const CHROMIUM = `v=0
 o=- 4611731400430051336 2 IN IP4 127.0.0.1
 s=-
@@ -44,33 +44,33 @@ a=max-message-size:1073741823
 
 const candidate = (text: string): unknown => ({ candidate: text, sdpMid: '0', sdpMLineIndex: 0 })
 
-describe('Signals', () => {
+describe('Signal codec', () => {
   test.each<[string, Signal]>([
-    ['an offer of Chromium', { type: 'offer', epoch: 1, sdp: CHROMIUM }],
-    ['an answer of Firefox', { type: 'answer', epoch: 2, sdp: FIREFOX }],
-    ['a wish', { type: 'want' }],
-    ['no candidates', { type: 'candidates', epoch: 3, candidates: [] }],
-  ])('%s is read as it was written', (_, signal) => expect(decodeSignal(encodeSignal(signal))).toEqual(signal))
+    ['an offer from Chromium', { type: 'offer', epoch: 1, sdp: CHROMIUM }],
+    ['an answer from Firefox', { type: 'answer', epoch: 2, sdp: FIREFOX }],
+    ['a `want` signal', { type: 'want' }],
+    ['an empty candidate list', { type: 'candidates', epoch: 3, candidates: [] }],
+  ])('%s survives an encode and decode round trip', (_, signal) => expect(decodeSignal(encodeSignal(signal))).toEqual(signal))
 
   test.each([
-    ['a line gone', (sdp: string) => sdp.replace(/a=ice-pwd.*\r\n/, '')],
-    ['a line twice', (sdp: string) => sdp.replace(/(a=mid:0\r\n)/, '$1$1')],
-    ['another medium', (sdp: string) => `${sdp}m=audio 9 UDP/TLS/RTP/SAVPF 111\r\n`],
+    ['a missing line', (sdp: string) => sdp.replace(/a=ice-pwd.*\r\n/, '')],
+    ['a duplicate line', (sdp: string) => sdp.replace(/(a=mid:0\r\n)/, '$1$1')],
+    ['a second media section', (sdp: string) => `${sdp}m=audio 9 UDP/TLS/RTP/SAVPF 111\r\n`],
     ['bare line feeds', (sdp: string) => sdp.replaceAll('\r\n', '\n')],
     ['a control character', (sdp: string) => sdp.replace('s=-', 's=\u0000')],
     ['a short fingerprint', (sdp: string) => sdp.replace('AB:', '')],
-    ['no end', (sdp: string) => sdp.slice(0, -2)],
-    ['too much', (sdp: string) => `${sdp}${`a=${'x'.repeat(1_000)}\r\n`.repeat(17)}`],
-  ])('a description with %s is refused', (_, change) => {
+    ['no final line break', (sdp: string) => sdp.slice(0, -2)],
+    ['too many bytes', (sdp: string) => `${sdp}${`a=${'x'.repeat(1_000)}\r\n`.repeat(17)}`],
+  ])('an SDP offer with %s is refused', (_, change) => {
     for (const sdp of [CHROMIUM, FIREFOX]) expect(decodeSignal(encodeSignal({ type: 'offer', epoch: 1, sdp: change(sdp) }))).toBeNull()
   })
 
-  test.each([0, -1, 1.5, 2 ** 53, '1', null])('epoch %s is refused', (epoch) => {
+  test.each([0, -1, 1.5, 2 ** 53, '1', null])('a signal with epoch %s is refused', (epoch) => {
     const bytes = new TextEncoder().encode(JSON.stringify({ type: 'offer', epoch, sdp: CHROMIUM }))
     expect(decodeSignal(bytes)).toBeNull()
   })
 
-  test('any bytes and any JSON end in a signal or in null', () => {
+  test('decodeSignal never throws on random bytes or JSON, and refuses oversized input', () => {
     const json = fc.oneof(
       fc.json(),
       fc
@@ -96,7 +96,7 @@ describe('Signals', () => {
   })
 })
 
-describe('Candidates', () => {
+describe('ICE candidates', () => {
   test.each([
     [
       'candidate:1062153545 1 udp 2113937151 3d7ad5cc-7bcf-4c4c-8d5c-8b3d1dd1a1a1.local 53825 typ host generation 0 ufrag WXYZ network-cost 999',
@@ -110,7 +110,7 @@ describe('Candidates', () => {
       'candidate:2 1 TCP 2105524479 2001:db8::1 9 typ host tcptype active',
       'candidate:2 1 TCP 2105524479 2001:db8::1 9 typ host tcptype active',
     ],
-  ])('%s is written anew from what was understood', (text, read) => expect(readCandidate(candidate(text))).toEqual(candidate(read)))
+  ])('the ICE candidate %s is rebuilt from its recognised parts', (text, read) => expect(readCandidate(candidate(text))).toEqual(candidate(read)))
 
   test.each([
     '',
@@ -123,9 +123,9 @@ describe('Candidates', () => {
     'candidate:1 1 udp 1 1::2::3 1 typ host',
     'candidate:1 3 udp 1 203.0.113.7 1 typ host',
     'candidate:1 1 udp 1 203.0.113.7 1 typ host\r\na=x',
-  ])('%j is refused', (text) => expect(readCandidate(candidate(text))).toBeNull())
+  ])('the invalid ICE candidate %j is refused', (text) => expect(readCandidate(candidate(text))).toBeNull())
 
-  test('a candidate of another section is refused, and so is anything that is no candidate', () => {
+  test('readCandidate refuses a candidate for another media section, and any value that is not a candidate', () => {
     const good = 'candidate:1 1 udp 1 203.0.113.7 1 typ host'
     expect(readCandidate({ candidate: good, sdpMid: '1', sdpMLineIndex: 0 })).toBeNull()
     expect(readCandidate({ candidate: good, sdpMid: '0', sdpMLineIndex: 1 })).toBeNull()
@@ -137,8 +137,8 @@ describe('Candidates', () => {
   })
 })
 
-describe('Words of the signaling server', () => {
-  test('anything at all is read or null, on both sides', () => {
+describe('Signaling messages', () => {
+  test("the client's and server's parsers for signaling messages never throw on arbitrary values", () => {
     const shaped = fc.record(
       {
         ok: fc.anything(),
@@ -163,7 +163,7 @@ describe('Words of the signaling server', () => {
     )
   })
 
-  test('an answer with more tabs than a room holds, or with an invalid ICE server, is refused', () => {
+  test('a join reply with more tabs than a room holds, or with an invalid ICE server, is refused', () => {
     const tabs = Array.from({ length: LIMITS.roomTabs }, (_, at) => `t${at}`)
     expect(readJoined({ ok: true, tabs, ice: [] })).toEqual({ ok: true, tabs, ice: [] })
     expect(readJoined({ ok: true, tabs: [...tabs, 'x'], ice: [] })).toBeNull()

@@ -1,4 +1,4 @@
-/** N15, N16: which links there are in a large room, and what they cost. In virtual time. */
+/** N15, N16: tests the sparse topology of large rooms and its ping traffic. Runs in virtual time. */
 import { beforeEach, expect, test } from 'vitest'
 import { LIMITS, TIMES } from '../../shared/limits.ts'
 import { MemoryAir, type AirTab } from '../support/fake-network.ts'
@@ -14,7 +14,7 @@ beforeEach(() => {
   air.crowd = { others: 3, isSparing: (tab) => !tab.startsWith('old') }
 })
 
-/** Opens a tab for each letter. Capitals vote. The first four are a small room for a while, so they have links already. */
+/** Opens a tab for each letter; capital letters are voters. The first four briefly form a small room, so they are fully connected. */
 function room(letters: string): readonly AirTab[] {
   return Array.from(letters, (letter) => {
     const tab = air.open(letter)
@@ -26,7 +26,7 @@ function room(letters: string): readonly AirTab[] {
 const links = ({ ends }: AirTab): number => ends.filter((end) => !end.isOver && end.isConnected()).length
 const reached = ({ mesh }: AirTab): number => mesh.links().filter(({ state }) => state === 'up').length
 
-test('N15: those who vote link to everybody, and the others reach each other over them', async () => {
+test('N15: in a large room, voters connect to every tab and relay between non-voters', async () => {
   const tabs = room('aBcdEfg')
   await clock.pass(10_000)
   expect(tabs.map(links)).toEqual([4, 6, 4, 4, 6, 2, 2])
@@ -36,13 +36,13 @@ test('N15: those who vote link to everybody, and the others reach each other ove
   expect(tabs[6]!.told).toContain(`a says ${Buffer.from('hi').toString('base64')}`)
 })
 
-test('N15: in a small room every two tabs have a link', async () => {
+test('N15: a small room is a full mesh', async () => {
   const tabs = room('aBcd')
   await clock.pass(10_000)
   expect(tabs.map(links)).toEqual([3, 3, 3, 3])
 })
 
-test('N15: whoever gets a vote links to everybody', async () => {
+test('N15: a tab in a large room connects to every tab once it becomes a voter', async () => {
   const tabs = room('aBcdef')
   await clock.pass(10_000)
   for (const at of [0, 5]) tabs[at]!.mesh.vote(true)
@@ -50,7 +50,7 @@ test('N15: whoever gets a vote links to everybody', async () => {
   expect(tabs.map(links)).toEqual([5, 5, 4, 4, 3, 5])
 })
 
-test('N15: after all who voted are gone, the others find each other', async () => {
+test('N15: the non-voters in a large room reconnect to each other after all voters have left', async () => {
   const tabs = room('aBcdEfg')
   await clock.pass(10_000)
   const left = tabs.filter(({ tab }) => tab !== 'B' && tab !== 'E')
@@ -59,13 +59,13 @@ test('N15: after all who voted are gone, the others find each other', async () =
   expect(left.map(reached)).toEqual(left.map(() => 4))
 })
 
-test('N15: a newcomer that nobody links to does not wait for ever', async () => {
+test('N15: all tabs in a large room reach each other even if there is no voter', async () => {
   const tabs = room('abcdef')
   await clock.pass(40_000)
   expect(tabs.map(reached)).toEqual(tabs.map(() => 5))
 })
 
-test('N15: an older build has a link to everybody', async () => {
+test('N15: a tab with an older build gets a direct link to every tab in a large room', async () => {
   const tabs = room('aBcde')
   const old = air.open('old')
   await clock.pass(10_000)
@@ -73,7 +73,7 @@ test('N15: an older build has a link to everybody', async () => {
   expect(tabs.map(links)).toEqual([4, 5, 4, 4, 2])
 })
 
-/** A room with the product's limit, in which the first two vote and all reach each other. */
+/** Opens a room with the production threshold for large rooms. The first two tabs vote, and all tabs reach each other. */
 async function roomOf(size: number): Promise<readonly AirTab[]> {
   air.crowd = { ...air.crowd, others: LIMITS.linkedTabs }
   const tabs = room('ABcdefghijklmnopqrst'.slice(0, size))
@@ -93,7 +93,7 @@ test('N16: twenty idle tabs send fewer frames than six would in a small room, an
   expect(downs(tabs)).toEqual(lost)
 })
 
-test('N16: when most tabs leave at once, those who stay lose no link to each other', async () => {
+test('N16: when most tabs leave a large room at once, the remaining tabs lose no link to each other', async () => {
   const tabs = await roomOf(20)
   await clock.pass(1_500)
   for (const { mesh } of tabs.slice(4)) mesh.close()
@@ -101,7 +101,7 @@ test('N16: when most tabs leave at once, those who stay lose no link to each oth
   expect(downs(tabs.slice(0, 4)).filter((one) => /[ABcd]$/.test(one))).toEqual([])
 })
 
-test('N16: all learn within a minute that a tab without a vote has crashed', async () => {
+test('N16: every tab in a large room detects a crashed non-voter within a minute', async () => {
   const tabs = await roomOf(14)
   const [stay, last] = [tabs.slice(0, -1), tabs.at(-1)!]
   for (const end of last.ends) end.isDead = true
@@ -110,7 +110,7 @@ test('N16: all learn within a minute that a tab without a vote has crashed', asy
   expect(stay.map(reached)).toEqual(stay.map(() => 12))
 })
 
-test('A17 N15: a keeper hears at once of every change in a tab, also in a large room', async () => {
+test("A17 N15: a keeper receives a tab's HELLO update at once, even in a large room", async () => {
   air.carry = (from, to, bytes) => air.deliver(from.tab, to, bytes)
   const keeper = air.open('0'.repeat(40))
   const [tab] = room('abcde')
@@ -120,17 +120,17 @@ test('A17 N15: a keeper hears at once of every change in a tab, also in a large 
   expect(keeper.told.at(-1)).toBe('hello a')
 })
 
-test('N16: a new HELLO arrives though its carrier leaves at that moment', async () => {
+test('N16: a HELLO update arrives even if the relay peer leaves at that moment', async () => {
   const tabs = room('aBcdEfg')
   await clock.pass(10_000)
   const [from, to] = [tabs[5]!, tabs[6]!]
-  const carriedBy = (): readonly number[] => tabs.map(({ mesh }) => mesh.counts['carried'] ?? 0)
-  const before = carriedBy()
+  const relayedCounts = (): readonly number[] => tabs.map(({ mesh }) => mesh.counts['carried'] ?? 0)
+  const before = relayedCounts()
   from.mesh.send('g', new TextEncoder().encode('hi'))
   await clock.pass(10)
-  const carrier = tabs.find((_, k) => carriedBy()[k]! > before[k]!)!
+  const relayPeer = tabs.find((_, k) => relayedCounts()[k]! > before[k]!)!
   from.mesh.setHello(new TextEncoder().encode('renamed'))
-  carrier.mesh.close()
+  relayPeer.mesh.close()
   await clock.pass(20_000)
   expect(to.told.filter((one) => one.endsWith(' f'))).toEqual(['up f', 'hello f'])
 })

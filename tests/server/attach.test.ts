@@ -1,4 +1,4 @@
-/** The signaling server for rooms, within an app that has routes and a socket.io of its own. */
+/** Tests `attachSignaling` inside an app that has its own routes and its own socket.io server. */
 import { once } from 'node:events'
 import { createServer, request as ask } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -20,7 +20,7 @@ const connected = (url: string, path: string): Promise<string> =>
     socket.on('connect_error', () => end('refused'))
   })
 
-test('both answer for their own, whoever came first, and the app goes on when rooms end', async () => {
+test('attached signaling and the app each serve only their own paths, and the app keeps working after signaling closes', async () => {
   await builtPage()
   const http = createServer((request, response) => void response.end(`the app: ${request.url}`))
   const own = new Server(http)
@@ -50,7 +50,7 @@ test('both answer for their own, whoever came first, and the app goes on when ro
   }
 })
 
-test('WebSockets work in an app that has none, and its own requests that offer an upgrade stay ordinary requests', async () => {
+test("attached signaling accepts WebSockets in an app without any, and the app's own Upgrade requests stay ordinary requests", async () => {
   await builtPage()
   const http = createServer(async (request, response) => response.end(`${request.method} ${request.url} ${await text(request)}`))
   const attached = attachSignaling(http)
@@ -58,7 +58,7 @@ test('WebSockets work in an app that has none, and its own requests that offer a
   const url = `http://127.0.0.1:${(http.address() as AddressInfo).port}`
   try {
     expect(await connected(url, '/flotilla/socket.io/')).toBe('{"ok":false,"refusal":"malformed"}')
-    // Java's HttpClient offers this with every request.
+    // Java's HttpClient offers an h2c upgrade with every request.
     const offer = ask(`${url}/orders`, { method: 'POST', headers: { connection: 'Upgrade', upgrade: 'h2c' } }).end('two teas')
     expect(await text((await once(offer, 'response'))[0])).toBe('POST /orders two teas')
     await attached.close()

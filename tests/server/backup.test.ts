@@ -21,7 +21,7 @@ test.each(['keeper', 'room'] as const)('K32: a backup of a %s folder restores th
   expect(await recordsOf(target)).toEqual(await recordsOf(folder))
 })
 
-test('K32: a restore over a later state has nothing of that state, which is set aside whole', async () => {
+test('K32: a restore over newer data keeps none of it, and moves the previous database aside intact', async () => {
   const folder = releasedFolder()
   const [earlier, file] = [await recordsOf(folder), await backupOf(folder)]
   await withStorage(folder, (storage) => storage.write([put('later', 'x')]))
@@ -31,7 +31,7 @@ test('K32: a restore over a later state has nothing of that state, which is set 
   expect(await recordsOf(previous!)).toEqual({ ...earlier, later: '78' })
 })
 
-test('K32: a restore replaces a folder whose CURRENT is missing', async () => {
+test('K32: a restore replaces a folder whose CURRENT file is missing', async () => {
   const folder = releasedFolder()
   const file = await backupOf(folder)
   rmSync(join(folder, 'CURRENT'))
@@ -73,7 +73,7 @@ test('K32: a restore into a folder with foreign files is refused', async () => {
   expect(readdirSync(folder)).toEqual(['notes.txt'])
 })
 
-test('K32: a backup replaces an earlier one, but not with a damaged or missing folder, and no other file', async () => {
+test('K32: a backup overwrites only an earlier backup, and not if the source folder is damaged or missing', async () => {
   const folder = releasedFolder()
   const file = await backupOf(releasedFolder('room'))
   await writeBackup(folder, file)

@@ -1,4 +1,4 @@
-/** The commands of `flotilla` as processes: what they print, how they exit, and what they do to a running server. */
+/** Runs the `flotilla` commands as processes, and checks their output, exit codes and effect on a running server. */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
@@ -27,7 +27,7 @@ import {
 
 vi.setConfig({ testTimeout: 90_000 })
 
-/** scripts/flotilla.mjs for the source instead of the built package. */
+/** The equivalent of scripts/flotilla.mjs that runs the source instead of the built package. */
 const FLOTILLA = `
   import { readOptions } from './scripts/options.mjs'
   const { program, args } = readOptions('flotilla')
@@ -64,8 +64,8 @@ const [first, second] = [lists[0]!, lists[1]!]
 const idOf = ({ secret }: { readonly secret: string }): string => keysOf(secret).room
 const KEEPS = 'This computer keeps a list'
 
-describe('the commands for a folder', () => {
-  test('K32: backup, lists and delete work while the server runs, and restore once it has ended', async () => {
+describe("Commands for a keeper's folder", () => {
+  test('K32: `backup`, `lists` and `delete` work while the server runs, and `restore` only after it has stopped', async () => {
     const [folder, file] = [releasedFolder(), newFolder()]
     const server = await startKeeper(folder)
     expect(await flotilla(folder, 'backup', file).ended).toEqual(succeeds('Backed up 4 lists'))
@@ -85,7 +85,7 @@ describe('the commands for a folder', () => {
     expect(await (await startKeeper(folder)).itemsOf(first)).toEqual(first.items)
   })
 
-  test('K32: delete removes a list by its id without a server, also a damaged one, and leaves the others', async () => {
+  test('K32: `delete` removes even a damaged list by id while no server runs, and leaves the other lists', async () => {
     const folder = releasedFolder()
     await withStorage(folder, (storage) => storage.write([put(`list/${idOf(first)}`, '{')]))
     expect((await flotilla(folder, 'lists').ended).output).toMatch(new RegExp(`^${idOf(first)} .* damaged$`, 'm'))
@@ -96,7 +96,7 @@ describe('the commands for a folder', () => {
     expect(keys.filter((key) => key.startsWith('list/'))).toHaveLength(3)
   })
 
-  test('K32: delete refuses while an app has the folder open, and removes its room afterwards', async () => {
+  test('K32: `delete` fails while an app has the folder open, and removes the room once it is closed', async () => {
     const folder = releasedFolder('room')
     await withStorage(folder, async (storage) => {
       await storage.size()
@@ -106,7 +106,7 @@ describe('the commands for a folder', () => {
     expect(await flotilla(folder, 'delete', idOf(RELEASED.room)).ended).toEqual(succeeds('Deleted'))
   })
 
-  test('K31: repair rebuilds a folder whose CURRENT is missing', async () => {
+  test('K31: `repair` rebuilds a folder whose CURRENT file is missing', async () => {
     const folder = releasedFolder()
     rmSync(fileIn(folder, /^CURRENT$/))
     expect(await flotilla(folder, 'repair').ended).toEqual(succeeds('was rebuilt'))
@@ -115,7 +115,7 @@ describe('the commands for a folder', () => {
 })
 
 describe('flotilla keep', () => {
-  test('says that it keeps a list only once the list has arrived, and hands it over at a repeated Ctrl-C', async () => {
+  test('`flotilla keep` reports a list as kept only once it has arrived, and hands it over despite a second Ctrl-C', async () => {
     const { port } = await startKeeper(newFolder())
     const browser = new NodeBrowser(port)
     const secret = await browser.found('Tent')
@@ -129,7 +129,7 @@ describe('flotilla keep', () => {
     tab.close()
   })
 
-  test('fails and says why if nothing listens, or another program does', async () => {
+  test('`flotilla keep` fails with the reason if the port is closed or belongs to another program', async () => {
     const [other, closed] = [createServer((_, response) => response.writeHead(404).end()), createServer()]
     const [otherPort, closedPort] = await Promise.all(
       [other, closed].map((server) => once(server.listen(0, '127.0.0.1'), 'listening').then(() => (server.address() as AddressInfo).port)),
@@ -142,7 +142,7 @@ describe('flotilla keep', () => {
     expect(ended.output).not.toContain(KEEPS)
   })
 
-  test('refuses a self-signed certificate until --trust names its fingerprint', async () => {
+  test('`flotilla keep` refuses a self-signed certificate unless --trust names its fingerprint', async () => {
     const certificate = await ownCertificate(null, ['localhost'])
     let httpsPort: unknown
     const log = (_: string, fields?: Readonly<Record<string, unknown>>): void => void (httpsPort ??= fields?.['https'])
@@ -156,7 +156,7 @@ describe('flotilla keep', () => {
     await interrupt(keep.child, 'SIGTERM')
   })
 
-  test('goes on with its other lists when one is damaged', async () => {
+  test('`flotilla keep` keeps serving its other lists when one is damaged', async () => {
     const folder = releasedFolder()
     await withStorage(folder, async (storage) => {
       const [node] = await storage.keysUnder(`node/${idOf(first)}/`)

@@ -1,4 +1,7 @@
-/** Clients that do not read, or never finish what they send. Every loop has a fixed end, and every server is on loopback. */
+/**
+ * Tests the server's limits against clients that do not read, or never finish sending. Every loop is bounded, and every server is on
+ * loopback.
+ */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { connect as connectTcp, type AddressInfo } from 'node:net'
@@ -27,7 +30,7 @@ async function openWebSocket(port: number): Promise<WebSocket> {
   return socket
 }
 
-/** Joins, and then stops reading. */
+/** Opens a WebSocket client that joins the room and then stops reading. */
 async function stalledWebSocket(port: number, tab: string): Promise<WebSocket> {
   const socket = await openWebSocket(port)
   for (const packet of ['40', joinPacket(tab)]) {
@@ -38,7 +41,7 @@ async function stalledWebSocket(port: number, tab: string): Promise<WebSocket> {
   return socket
 }
 
-/** Joins, and then stops polling. Returns the URL of the session. */
+/** Opens a polling client that joins the room and then stops polling. Returns the session's URL. */
 async function stalledPolling(port: number, tab: string, folder = '/'): Promise<URL> {
   const url = new URL(`http://localhost:${port}${folder}socket.io/?EIO=4&transport=polling`)
   const { sid } = JSON.parse((await (await fetch(url)).text()).slice(1)) as { readonly sid: string }
@@ -50,7 +53,7 @@ async function stalledPolling(port: number, tab: string, folder = '/'): Promise<
   return url
 }
 
-/** Sends about this many bytes. False as soon as the receiver is gone. */
+/** Sends about `bytes` bytes of signals. Returns false as soon as the recipient is gone. */
 async function send(sender: TestSocket, to: string, bytes: number): Promise<boolean> {
   for (let sent = 0; sent < bytes; sent += 16 * SIGNAL.length) {
     const answers = await Promise.all(Array.from({ length: 16 }, () => sender.ask('signal', { to, bytes: SIGNAL })))
@@ -62,7 +65,7 @@ async function send(sender: TestSocket, to: string, bytes: number): Promise<bool
 test.each([
   ['WebSocket', stalledWebSocket],
   ['polling client', stalledPolling],
-])('N5: a %s that does not read is disconnected and counted, and its sender stays', async (_, stall) => {
+])('N5: a %s that does not read is disconnected and counted, while the sender stays connected', async (_, stall) => {
   const { port, counts } = await start(FAST)
   await stall(port, 'stalled')
   const sender = using(await joined(port, 'sender'))
@@ -95,20 +98,20 @@ test('N5: a WebSocket that sends pings and never reads the pongs is disconnected
   expect(counts()['hung-up:slow-reader']).toBe(1)
 })
 
-test.each(['websocket', 'polling'])('N5: a client that reads by %s receives more than a send buffer holds', async (transport) => {
+test.each(['websocket', 'polling'])('N5: a %s client that keeps reading can receive more than its send buffer limit', async (transport) => {
   const { port, counts } = await start(FAST)
   const reader = using(await connect(port, [transport]))
   await reader.ask('join', { room: ROOM, tab: 'reader', token: mint() })
   const sender = using(await joined(port, 'sender'))
   for (let round = 0; round < 6; round++) {
     expect(await send(sender, 'reader', MEGABYTE / 2)).toBe(true)
-    // The answer arrives behind the signals.
+    // The acknowledgement arrives after the signals, so they have all been read by then.
     await reader.ask('signal', { to: 'sender', bytes: new Uint8Array(1) })
   }
   expect(counts()['hung-up:slow-reader']).toBeUndefined()
 })
 
-test('N5: the send buffers of one address share a limit', async () => {
+test('N5: the largest send buffer is dropped when the connections of one address exceed their shared limit', async () => {
   const { port, counts } = await start({ ...FAST, sendBuffers: { ...SERVER_LIMITS.sendBuffers, address: MEGABYTE } })
   for (const tab of ['a', 'b']) await stalledPolling(port, tab)
   const sender = using(await joined(port, 'sender'))
@@ -129,14 +132,14 @@ test("N5: signaling inside an app's own server disconnects a client that does no
   )
   await stalledPolling((http.address() as AddressInfo).port, 'stalled', '/flotilla/')
   const left: string[] = []
-  const hears = { joined() {}, left: ({ tab }: { readonly tab: string }) => void left.push(tab), signal() {}, replaced() {} }
-  const sender = signaling.takeSeat({ room: ROOM, tab: 'sender', token: mint() }, hears)
+  const listener = { joined() {}, left: ({ tab }: { readonly tab: string }) => void left.push(tab), signal() {}, replaced() {} }
+  const sender = signaling.takeSeat({ room: ROOM, tab: 'sender', token: mint() }, listener)
   for (let sent = 0; sent < 3 * MEGABYTE; sent += SIGNAL.length) sender.signal('stalled', SIGNAL)
   await new Promise(setImmediate)
   expect(left).toEqual(['stalled'])
 })
 
-test('N5: the sockets of one address share a rate of bytes', async () => {
+test('N5: the sockets of one address share one byte rate limit', async () => {
   const { port } = await start({ addressBytes: { perSecond: 0, burst: SIGNAL.length } })
   const [a, b] = [using(await joined(port, 'a')), using(await joined(port, 'b'))]
   expect(await a.ask('signal', { to: 'b', bytes: SIGNAL })).toEqual({ ok: true })
@@ -153,7 +156,7 @@ test.each(['addressConnections', 'connections'])('N5: connections without a sock
   await expect.poll(handshake).toBe(200)
 })
 
-test.each(['address', 'total'])('N5: TCP connections by http and https count together towards their limit (%s)', async (limit) => {
+test.each(['address', 'total'])('N5: http and https connections both count towards the %s TCP limit', async (limit) => {
   const https = { port: await freePort(), ...(await ownCertificate(null, ['localhost'])) }
   const { port, counts } = await start({ tcp: { ...SERVER_LIMITS.tcp, [limit]: 1 } }, { https })
   const first = await openWebSocket(port)
@@ -163,7 +166,7 @@ test.each(['address', 'total'])('N5: TCP connections by http and https count tog
   await expect.poll(() => fetch(`http://localhost:${port}/readyz`).then(({ ok }) => ok, String)).toBe(true)
 })
 
-test('N5: an event whose binary parts together exceed a frame ends the connection', async () => {
+test('N5: an event whose binary attachments together exceed the frame limit closes the connection', async () => {
   const { port, counts } = await start()
   const socket = await openWebSocket(port)
   socket.send('4510-["signal"]')
@@ -172,7 +175,7 @@ test('N5: an event whose binary parts together exceed a frame ends the connectio
   expect(counts()['hung-up:too-large']).toBe(1)
 })
 
-test('K10: Keep requests of a room are refused while too many wait for the keeper', async () => {
+test("K10: a room's Keep requests are refused while too many are pending at the keeper", async () => {
   let release = (): void => {}
   const released = new Promise<null>((resolve) => (release = () => resolve(null)))
   const keeper = {
@@ -183,8 +186,8 @@ test('K10: Keep requests of a room are refused while too many wait for the keepe
   } as Partial<ListKeeper> as ListKeeper
   const http = createServer().listen(0, 'localhost')
   const limits = { ...SERVER_LIMITS, pendingKeeps: 1 }
-  const switchboard = new SocketServer({ http, limits, ice: [], stun: null, trustProxy: false, keeper, log: logNothing })
-  ended.push(() => switchboard.close())
+  const socketServer = new SocketServer({ http, limits, ice: [], stun: null, trustProxy: false, keeper, log: logNothing })
+  ended.push(() => socketServer.close())
   await once(http, 'listening')
   const socket = using(await joined((http.address() as AddressInfo).port, 'a'))
   const keep = (): Promise<unknown> => socket.ask('keep', { secret: mint(), on: true })

@@ -1,6 +1,6 @@
 /**
- * The files of server/deploy, run by an ordinary user without an engine for containers: each step of the Containerfile in a folder that
- * takes the place of the image, and the command of the systemd unit.
+ * Tests the files in server/deploy without root or a container engine: runs each Containerfile step in a folder that stands in for the
+ * image, and runs the systemd unit's command.
  */
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -18,7 +18,7 @@ const run = promisify(execFile)
 const folder = mkdtempSync(join(tmpdir(), 'flotilla-deploy-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** A folder in place of the file system of an image. */
+/** A folder that stands in for an image's file system. */
 interface Image {
   readonly root: string
   workdir: string
@@ -31,7 +31,7 @@ const IGNORED = readFileSync(join(ROOT, '.dockerignore'), 'utf8').trim().split('
 let image: Image
 
 beforeAll(async () => {
-  // Only root may give a folder to another user.
+  // Stub out chown, which only root may use.
   writeFileSync(join(folder, 'chown'), '#!/bin/sh\n')
   chmodSync(join(folder, 'chown'), 0o755)
   image = await imageOf(readFileSync(join(DEPLOY, 'Containerfile'), 'utf8'))
@@ -49,22 +49,22 @@ async function imageOf(file: string): Promise<Image> {
       const [, name = 'last'] = / AS (\w+)$/.exec(rest) ?? []
       image = { root: join(folder, name), workdir: '/', env: {}, check: [], command: [] }
       stages.set(name, image)
-    } else if (word !== '') await take(image!, word, rest, stages)
+    } else if (word !== '') await runInstruction(image!, word, rest, stages)
   }
   return image!
 }
 
-async function take(image: Image, word: string, rest: string, stages: ReadonlyMap<string, Image>): Promise<void> {
+async function runInstruction(image: Image, word: string, rest: string, stages: ReadonlyMap<string, Image>): Promise<void> {
   switch (word) {
     case 'WORKDIR':
       image.workdir = rest
       return void mkdirSync(image.root + rest, { recursive: true })
     case 'COPY': {
-      const [, environment, from, to] = /^(?:--from=(\w+) )?(\S+) (\S+)$/.exec(rest)!
+      const [, stage, from, to] = /^(?:--from=(\w+) )?(\S+) (\S+)$/.exec(rest)!
       const isWanted = (path: string): boolean => !IGNORED.includes(relative(ROOT, path))
-      if (environment === undefined)
+      if (stage === undefined)
         return cpSync(join(ROOT, from!), join(image.root, image.workdir, to!), { recursive: true, filter: isWanted })
-      return cpSync(stages.get(environment)!.root + from!, image.root + to!, { recursive: true })
+      return cpSync(stages.get(stage)!.root + from!, image.root + to!, { recursive: true })
     }
     case 'RUN':
       return void (await run('sh', ['-c', inside(image, rest)], { cwd: image.root + image.workdir, env: environmentOf(image) }))
@@ -86,7 +86,7 @@ async function take(image: Image, word: string, rest: string, stages: ReadonlyMa
   }
 }
 
-/** With absolute paths in the folder. */
+/** Rewrites absolute paths in `text` to point into the image's folder. */
 const inside = ({ root }: Image, text: string): string => text.replaceAll(/(?<=^|\s)\/(?=\w)/g, `${root}/`)
 const environmentOf = ({ env }: Image): NodeJS.ProcessEnv => ({
   ...process.env,
@@ -95,8 +95,8 @@ const environmentOf = ({ env }: Image): NodeJS.ProcessEnv => ({
   PATH: `${folder}${delimiter}${process.env['PATH']}`,
 })
 
-/** Starts the command, waits until `isUp`, and returns its exit code and how many ms it took to end. */
-async function played(
+/** Starts the command, waits for `isUp`, and sends SIGTERM. Returns the exit code and the shutdown time in milliseconds. */
+async function runUntilUp(
   [program, ...args]: readonly string[],
   options: object,
   isUp: () => Promise<boolean>,
@@ -113,7 +113,7 @@ async function played(
   return { code, took: performance.now() - since }
 }
 
-test('the steps of the Containerfile make a server that is healthy, keeps lists in its volume, and ends', async () => {
+test('the Containerfile builds a server that passes its health check, keeps lists in its volume, and exits cleanly', async () => {
   const port = await freePort()
   const check = image.check.map((word) => word.replace('localhost:3000', `localhost:${port}`))
   const options = { cwd: image.root + image.workdir, env: { ...environmentOf(image), PORT: String(port), STUN_PORT: 'off' } }
@@ -124,13 +124,13 @@ test('the steps of the Containerfile make a server that is healthy, keeps lists 
     )
   expect(await isHealthy()).toBe(false)
   const isUp = async () => (await isHealthy()) && (await (await fetch(`http://localhost:${port}/`)).text()).includes('<script')
-  expect(await played(image.command, options, isUp)).toMatchObject({ code: 0 })
+  expect(await runUntilUp(image.command, options, isUp)).toMatchObject({ code: 0 })
   expect(image.env['KEEP']).toBe(join(image.root, 'data/lists'))
 })
 
 const unit = readFileSync(join(DEPLOY, 'flotilla.service'), 'utf8')
 
-test('the command of the systemd unit runs with its settings, without a home', async () => {
+test("the systemd unit's command starts and exits cleanly with the unit's environment and no home folder", async () => {
   const [, command] = /^ExecStart=(.*)$/m.exec(unit)!
   const [, settings] = /^Environment=(.*)$/m.exec(unit)!
   const port = await freePort()
@@ -148,10 +148,10 @@ test('the command of the systemd unit runs with its settings, without a home', a
       ({ ok }) => ok,
       () => false,
     )
-  expect(await played(command!.split(' '), { cwd: '/', env }, isReady)).toMatchObject({ code: 0 })
+  expect(await runUntilUp(command!.split(' '), { cwd: '/', env }, isReady)).toMatchObject({ code: 0 })
 })
 
-test.runIf(findProgram('systemd-analyze') !== null)('systemd finds no mistake in the unit', async () => {
+test.runIf(findProgram('systemd-analyze') !== null)('systemd-analyze reports no problem in the unit file', async () => {
   const { stdout, stderr } = await run(findProgram('systemd-analyze')!, ['verify', join(DEPLOY, 'flotilla.service')])
   expect(`${stdout}${stderr}`).not.toContain('flotilla.service')
 })

@@ -1,4 +1,4 @@
-/** Sockets for the tests of the signaling server. They send whatever the test wants, right or wrong. */
+/** Test sockets for the signaling server. They can send arbitrary events, valid or not. */
 import { randomBytes } from 'node:crypto'
 import { io, type Socket } from 'socket.io-client'
 import { afterEach } from 'vitest'
@@ -12,10 +12,10 @@ export interface TestSocket {
   readonly socket: Socket
   /** Everything that the server has sent, in order. */
   readonly heard: readonly unknown[]
-  /** Emits and returns what the server answers. */
+  /** Emits an event and resolves to the server's acknowledgement. */
   ask(event: string, ...args: readonly unknown[]): Promise<unknown>
-  /** The first matching event, now or later. */
-  until(fits: (said: readonly unknown[]) => boolean): Promise<unknown>
+  /** Resolves to the first matching event, whether already received or still to come. */
+  until(matches: (said: readonly unknown[]) => boolean): Promise<unknown>
 }
 
 /** Resolves once connected. Rejects with the server's reason if it refuses. */
@@ -27,12 +27,12 @@ export async function connect(
   const socket = io(`http://localhost:${port}`, { transports: [...transports], extraHeaders, forceNew: true, reconnection: false })
   const heard: (readonly unknown[])[] = []
   let waiting: (() => void)[] = []
-  const hear = (...said: readonly unknown[]) => {
+  const record = (...said: readonly unknown[]) => {
     heard.push(said)
     for (const resolve of waiting.splice(0)) resolve()
   }
-  socket.onAny(hear)
-  socket.on('disconnect', (reason) => hear('disconnect', reason))
+  socket.onAny(record)
+  socket.on('disconnect', (reason) => record('disconnect', reason))
   await new Promise<void>((resolve, reject) => {
     socket.once('connect', resolve)
     socket.once('connect_error', reject)
@@ -41,9 +41,9 @@ export async function connect(
     socket,
     heard,
     ask: (event, ...args) => new Promise((resolve) => socket.emit(event, ...args, resolve)),
-    async until(fits) {
+    async until(matches) {
       for (;;) {
-        const found = heard.find(fits)
+        const found = heard.find(matches)
         if (found !== undefined) return found
         await new Promise<void>((resolve) => (waiting = [...waiting, resolve]))
       }
@@ -56,7 +56,7 @@ export async function joined(port: number, tab: string, room = ROOM, token = min
   return { ...socket, answer: await socket.ask('join', { room, tab, token }) }
 }
 
-/** Functions that end what a test has started. Called after it, the newest first. */
+/** Cleanup functions, called in reverse order after each test. */
 export const ended: (() => unknown)[] = []
 afterEach(async () => {
   for (const end of ended.splice(0).toReversed()) await end()

@@ -8,13 +8,13 @@ import { KeeperStorage, type KeyChange } from '../../server/keeper/storage.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 
-/** Called after all tests of a file, the newest first. */
+/** Cleanup functions, called in reverse order after all tests of a file. */
 export const cleanups: (() => unknown)[] = []
 afterAll(async () => {
   for (const cleanup of cleanups.splice(0).toReversed()) await cleanup()
 })
 
-/** The path of a folder that does not exist yet, in a parent of its own. */
+/** The path of a folder that does not exist yet, inside a new temporary parent. */
 export function newFolder(): string {
   const parent = mkdtempSync(join(tmpdir(), 'keeper-'))
   cleanups.push(() => rmSync(parent, { recursive: true }))
@@ -30,9 +30,9 @@ export function filesIn(folder: string): Record<string, Buffer> {
 export const put = (key: string, value: string | Uint8Array): KeyChange => ({ type: 'put', key, value: Buffer.from(value) })
 
 interface ReleasedFolders {
-  /** Three lists are in a table, and the last one in the write-ahead log. */
+  /** A keeper's folder with three lists in a LevelDB table and a fourth in the write-ahead log. */
   readonly keeper: { readonly lists: readonly ReleasedList[]; readonly files: Readonly<Record<string, string>> }
-  /** Its state is `{ count }`, and its one command `count` adds 1. */
+  /** A room's folder. The state is `{ count }`, and the only command, `count`, adds 1. */
   readonly room: { readonly secret: string; readonly count: number; readonly files: Readonly<Record<string, string>> }
 }
 
@@ -41,12 +41,12 @@ interface ReleasedList {
   readonly items: readonly string[]
 }
 
-/** Folders that the release 17beb1e wrote. Never write them again. */
+/** Folders written by release 17beb1e. Never regenerate them. */
 export const RELEASED = JSON.parse(
   gunzipSync(readFileSync(new URL('../support/released-folders.json.gz', import.meta.url))).toString(),
 ) as ReleasedFolders
 
-/** A new copy, with the modes of that release. */
+/** A fresh copy of a released folder, with that release's file modes. */
 export function releasedFolder(kind: keyof ReleasedFolders = 'keeper'): string {
   const folder = newFolder()
   mkdirSync(folder)
@@ -91,7 +91,7 @@ export interface KeeperServer extends Pick<RunningServer, 'port' | 'close'> {
   readonly failure: () => string
   readonly get: (path: string) => Promise<Response>
   readonly problems: () => Promise<unknown>
-  /** What a new browser gets of this list, once it has that many items. */
+  /** Opens the list in a new browser, and returns its items once the expected number has arrived. */
   readonly itemsOf: (list: ReleasedList) => Promise<readonly string[]>
 }
 

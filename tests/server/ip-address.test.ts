@@ -1,4 +1,4 @@
-/** The same address is recognised in every notation that proxies use. */
+/** Tests that an IP address is recognised in every notation that proxies use. */
 import { describe, expect, test } from 'vitest'
 import { addressKey, forwardedAddress } from '../../server/ip-address.ts'
 import { connect, start, using } from './fixture.ts'
@@ -12,7 +12,7 @@ test.each([
   ['2001:db8::9', '2001:db8:0:0'],
   ['fe80::1%eth0', 'fe80:0:0:0'],
   ['::1', '0:0:0:0'],
-])('%s counts as %s', (address, key) => expect(addressKey(address)).toBe(key))
+])('the address %s has the rate-limit key %s', (address, key) => expect(addressKey(address)).toBe(key))
 
 test.each([
   ['192.0.2.7', '192.0.2.7'],
@@ -29,10 +29,10 @@ test.each([
   ['999.1.1.1', null],
   ['', null],
   [undefined, null],
-])('of %j the address is %j', (header, address) => expect(forwardedAddress(header)).toBe(address))
+])('X-Forwarded-For %j yields the address %j', (header, address) => expect(forwardedAddress(header)).toBe(address))
 
 describe('behind a proxy', () => {
-  test('another port is not another address, and an unknown client counts as the proxy', async () => {
+  test("behind a proxy, rate limits ignore the client's port, and an unknown client counts as the proxy's address", async () => {
     const { port } = await start({ connects: { perSecond: 0.001, burst: 1 } }, { trustProxy: true })
     const from = (address: string) => connect(port, ['websocket'], { 'x-forwarded-for': address })
     using(await from('192.0.2.7:1111'))

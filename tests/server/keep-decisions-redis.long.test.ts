@@ -1,4 +1,4 @@
-/** Keep and Stop on servers that share a Redis. Each test has a Redis of its own. */
+/** Tests Keep and Stop on servers that share a Redis. Each test has its own Redis. */
 import { Redis } from 'ioredis'
 import { describe, expect, test, vi } from 'vitest'
 import { keysOf } from '../../shared/wire/keys.ts'
@@ -9,7 +9,7 @@ import { joined } from './fixture.ts'
 
 const LONG = { timeout: 90_000 }
 
-/** One server for each database. */
+/** Starts a Redis, and one server for each given database number. */
 async function installation(...databases: readonly number[]) {
   let redis = await startRedis()
   cleanups.push(() => redis.stop())
@@ -23,7 +23,7 @@ async function installation(...databases: readonly number[]) {
     servers: servers as [TestServer, TestServer],
     keptLists,
     untilKept: (counts: readonly number[]) => vi.waitFor(async () => expect(await keptLists()).toEqual(counts), SOON),
-    /** Redis is away while `during` runs, and comes back empty. */
+    /** Stops Redis while `during` runs, and restarts it empty. */
     async withoutRedis(this: void, during: () => Promise<unknown>): Promise<void> {
       await redis.stop()
       await during().finally(async () => (redis = await startRedis(redis.port)))
@@ -31,12 +31,12 @@ async function installation(...databases: readonly number[]) {
   }
 }
 
-describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
+describe.runIf(hasRedis).concurrent('Keep and Stop on servers that share a Redis', () => {
   for (const [state, restAfter] of [
-    ['in use', Infinity],
-    ['at rest', 500],
+    ['active', Infinity],
+    ['idle', 500],
   ] as const)
-    test(`A18: after Stop on one of two servers, the tab of a list ${state} leads it in the same cluster`, LONG, async () => {
+    test(`A18: after a Stop on one of two servers, the tab of an ${state} list becomes the only voter of the same cluster`, LONG, async () => {
       const { servers, untilKept } = await installation(0, 0)
       const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter }))
       await vi.waitFor(() => expect(tab.client.status.voters).toHaveLength(restAfter === Infinity ? 3 : 1), SOON)
@@ -50,7 +50,7 @@ describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
       await vi.waitFor(() => expect(servers.flatMap(({ folder }) => filesWith(folder, secret))).toEqual([]), SOON)
     })
 
-  test('K11: a Stop while Redis is away reaches the other server afterwards, which logs the deletion', LONG, async () => {
+  test('K11: a Stop made during a Redis outage reaches the other server afterwards, which logs the deletion', LONG, async () => {
     const { servers, keptLists, untilKept, withoutRedis } = await installation(0, 0)
     const { tab } = await keptList(servers[0], 2)
     await withoutRedis(async () => {
@@ -61,22 +61,22 @@ describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
     expect(servers[1].events).toContain('forgotten')
   })
 
-  test('K11: a Keep outlasts an earlier Stop that Redis still has, or has again', LONG, async () => {
+  test('K11: a Keep wins over an earlier Stop that reappears in Redis', LONG, async () => {
     const { client, servers, keptLists } = await installation(0)
     const { tab, secret } = await keptList(servers[0])
     expect(await tab.keep(false)).toBeNull()
-    const note = `flotilla-forgotten-${keysOf(secret).room}`
-    await vi.waitFor(async () => expect(await client.exists(note)).toBe(1), SOON)
+    const legacyKey = `flotilla-forgotten-${keysOf(secret).room}`
+    await vi.waitFor(async () => expect(await client.exists(legacyKey)).toBe(1), SOON)
     const keys = await client.keys(`*${keysOf(secret).room}`)
     const dump = await client.mget(keys)
     expect(await tab.keep(true)).toBeNull()
     await tab.until(isLedByKeeper)
     await servers[0].restart(() => client.mset(Object.fromEntries(keys.map((key, k) => [key, dump[k]!]))))
-    await vi.waitFor(async () => expect(await client.exists(note)).toBe(0), SOON)
+    await vi.waitFor(async () => expect(await client.exists(legacyKey)).toBe(0), SOON)
     expect(await keptLists()).toEqual([1])
   })
 
-  test('K11: a server that is restored to a time before a Stop deletes the list again', LONG, async () => {
+  test('K11: a server restored from a backup made before a Stop deletes the list again', LONG, async () => {
     const { servers, untilKept } = await installation(0)
     const { tab } = await keptList(servers[0])
     const restore = await servers[0].backUp()
@@ -87,14 +87,14 @@ describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
     await untilKept([0])
   })
 
-  test('K11: the note of a Stop on a server that does not number its decisions is obeyed', LONG, async () => {
+  test('K11: a server obeys a Stop that an older server recorded in the legacy Redis key', LONG, async () => {
     const { client, servers, untilKept } = await installation(0)
     const { secret } = await keptList(servers[0])
     await client.set(`flotilla-forgotten-${keysOf(secret).room}`, '', 'EX', 90 * 24 * 60 * 60)
     await untilKept([0])
   })
 
-  test('K11: no message on Redis has the secret of a list that two servers keep and stop', LONG, async () => {
+  test('K11: no Redis message contains the secret of a list that two servers keep and then stop', LONG, async () => {
     const { client, servers, untilKept } = await installation(0, 0)
     const messages: Buffer[] = []
     client.on('pmessageBuffer', (_pattern, _channel, message: Buffer) => messages.push(message))
@@ -106,7 +106,7 @@ describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
     expect(messages.filter((message) => message.includes(secret))).toEqual([])
   })
 
-  test('K11: a server on another database of the same Redis is no neighbour', LONG, async () => {
+  test('K11: a server on another database of the same Redis shares no rooms or lists', LONG, async () => {
     const { servers, keptLists } = await installation(0, 0, 1)
     const { secret } = await keptList(servers[0], 2)
     const { answer, socket } = await joined(servers.at(-1)!.port, 'a', keysOf(secret).room)
@@ -115,15 +115,15 @@ describe.runIf(hasRedis).concurrent('servers on one Redis', () => {
     expect(await keptLists()).toEqual([1, 1, 0])
   })
 
-  test('G4: if the server with the vote is lost, one press lets the list go on with the copy of the other', LONG, async () => {
+  test("G4: if the server with the only vote is lost, the user can force a new cluster from the other server's copy", LONG, async () => {
     const { servers } = await installation(0, 0)
     const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter: 500 }))
-    // A keeper is a member before the list has reached its disk.
+    // Wait for the disks, because a keeper becomes a member before the list is stored.
     for (const { folder } of servers) await vi.waitFor(() => expect(filesWith(folder, 'Tent')).not.toEqual([]), SOON)
     await vi.waitFor(() => expect(tab.client.status.voters).toHaveLength(1), SOON)
     tab.close()
     await Promise.all(servers.map((server) => server.close()))
-    // Either may have had the vote.
+    // Try both servers, because either may have been the voter.
     const offers: boolean[] = []
     for (const server of servers) {
       await server.restart()

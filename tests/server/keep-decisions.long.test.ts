@@ -1,4 +1,4 @@
-/** Keep and Stop on one server: what is stored, what is erased, and which lists are forgotten without a press. */
+/** Tests Keep and Stop on one server: what is stored, what is erased, and which lists are forgotten automatically. */
 import { existsSync } from 'node:fs'
 import { ClassicLevel } from 'classic-level'
 import { describe, expect, test, vi } from 'vitest'
@@ -8,7 +8,7 @@ import { keysOf } from '../../shared/wire/keys.ts'
 import { filesWith, keptList, SOON, TestServer } from './keep-decisions.ts'
 import { joined } from './fixture.ts'
 
-/** Asks for a list that nobody has. */
+/** Sends a Keep or Stop for an invented list whose data never arrives. */
 async function askForInvented({ port }: TestServer, letter: string, on = true): Promise<unknown> {
   const secret = `${letter.repeat(21)}A`
   const { socket } = await joined(port, letter, keysOf(secret).room)
@@ -22,8 +22,8 @@ async function inFolder<T>({ folder }: TestServer, use: (storage: KeeperStorage)
   return use(storage).finally(() => storage.close())
 }
 
-describe.concurrent('one server', () => {
-  test('K11: once Stop is answered, no file in the folder has the secret or an item, and the tab is the only voter', async () => {
+describe.concurrent('Keep and Stop on one server', () => {
+  test('K11: once a Stop is acknowledged, no file in the folder contains the secret or an item, and the tab is the only voter', async () => {
     const server = await TestServer.start()
     const { secret, tab } = await keptList(server)
     await tab.add('Doorcode4711xq')
@@ -33,7 +33,7 @@ describe.concurrent('one server', () => {
     expect(tab.client.status.voters).toEqual([tab.client.status.id])
   })
 
-  test('K10: a list that has arrived is not forgotten, although the registry still says that its journal is empty', async () => {
+  test('K10: a list whose data has arrived is not forgotten, even if the registry still says that its journal is empty', async () => {
     const server = await TestServer.start()
     const { secret, tab } = await keptList(server)
     tab.close()
@@ -47,7 +47,7 @@ describe.concurrent('one server', () => {
     expect(await server.keptLists()).toBe(1)
   })
 
-  test('K10: a running server forgets and logs a list that nobody has brought, and keeps one that has arrived', async () => {
+  test('K10: the sweep forgets and logs a list whose data never arrived, and keeps one whose data did', async () => {
     const real = await TestServer.start()
     const { tab } = await keptList(real)
     tab.close()
@@ -58,7 +58,7 @@ describe.concurrent('one server', () => {
     expect(await swept.keptLists()).toBe(1)
   })
 
-  test('K10: when all places are taken, an invented list gives way to a real one', async () => {
+  test('K10: when the keeper is full, a list whose data never arrived is evicted for a real one', async () => {
     const server = await TestServer.start({ keeperLimits: { lists: 2 } })
     for (const letter of ['a', 'b']) expect(await askForInvented(server, letter)).toEqual({ ok: true })
     await keptList(server)
@@ -76,7 +76,7 @@ describe.concurrent('one server', () => {
   })
 })
 
-// After the others, because these spoil the database of every server in this process.
+// The tests below run after the concurrent ones, because their mocks break the database of every server in this process.
 test('K11: a Stop that could not be stored leaves the list kept, and the next one deletes it', async () => {
   const server = await TestServer.start()
   const { tab } = await keptList(server)
@@ -89,7 +89,7 @@ test('K11: a Stop that could not be stored leaves the list kept, and the next on
   expect(await server.keptLists()).toBe(0)
 })
 
-test('K11: a Stop that was stored but not carried out is finished at the next start', async () => {
+test('K11: a Stop that was stored but whose deletion failed is completed at the next start', async () => {
   const server = await TestServer.start()
   const { secret, tab } = await keptList(server)
   const forget = vi.spyOn(KeeperRegistry.prototype, 'forgetList').mockRejectedValue(new Error('No space left on device'))

@@ -1,4 +1,4 @@
-/** Servers with folders for the tests of Keep and Stop. */
+/** Restartable servers with storage folders, for the tests of Keep and Stop. */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,7 +7,7 @@ import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 
-/** Called after all tests of a file, the newest first. */
+/** Cleanup functions, called in reverse order after all tests of a file. */
 export const cleanups: (() => unknown)[] = []
 afterAll(async () => {
   for (const cleanup of cleanups.splice(0).toReversed()) await cleanup()
@@ -29,7 +29,7 @@ export const filesWith = (folder: string, text: string): readonly string[] =>
 /** A server that keeps its port and folder across restarts. */
 export class TestServer {
   readonly folder = newFolder()
-  /** The events in its log. */
+  /** The names of the events that the server has logged. */
   readonly events: string[] = []
   readonly #options: Partial<ServerOptions>
   #server: RunningServer | null = null
@@ -58,7 +58,7 @@ export class TestServer {
     await this.#server?.close()
   }
 
-  /** Returns a function that restores the backup. */
+  /** Copies the folder, and returns a function that restores the copy. */
   async backUp(): Promise<() => Promise<void>> {
     const backup = newFolder()
     await this.restart(() => cpSync(this.folder, backup, { recursive: true }))
@@ -87,7 +87,7 @@ interface KeptList {
   readonly tab: NodeTab
 }
 
-/** A new list with the item Tent, open in one tab. So many keepers are members, and one of them leads. */
+/** Creates a kept list with the item Tent, open in one tab. Waits until `keepers` keepers are members and one of them leads. */
 export async function keptList({ port }: TestServer, keepers = 1, browser = new NodeBrowser(port)): Promise<KeptList> {
   const secret = await browser.found('Tent')
   const tab = await browser.open(secret)

@@ -1,4 +1,4 @@
-/** K20: a kept list is damaged while the server is stopped. The keeper was its only voter, and nobody presses anything. */
+/** K20: a kept list is damaged while the server is stopped. The keeper was its only voter, and recovery must need no user action. */
 import { describe, expect, test } from 'vitest'
 import { KeeperStorage, type KeyChange } from '../../server/keeper/storage.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
@@ -10,7 +10,7 @@ type Damage = (journal: Records, nodes: Records) => readonly KeyChange[]
 
 const isKept = ({ client: { status } }: NodeTab): boolean =>
   status.leader !== null && status.leader !== status.id && status.voters.length === 1
-const spoil = ([key, value]: Records[number]): KeyChange =>
+const corrupt = ([key, value]: Records[number]): KeyChange =>
   put(
     key,
     value.map((byte, at) => (at === value.length >> 1 ? byte ^ 1 : byte)),
@@ -31,7 +31,7 @@ interface DamagedList {
   readonly keep: string
   readonly server: RunningServer
   readonly events: readonly string[]
-  /** A browser that has Tent only, and one that added Lamp and then Rope. */
+  /** `stale` has only the item Tent; `author` added Lamp and then Rope. */
   readonly stale: NodeBrowser
   readonly author: NodeBrowser
   readonly changes: readonly KeyChange[]
@@ -43,10 +43,10 @@ async function damagedList(damage: Damage): Promise<DamagedList> {
   const { port } = first
   const [stale, author] = [new NodeBrowser(port), new NodeBrowser(port)]
   const secret = await stale.found('Tent')
-  const founder = await stale.open(secret)
-  expect(await founder.keep(true)).toBeNull()
-  await founder.until(isKept)
-  founder.close()
+  const creator = await stale.open(secret)
+  expect(await creator.keep(true)).toBeNull()
+  await creator.until(isKept)
+  creator.close()
   const tab = await author.open(secret)
   for (const text of ['Lamp', 'Rope']) expect(await tab.add(text)).toMatchObject({ ok: true })
   await tab.until(isKept)
@@ -70,10 +70,10 @@ async function expectOnServer({ server, secret }: DamagedList, items: readonly s
   newcomer.close()
 }
 
-describe.concurrent('a damaged list', () => {
+describe.concurrent('Repair of a damaged kept list', () => {
   test.each<readonly [string, Damage]>([
-    ['first journal record is damaged', (journal) => [spoil(journal[0]!)]],
-    ['journal has a damaged record in the middle', (journal) => [spoil(withText(journal, 'Lamp'))]],
+    ['first journal record is damaged', (journal) => [corrupt(journal[0]!)]],
+    ['journal has a damaged record in the middle', (journal) => [corrupt(withText(journal, 'Lamp'))]],
     ['journal has a gap', (journal) => [remove(journal[1]!)]],
     ['journal is missing', (journal) => journal.map(remove)],
     ['journal and node record are missing', (journal, nodes) => [...journal, ...nodes].map(remove)],
@@ -87,8 +87,8 @@ describe.concurrent('a damaged list', () => {
     expect(list.events.filter((event) => event === 'damaged-list' || event === 'resolved')).toEqual(['damaged-list', 'resolved'])
   })
 
-  test('K20: an edit that only the readable part of the journal has survives a repair, and the damaged record is not deleted', async () => {
-    const list = await damagedList((journal) => [spoil(withText(journal, 'Rope'))])
+  test("K20: a repair preserves an edit that exists only in the journal's readable part, and does not delete the damaged record", async () => {
+    const list = await damagedList((journal) => [corrupt(withText(journal, 'Rope'))])
     const tab = await list.stale.open(list.secret)
     await tab.until(({ items }) => items.includes('Lamp'))
     tab.close()
@@ -97,8 +97,8 @@ describe.concurrent('a damaged list', () => {
     expect(await inFolder(list.keep, (storage) => storage.get(list.changes[0]!.key))).toBeDefined()
   })
 
-  test('K20: after a repair from a stale copy, a newer copy adds its edits', async () => {
-    const list = await damagedList((journal) => [spoil(journal[0]!)])
+  test('K20: after a repair from a stale tab, a tab with a newer copy merges its edits back in', async () => {
+    const list = await damagedList((journal) => [corrupt(journal[0]!)])
     const stale = await list.stale.open(list.secret)
     expect(await stale.add('Stove')).toMatchObject({ ok: true })
     const author = await list.author.open(list.secret)

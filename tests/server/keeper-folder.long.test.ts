@@ -1,4 +1,4 @@
-/** What a server does with a folder that is old, foreign, in use or damaged, and what its operator sees of that. */
+/** Tests how a server handles a folder that is old, foreign, in use or damaged, and what it reports to the operator. */
 import { mkdirSync, readdirSync, rmSync, statfsSync, writeFileSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -38,14 +38,14 @@ async function expectServed(server: KeeperServer, expected = lists): Promise<voi
 }
 
 describe.concurrent("a keeper's folder", () => {
-  test('K30: the lists in a folder of 17beb1e open whole, and the folder gets mode 700', async () => {
+  test('K30: the lists in a folder written by release 17beb1e open intact, and the folder gets mode 700', async () => {
     const folder = releasedFolder()
     const server = await startKeeper(folder)
     await expectServed(server)
     expect([await server.problems(), modeOf(folder)]).toEqual([{}, 0o700])
   })
 
-  test('K30: the room in a folder of 17beb1e opens whole, and the folder gets mode 700', async () => {
+  test('K30: the room in a folder written by release 17beb1e opens intact, and the folder gets mode 700', async () => {
     const [folder, { port }] = [releasedFolder('room'), await startKeeper(newFolder())]
     const opened = await openRoom({ ...COUNTER, link: `http://localhost:${port}/`, folder })
     expect([opened.link.split('#')[1], await opened.do.count(), modeOf(folder)]).toEqual([
@@ -56,7 +56,7 @@ describe.concurrent("a keeper's folder", () => {
     await opened.leave()
   })
 
-  test('K30: a new folder has mode 700', async () => {
+  test('K30: a new keeper folder has mode 700', async () => {
     const folder = newFolder()
     await recordsOf(folder)
     expect(modeOf(folder)).toBe(0o700)
@@ -89,7 +89,7 @@ describe.concurrent("a keeper's folder", () => {
     expect(Object.keys(await recordsOf(folder))).toEqual(['version'])
   })
 
-  test('K30: a folder without CURRENT is refused and left untouched, and the log, /healthz and /metrics say so', async () => {
+  test('K30: a folder without a CURRENT file is refused, left untouched, and reported in the log, /healthz and /metrics', async () => {
     const folder = releasedFolder()
     rmSync(join(folder, 'CURRENT'))
     const before = filesIn(folder)
@@ -103,7 +103,7 @@ describe.concurrent("a keeper's folder", () => {
     expect(await Promise.all(statuses)).toEqual([200, 200, 503, 503])
   })
 
-  test('K30: a server whose folder is in use serves a waiting tab as soon as the other server has ended', async () => {
+  test('K30: a server whose folder is locked serves a waiting tab as soon as the other server has stopped', async () => {
     const folder = releasedFolder()
     const old = await startKeeper(folder)
     const next = await startKeeper(folder)
@@ -116,7 +116,7 @@ describe.concurrent("a keeper's folder", () => {
     tab.close()
   })
 
-  test('K31: a flipped bit in a table costs no list, and is reported until the damaged files are removed', async () => {
+  test('K31: a flipped bit in a LevelDB table loses no list, and is reported until the damaged files are removed', async () => {
     const folder = releasedFolder()
     changeFile(fileIn(folder, /\.ldb$/), (bytes) => flipped(bytes, bytes.length >> 1))
     const server = await startKeeper(folder)
@@ -129,7 +129,7 @@ describe.concurrent("a keeper's folder", () => {
     await vi.waitFor(async () => expect(await restarted.problems()).toEqual({}), SOON)
   })
 
-  test('K31: a table that is cut in half is set aside and reported, and the lists in other files are served', async () => {
+  test('K31: a truncated LevelDB table is moved aside and reported, and the lists in other files are still served', async () => {
     const folder = releasedFolder()
     changeFile(fileIn(folder, /\.ldb$/), (bytes) => bytes.subarray(0, bytes.length >> 1))
     const { LOCK: _, ...damaged } = filesIn(folder)
@@ -140,9 +140,9 @@ describe.concurrent("a keeper's folder", () => {
   })
 
   test.each([
-    ['is no JSON', (text: string) => text.slice(1)],
-    ['has another secret', (text: string) => text.replace(first.secret, lists[1]!.secret)],
-  ])("K31: a list's record that %s costs only that list, until Keep is pressed again", async (_, damage) => {
+    ['is not JSON', (text: string) => text.slice(1)],
+    ['has the wrong secret', (text: string) => text.replace(first.secret, lists[1]!.secret)],
+  ])('K31: a list record that %s disables only that list, until a user presses Keep again', async (_, damage) => {
     const folder = releasedFolder()
     await withStorage(folder, async (storage) => {
       await storage.write([put(`list/${room}`, damage(Buffer.from((await storage.get(`list/${room}`))!).toString()))])
@@ -157,7 +157,7 @@ describe.concurrent("a keeper's folder", () => {
     tab.close()
   })
 
-  test.each(['node/', 'room-of/', 'machine', 'person'])('K31: unreadable records under %s cost no list', async (prefix) => {
+  test.each(['node/', 'room-of/', 'machine', 'person'])('K31: all lists are still served when the records under %s are unreadable', async (prefix) => {
     const folder = releasedFolder()
     await withStorage(folder, async (storage) => storage.write((await storage.keysUnder(prefix)).map((key) => put(prefix + key, '{"'))))
     const server = await startKeeper(folder)
@@ -168,7 +168,7 @@ describe.concurrent("a keeper's folder", () => {
     tab.close()
   })
 
-  test('K31: a table that is damaged while the database is open is repaired by the read that meets it', async () => {
+  test('K31: a table that is damaged while the database is open is repaired when a read hits the damage', async () => {
     const folder = releasedFolder()
     const intact = await recordsOf(folder)
     await withStorage(folder, async (storage) => {
@@ -202,8 +202,8 @@ describe.concurrent("a keeper's folder", () => {
   })
 })
 
-// After the others, because every server in this process sees the full disk.
-test('K30: a full disk is reported before any write fails, and no longer once there is space', async () => {
+// Runs after the concurrent tests, because every server in this process sees the mocked full disk.
+test('K30: a full disk is reported before any write fails, and resolved once there is space again', async () => {
   const folder = releasedFolder()
   vi.mocked(statfs).mockResolvedValue(Object.assign(statfsSync(folder), { bavail: 0 }))
   const server = await startKeeper(folder)

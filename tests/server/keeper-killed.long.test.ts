@@ -15,7 +15,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 const page = emptyPage()
 const startServer = (port: number) => startApart(page, port, 'localhost', [], { KEEP: join(folder, 'lists') })
 
-test('K10: nothing that was agreed is lost, and nothing is doubled', { timeout: 600_000 }, async () => {
+test("K10: no agreed edit is lost or duplicated when the keeper's process is killed thirty times", { timeout: 600_000 }, async () => {
   let { child, port } = await startServer(0)
   const browser = new NodeBrowser(port)
   const secret = await browser.found()
@@ -32,7 +32,7 @@ test('K10: nothing that was agreed is lost, and nothing is doubled', { timeout: 
   for (let kills = 0; kills < KILLS; kills++) {
     const before = agreed
     for (let k = 0; k < Math.floor(EDITS / KILLS); k++) add()
-    // In the middle: some are agreed, others are under way.
+    // Kill the server mid-batch, when some edits are agreed and others are in flight.
     await tab.until(() => agreed > before)
     const ended = once(child, 'exit')
     child.kill('SIGKILL')
@@ -42,7 +42,7 @@ test('K10: nothing that was agreed is lost, and nothing is doubled', { timeout: 
   while (added.length < EDITS) add()
   expect(await Promise.all(added)).toEqual(added.map(() => expect.objectContaining({ ok: true })))
   tab.close()
-  // Somebody else gets the list from the server alone.
+  // A new browser gets the list from the server alone.
   const next = await new NodeBrowser(port).open(secret)
   await next.until(({ items }) => items.length >= EDITS)
   expect(next.items.toSorted()).toEqual(Array.from({ length: EDITS }, (_, k) => `Item ${k}`).toSorted())

@@ -1,4 +1,4 @@
-/** K21: the limits of a server stop a list that is inflated, and leave space for the largest one that the rules allow. */
+/** K21: a server's limits stop an inflated list, but admit the largest valid one. */
 import { expect, test } from 'vitest'
 import { createList } from '../../client/tab/create-list.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
@@ -11,18 +11,18 @@ import { NodeBrowser } from '../support/node-tab.ts'
 import { newFolder } from './folders.ts'
 import { start } from './fixture.ts'
 
-test('K21: a newcomer gets the largest list from the server and edits it, and no limit is reached', async () => {
+test('K21: a new tab gets the largest valid list from the keeper and edits it without hitting any limit', async () => {
   const keep = newFolder()
   const [storage, clock] = [new KeeperStorage(keep), systemClock()]
   // Each character takes three bytes.
   const items = Array.from({ length: LIMITS.items - 1 }, () => ({ text: '帆'.repeat(LIMITS.itemText), done: false }))
-  const founded = await createList(portsOn(storage, clock)().ports, 'Camping', false, items)
-  if (!founded.ok) throw new Error(founded.error.type)
+  const created = await createList(portsOn(storage, clock)().ports, 'Camping', false, items)
+  if (!created.ok) throw new Error(created.error.type)
   await storage.close()
   clock.close()
 
   const { port, counts } = await start({}, { keep })
-  const tab = await new NodeBrowser(port).open(founded.value)
+  const tab = await new NodeBrowser(port).open(created.value)
   expect(await tab.add('Lamp')).toMatchObject({ ok: true })
   await tab.until(({ client }) => client.replica.agreed.size === LIMITS.items)
   tab.close()

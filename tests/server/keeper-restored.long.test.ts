@@ -1,4 +1,4 @@
-/** The folder of a server that keeps lists is restored from a backup, while a tab has what was added since. */
+/** A keeper's folder is restored from a backup while a tab holds the edits made since. */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,7 +8,7 @@ import { ended, start } from './fixture.ts'
 
 const isServed = ({ client: { status } }: NodeTab): boolean => status.leader !== null && status.leader !== status.id
 
-test('K10 G10: the tab adds what is newer, and the next one gets all of it from the server', async () => {
+test('K10 G10: after a keeper is restored from a backup, an open tab merges its newer edits, and a new tab gets them all from the server', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
   ended.push(() => rmSync(folder, { recursive: true }))
   const [keep, backup] = [join(folder, 'lists'), join(folder, 'backup')]

@@ -43,7 +43,7 @@ test.each([
   }).finally(() => vi.useRealTimers())
 })
 
-test('K30: a failed write is a problem until the next write succeeds', async () => {
+test('K30: a failed write is reported as a problem until the next write succeeds', async () => {
   await withStorage(newFolder(), async (storage) => {
     const batch = vi.spyOn(ClassicLevel.prototype, 'batch').mockRejectedValueOnce(new Error('No space left on device'))
     await expect(storage.write([put('a', 'a')])).rejects.toThrow('No space')

@@ -1,4 +1,4 @@
-/** K10: lists that a server keeps, with real signaling and real storage. The tests mostly wait, so they run beside each other. */
+/** K10: tests the keeper with real signaling and real storage. The tests mostly wait, so they run concurrently. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -12,26 +12,26 @@ import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 import { joined } from './fixture.ts'
 
-/** Called after all tests, the newest first. */
-const ends: (() => unknown)[] = []
+/** Cleanup functions, called in reverse order after all tests. */
+const cleanups: (() => unknown)[] = []
 afterAll(async () => {
-  for (const end of ends.toReversed()) await end()
+  for (const end of cleanups.toReversed()) await end()
 })
 
 function emptyFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
-  ends.push(() => rmSync(folder, { recursive: true }))
+  cleanups.push(() => rmSync(folder, { recursive: true }))
   return join(folder, 'lists')
 }
 
 async function start(options: Partial<ServerOptions> = { keep: emptyFolder() }): Promise<RunningServer> {
   const server = await startServer({ port: 0, host: 'localhost', ...options })
-  ends.push(() => server.close())
+  cleanups.push(() => server.close())
   return server
 }
 
-/** A list that the server keeps, open in one tab. The keeper leads it. */
-async function kept(port: number, ...items: readonly string[]): Promise<{ readonly secret: string; readonly tab: NodeTab }> {
+/** Creates a kept list that is open in one tab and led by the keeper. */
+async function createKeptList(port: number, ...items: readonly string[]): Promise<{ readonly secret: string; readonly tab: NodeTab }> {
   const browser = new NodeBrowser(port)
   const secret = await browser.found(...items)
   const tab = await browser.open(secret)
@@ -40,12 +40,12 @@ async function kept(port: number, ...items: readonly string[]): Promise<{ readon
   return { secret, tab }
 }
 
-/** Another node leads, and is the only voter. */
+/** True if another node, the keeper, is the leader and the only voter. */
 const isKept = ({ client: { status } }: NodeTab): boolean =>
   status.leader !== null && status.leader !== status.id && status.voters.length === 1
 
-describe.concurrent('a server that keeps lists', () => {
-  test('K10: a list that everybody has closed is there for the next one, who can write', async () => {
+describe.concurrent('Keeper', () => {
+  test('K10: after all tabs have closed, a new browser gets the kept list and can edit it', async () => {
     const { port } = await start()
     const home = new NodeBrowser(port)
     const secret = await home.found('Tent')
@@ -61,13 +61,13 @@ describe.concurrent('a server that keeps lists', () => {
     next.close()
   })
 
-  test('K10: a list is open once, however many tabs come, and not at all once it was taken back', async () => {
+  test('K10: a room has one keeper however many tabs join, and none after a Stop', async () => {
     const { port } = await start()
-    const { secret, tab } = await kept(port, 'Tent')
+    const { secret, tab } = await createKeptList(port, 'Tent')
     const { room } = keysOf(secret)
     const keepers = async (as: string): Promise<readonly string[]> => {
       const { answer, socket } = await joined(port, as, room)
-      ends.push(() => socket.disconnect())
+      cleanups.push(() => socket.disconnect())
       return (answer as { readonly tabs: readonly string[] }).tabs.filter(isKeeper)
     }
     expect(await keepers('a')).toHaveLength(1)
@@ -76,10 +76,10 @@ describe.concurrent('a server that keeps lists', () => {
     tab.close()
   })
 
-  test('K10: the server is stopped and started again, and has the list', async () => {
+  test('K10: a kept list survives a server restart', async () => {
     const keep = emptyFolder()
     const server = await start({ keep })
-    const { secret, tab } = await kept(server.port, 'Tent')
+    const { secret, tab } = await createKeptList(server.port, 'Tent')
     tab.close()
     await server.close()
     const { port } = await start({ keep })
@@ -89,17 +89,17 @@ describe.concurrent('a server that keeps lists', () => {
     next.close()
   })
 
-  test('K10: the server is stopped, and the tab that is open goes on alone', async () => {
+  test('K10: an open tab can still edit a kept list after the server shuts down', async () => {
     const server = await start()
-    const { tab } = await kept(server.port, 'Tent')
+    const { tab } = await createKeptList(server.port, 'Tent')
     await server.close()
     expect(await tab.add('Lamp')).toMatchObject({ ok: true })
     tab.close()
   })
 
-  test('A17: two tabs in use vote beside the keeper, and go on when it is lost', async () => {
+  test('A17: two active tabs vote alongside the keeper, which is the only voter again once one tab is hidden', async () => {
     const server = await start()
-    const { secret, tab } = await kept(server.port, 'Tent')
+    const { secret, tab } = await createKeptList(server.port, 'Tent')
     const other = await new NodeBrowser(server.port).open(secret)
     await other.until(({ client }) => client.status.voters.length === 3)
     expect(other.client.status.voters).toContain(tab.client.status.id)
@@ -109,10 +109,10 @@ describe.concurrent('a server that keeps lists', () => {
     for (const one of [other, tab]) one.close()
   })
 
-  test('K10: whoever takes it back has a list that goes on in the tabs, and the server has nothing of it', async () => {
+  test('K10: after a Stop the open tab leads the list, and the server no longer serves it', async () => {
     const keep = emptyFolder()
     const { port } = await start({ keep })
-    const { secret, tab } = await kept(port, 'Tent')
+    const { secret, tab } = await createKeptList(port, 'Tent')
     expect(await tab.keep(false)).toBeNull()
     await tab.until(({ client }) => client.status.role === 'leader')
     expect(await tab.add('Lamp')).toMatchObject({ ok: true })
@@ -123,9 +123,9 @@ describe.concurrent('a server that keeps lists', () => {
     next.close()
   })
 
-  test('K10: a list that is taken back and kept again at the same moment is kept', async () => {
+  test('K10: a list stays kept when a Stop is immediately followed by a Keep', async () => {
     const { port } = await start()
-    const { secret, tab } = await kept(port, 'Tent')
+    const { secret, tab } = await createKeptList(port, 'Tent')
     expect(await Promise.all([tab.keep(false), tab.keep(true)])).toEqual([null, null])
     await tab.until(isKept)
     tab.close()
@@ -134,14 +134,14 @@ describe.concurrent('a server that keeps lists', () => {
     next.close()
   })
 
-  test('K10: only a tab with the link of a list can ask for it, and limits have answers', async () => {
+  test('K10: Keep is refused with a reason for a wrong secret, a full folder, too many lists or too many new lists', async () => {
     const { port: small } = await start({ keep: emptyFolder(), keeperLimits: { bytes: 0 } })
     const home = new NodeBrowser(small)
     const third = await home.open(await home.found())
     expect(await third.keep(true)).toBe('too-many-lists')
     third.close()
     const { port } = await start({ keep: emptyFolder(), keeperLimits: { lists: 1, newAnHour: 2 } })
-    const { tab } = await kept(port)
+    const { tab } = await createKeptList(port)
     const browser = new NodeBrowser(port)
     const second = await browser.open(await browser.found())
     expect(await second.keep(true, 'A'.repeat(22))).toBe('malformed')
@@ -153,7 +153,7 @@ describe.concurrent('a server that keeps lists', () => {
     for (const one of [tab, second]) one.close()
   })
 
-  test('a server without a folder keeps nothing and says so', async () => {
+  test('a server without a keeper folder refuses Keep with `no-keeper`', async () => {
     const { port } = await start({})
     const browser = new NodeBrowser(port)
     const tab = await browser.open(await browser.found())
@@ -161,9 +161,9 @@ describe.concurrent('a server that keeps lists', () => {
     tab.close()
   })
 
-  test('A17 I9: both other voters close at the same moment: a newcomer gets the list, and its edits are agreed once one of them is back', async () => {
+  test('A17 I9: when both voting tabs of a kept list close at once, a new tab gets the list, and its edits are agreed once one voter returns', async () => {
     const { port } = await start()
-    const { secret, tab } = await kept(port, 'Tent')
+    const { secret, tab } = await createKeptList(port, 'Tent')
     const home = new NodeBrowser(port)
     const other = await home.open(secret)
     await other.until(({ client }) => client.status.voters.length === 3)
@@ -177,7 +177,7 @@ describe.concurrent('a server that keeps lists', () => {
     for (const one of [next, back]) one.close()
   })
 
-  test('keep LINK: another computer keeps a list of a server that keeps none', async () => {
+  test('`flotilla keep LINK` keeps a list from another process when the server has no keeper', async () => {
     const { port } = await start({})
     const browser = new NodeBrowser(port)
     const secret = await browser.found('Tent')
@@ -186,7 +186,7 @@ describe.concurrent('a server that keeps lists', () => {
       env: { ...process.env, KEEP: emptyFolder() },
       stdio: ['ignore', 'pipe', 'inherit'],
     })
-    ends.push(() => child.kill('SIGKILL'))
+    cleanups.push(() => child.kill('SIGKILL'))
     await tab.until(isKept)
     tab.close()
     const next = await new NodeBrowser(port).open(secret)
@@ -198,17 +198,17 @@ describe.concurrent('a server that keeps lists', () => {
   })
 })
 
-// After the others, because it spoils the database of every server in this process.
-test('K10: a server with a full disk leaves a list to its tabs, and says so', async () => {
-  const told: string[] = []
-  const { port } = await start({ keep: emptyFolder(), log: (event) => void told.push(event) })
-  const { tab } = await kept(port, 'Tent')
+// Runs after the concurrent tests, because its mock breaks the database of every server in this process.
+test('K10: a keeper with a full disk logs the failure and closes the list, so its tab can force a new cluster', async () => {
+  const events: string[] = []
+  const { port } = await start({ keep: emptyFolder(), log: (event) => void events.push(event) })
+  const { tab } = await createKeptList(port, 'Tent')
   const batch = vi.spyOn(ClassicLevel.prototype, 'batch').mockRejectedValue(new Error('No space left on device'))
   const added = tab.add('Lamp')
   await tab.until(({ client }) => client.canForceNewCluster)
   expect(await tab.client.forceNewCluster()).toBe(true)
   expect(await added).toMatchObject({ ok: true })
-  expect(told).toContain('not-stored')
+  expect(events).toContain('not-stored')
   batch.mockRestore()
   tab.close()
 })

@@ -1,4 +1,4 @@
-/** The reader of LevelDB's files, compared with LevelDB itself and given every kind of damage. */
+/** Tests the reader for LevelDB's files against LevelDB itself, and with many kinds of damage. */
 import { randomBytes } from 'node:crypto'
 import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { ClassicLevel } from 'classic-level'
@@ -23,7 +23,7 @@ function read(reader: typeof recordsIn, file: Buffer): { readonly bytes: Buffer;
   return { bytes: Buffer.concat(reader(file, onDamage)), outcomes: [...outcomes].join() }
 }
 
-test('a snapshot has the records of one moment while LevelDB writes, deletes and compacts', async () => {
+test('a database snapshot is consistent while LevelDB writes, deletes and compacts', async () => {
   const folder = newFolder()
   const database = new ClassicLevel<string, Buffer>(folder, { valueEncoding: 'buffer', writeBufferSize: 64 * 1024 })
   await database.open()
@@ -72,7 +72,7 @@ test.each([
   expect(wrong).toEqual([])
 })
 
-test('K31: a truncated table is reported, and keeps the blocks before the cut', () => {
+test('K31: a truncated table is reported, and its blocks before the cut are still read', () => {
   const file = readFileSync(fileIn(releasedFolder(), /\.ldb$/))
   const intact = read(dataBlocksOf, file).bytes
   for (let length = 0; length < file.length; length += 13) {
@@ -83,12 +83,12 @@ test('K31: a truncated table is reported, and keeps the blocks before the cut', 
   expect(read(dataBlocksOf, file.subarray(0, -1))).toEqual({ bytes: intact, outcomes: 'corrected' })
 })
 
-test('a write-ahead log that ends within a record, as after a crash, is not damaged', () => {
+test('a write-ahead log that ends within a record, as after a crash, is not reported as damaged', () => {
   const file = readFileSync(fileIn(releasedFolder(), /\.log$/))
   for (let length = 0; length < file.length; length += 3) expect(read(recordsIn, file.subarray(0, length)).outcomes).toBe('')
 })
 
-test('K31: a destroyed record of the write-ahead log is reported, and costs no later record', async () => {
+test('K31: a destroyed write-ahead log record is reported, and later records are still read', async () => {
   const folder = newFolder()
   await withStorage(folder, async (storage) => {
     for (const key of ['a', 'b', 'c']) await storage.write([put(key, key.repeat(20))])
@@ -105,20 +105,20 @@ test.each([
   ['a missing manifest', (folder: string) => rmSync(fileIn(folder, /^MANIFEST/))],
   ['a truncated manifest', (folder: string) => changeFile(fileIn(folder, /^MANIFEST/), (bytes) => bytes.subarray(0, -10))],
   ['a manifest of zeros', (folder: string) => changeFile(fileIn(folder, /^MANIFEST/), (bytes) => bytes.fill(0))],
-])('K31: %s is reported, and costs no record', async (_, damage) => {
+])('K31: %s is reported, and no record is lost', async (_, damage) => {
   const folder = releasedFolder()
   damage(folder)
   expect((await snapshotOf(folder)).damage).toHaveLength(1)
   expect(await recordsOf(folder)).toEqual(await recordsOf(releasedFolder()))
 })
 
-test.each([[/\.ldb$/], [/\.log$/]])('K31: a missing file %s is reported', async (name) => {
+test.each([[/\.ldb$/], [/\.log$/]])('K31: a missing database file matching %s is reported', async (name) => {
   const folder = releasedFolder()
   rmSync(fileIn(folder, name))
   expect((await snapshotOf(folder)).damage).toEqual([expect.stringMatching(/is missing$/)])
 })
 
-test('K31: a copy that was unpacked over a later state of its folder opens as that copy, not as a mix', async () => {
+test('K31: an old copy unpacked over a newer database opens as the old copy, not as a mix of both', async () => {
   const [folder, copy] = [releasedFolder(), releasedFolder()]
   for (const key of ['later', 'latest']) await withStorage(folder, (storage) => storage.write([put(key, 'x')]))
   cpSync(copy, folder, { recursive: true })

@@ -4,8 +4,8 @@ import { take, type Bucket } from '../../shared/token-bucket.ts'
 
 const RATE = { perSecond: 10, burst: 3 }
 
-describe('Rates', () => {
-  test('a burst is taken at once, then one a tenth of a second', () => {
+describe('Rate limits', () => {
+  test('a token bucket allows its burst at once, and then refills at its rate', () => {
     let bucket: Bucket | undefined
     const taken = (now: number) => {
       const next = take(bucket, RATE, now)
@@ -19,7 +19,7 @@ describe('Rates', () => {
 
   afterEach(() => void vi.useRealTimers())
 
-  test('each address has its own, and after a while it is forgotten', async () => {
+  test('AddressRate limits each address separately, and forgets an address when its window ends', async () => {
     vi.useFakeTimers()
     const rate = new AddressRate('test', { perSecond: 0.5, burst: 2 }, null)
     const taken = async (address: string) => [await rate.take(address), await rate.take(address), await rate.take(address)]

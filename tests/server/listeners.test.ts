@@ -1,4 +1,4 @@
-/** By https, and through a proxy. */
+/** Tests access over https and through a proxy, and the URLs that the server offers to other devices. */
 import { spawn } from 'node:child_process'
 import { X509Certificate } from 'node:crypto'
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
@@ -28,8 +28,8 @@ async function site(): Promise<string> {
 
 const DAY = 24 * 60 * 60 * 1_000
 
-describe('The certificate that the server makes', () => {
-  test('names the computer, lasts no longer than Apple allows, and is for its owner alone to read', async () => {
+describe('Self-signed certificate', () => {
+  test("the self-signed certificate lists the host names, stays within Apple's validity limit, and has mode 600", async () => {
     const place = join(await folder(), 'new')
     const { cert } = await ownCertificate(place, ['localhost', 'anas-laptop.local'])
     const read = new X509Certificate(cert)
@@ -38,7 +38,7 @@ describe('The certificate that the server makes', () => {
     expect((await stat(join(place, 'https.pem'))).mode & 0o777).toBe(0o600)
   })
 
-  test('stays the same until it expires, and takes the place of a file that is none', async () => {
+  test('the stored certificate is reused until it expires, and a corrupt file is replaced', async () => {
     const place = await folder()
     const first = await ownCertificate(place, ['localhost'])
     expect(await ownCertificate(place, ['localhost', 'renamed.local'], Date.now() + 798 * DAY)).toEqual(first)
@@ -49,28 +49,28 @@ describe('The certificate that the server makes', () => {
   })
 })
 
-/** Requests by https and accepts any certificate. */
-const ask = (url: string): Promise<IncomingMessage> =>
+/** Sends an https GET that accepts any certificate. */
+const getHttps = (url: string): Promise<IncomingMessage> =>
   new Promise((resolve, reject) => void get(url, { rejectUnauthorized: false, agent: false }, resolve).on('error', reject))
 
-describe('By https', () => {
+describe('https', () => {
   const certificate = async (): Promise<Certificate> => ownCertificate(await folder(), ['localhost'])
 
-  test('the page and the introductions are the same, and the page is told the port', async () => {
+  test('https serves the same page and signaling as http, and the page gets the https port', async () => {
     const server = await start({}, { dist: await site(), https: { port: 0, ...(await certificate()) } })
     const page = await (await fetch(`http://localhost:${server.port}/`)).text()
     const port = Number(/<meta name="secure" content="(\d+)" \/>/.exec(page)![1])
-    expect(await text(await ask(`https://localhost:${port}/`))).toBe(page)
+    expect(await text(await getHttps(`https://localhost:${port}/`))).toBe(page)
     for (const transport of ['websocket', 'polling']) {
       const socket = io(`https://localhost:${port}`, { transports: [transport], rejectUnauthorized: false, forceNew: true })
       ended.push(() => socket.disconnect())
       expect(await socket.emitWithAck('join', { room: ROOM, tab: transport, token: mint() })).toMatchObject({ ok: true })
     }
     await server.close()
-    await expect(ask(`https://localhost:${port}/`)).rejects.toThrow('ECONNREFUSED')
+    await expect(getHttps(`https://localhost:${port}/`)).rejects.toThrow('ECONNREFUSED')
   })
 
-  test('if the port is taken, the server goes on without it', async () => {
+  test('the server starts without https if the https port is in use', async () => {
     const https = { port: 0, ...(await certificate()) }
     const first = await start({}, { dist: await site(), https, host: '127.0.0.1' })
     const page = await (await fetch(`http://127.0.0.1:${first.port}/`)).text()
@@ -80,7 +80,7 @@ describe('By https', () => {
   })
 })
 
-test('a certificate by file and the public address are settings of npm start', async () => {
+test('the server process uses the certificate from TLS_CERT and TLS_KEY, and the address from PUBLIC_URL', async () => {
   const place = await folder()
   const [TLS_CERT, TLS_KEY] = [join(place, 'chain.pem'), join(place, 'key.pem')]
   const { cert, key } = await ownCertificate(null, ['lists.example.org'])
@@ -100,24 +100,24 @@ test('a certificate by file and the public address are settings of npm start', a
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   ended.push(() => child.kill('SIGKILL'))
-  let said = ''
+  let output = ''
   for await (const chunk of child.stdout) {
-    said += String(chunk)
-    if (said.includes('Flotilla is at https://lists.example.org/ours/\n')) break
+    output += String(chunk)
+    if (output.includes('Flotilla is at https://lists.example.org/ours/\n')) break
   }
-  const port = Number(/"https":(\d+)/.exec(said)![1])
-  const { socket, statusCode } = await ask(`https://localhost:${port}/ours/healthz`)
+  const port = Number(/"https":(\d+)/.exec(output)![1])
+  const { socket, statusCode } = await getHttps(`https://localhost:${port}/ours/healthz`)
   expect([statusCode, (socket as TLSSocket).getPeerCertificate().subjectaltname]).toEqual([200, 'DNS:lists.example.org'])
 }, 60_000)
 
-describe('Behind a proxy that has the page in a folder', () => {
-  test.each(['/lists/', '/'])('the server answers what comes with the folder %s or without', async (kept) => {
+describe('Behind a proxy with a path prefix', () => {
+  test.each(['/lists/', '/'])('with a prefix in the public URL, the server serves the page, health check and signaling under %s', async (prefix) => {
     const { port } = await start({}, { dist: await site(), publicUrl: 'https://example.net/lists/' })
-    const url = `http://localhost:${port}${kept}`
+    const url = `http://localhost:${port}${prefix}`
     expect(await (await fetch(url)).text()).toContain('<meta name="secure" content="https://example.net/lists/" />')
     expect((await fetch(`${url}healthz`)).status).toBe(200)
     for (const transport of ['websocket', 'polling']) {
-      const socket = io(`http://localhost:${port}`, { path: `${kept}socket.io/`, transports: [transport], forceNew: true })
+      const socket = io(`http://localhost:${port}`, { path: `${prefix}socket.io/`, transports: [transport], forceNew: true })
       ended.push(() => socket.disconnect())
       expect(await socket.emitWithAck('join', { room: ROOM, tab: transport, token: mint() })).toMatchObject({ ok: true })
     }
@@ -131,14 +131,14 @@ describe('Behind a proxy that has the page in a folder', () => {
     ['/?%23AAECAwQFBgcICQoLDA0ODw', './#AAECAwQFBgcICQoLDA0ODw'],
     ['/index.html%23AAECAwQFBgcICQoLDA0ODw', './#AAECAwQFBgcICQoLDA0ODw'],
     ['/?ref=%23shopping', null],
-  ])('a link whose # was encoded leads to the list: %s', async (path, location) => {
+  ])('only a share link with a percent-encoded # is redirected to the list: %s', async (path, location) => {
     const { port } = await start({}, { dist: await site(), publicUrl: 'https://example.net/lists/' })
     const answer = await fetch(`http://localhost:${port}${path}`, { redirect: 'manual' })
     expect([answer.status, answer.headers.get('location')]).toEqual([location === null ? 200 : 308, location])
     if (location !== null) expect(answer.headers.get('cache-control')).toBe('no-store')
   })
 
-  test('the folder without its slash leads to the one with it', async () => {
+  test('the path prefix without a trailing slash redirects to the one with it', async () => {
     const { port } = await start({}, { dist: await site(), publicUrl: 'https://example.net/lists/' })
     const answer = await fetch(`http://localhost:${port}/lists`, { redirect: 'manual' })
     expect([answer.status, answer.headers.get('location')]).toEqual([308, '/lists/'])
@@ -148,7 +148,7 @@ describe('Behind a proxy that has the page in a folder', () => {
 describe('Addresses for other devices', () => {
   const here = { host: undefined, publicUrl: undefined, port: 3000, httpsPort: 3443 }
 
-  test('the name of the computer comes first, and a public address is the only one', () => {
+  test('the URLs for other devices start with the mDNS name, or consist only of the configured public URL or host', () => {
     const name = localName()
     if (name !== null) expect(addressesOutside(here)[0]).toBe(`https://${name}:3443/`)
     expect(addressesOutside({ ...here, publicUrl: 'https://example.net/lists/' })).toEqual(['https://example.net/lists/'])
@@ -161,7 +161,7 @@ describe('Addresses for other devices', () => {
     ['localhost', null],
     ['ana_s', null],
     ['-', null],
-  ])('a computer called %s is reached as %s', (computer, name) => expect(localName(computer)).toBe(name))
+  ])('the host name %s gives the mDNS name %s', (computer, name) => expect(localName(computer)).toBe(name))
 
   const network = (address: string, mac = '3c:22:fb:00:00:01', family = 'IPv4') =>
     ({ address, mac, family, internal: address.startsWith('127.') }) as NetworkInterfaceInfo
@@ -176,14 +176,14 @@ describe('Addresses for other devices', () => {
       { podman0: '10.88.0.1', docker0: '172.17.0.1', 'br-1f2e': '172.18.0.1', 'cni-podman0': '10.89.0.1', lxdbr0: '10.1.1.1' },
     ],
     ['tunnels', { tun0: '10.8.0.2', wg0: '10.9.0.2', tailscale0: '100.64.0.3', utun4: '10.7.0.2' }],
-  ])('networks that phones are not in are left out: %s', (_, others) => {
+  ])('virtual interfaces are omitted from the addresses for other devices: %s', (_, others) => {
     const virtual = Object.fromEntries(Object.entries(others).map(([name, address]) => [name, [network(address)]]))
     expect(
       reachable({ lo: [network('127.0.0.1')], ...virtual, 'Wi-Fi': [network('fe80::1', '', 'IPv6'), network('192.168.1.7')] }),
     ).toEqual(['192.168.1.7'])
   })
 
-  test('a virtual adapter that somebody renamed comes last, and so does an address that no router gave', () => {
+  test('renamed virtual adapters and link-local addresses rank last among the addresses for other devices', () => {
     const networks = {
       'Ethernet 2': [network('192.168.56.1', '0a:00:27:00:00:0b')],
       Ethernet: [network('169.254.3.4')],
@@ -192,8 +192,8 @@ describe('Addresses for other devices', () => {
     expect(reachable(networks)).toEqual(['192.168.1.7', '192.168.56.1', '169.254.3.4'])
   })
 
-  /** The answer to a request with exactly these headers. Null if there is none. */
-  const asked = async (port: number, headers: Readonly<Record<string, string>>): Promise<unknown> =>
+  /** Requests /addresses with exactly these headers. Resolves to null unless the status is 200. */
+  const getAddresses = async (port: number, headers: Readonly<Record<string, string>>): Promise<unknown> =>
     new Promise((resolve, reject) => {
       const options = { host: 'localhost', port, path: '/addresses', headers, agent: false }
       const answer = (response: IncomingMessage) =>
@@ -201,14 +201,14 @@ describe('Addresses for other devices', () => {
       request(options, answer).on('error', reject).end()
     })
 
-  test('are told to this computer alone', async () => {
+  test('/addresses answers only direct requests from this computer, not proxied or DNS-rebound ones', async () => {
     const { port } = await start({}, { publicUrl: 'https://example.net/' })
-    const told = { addresses: ['https://example.net/'] }
+    const expected = { addresses: ['https://example.net/'] }
     const browser = { host: `localhost:${port}`, connection: 'keep-alive' }
-    expect(await (await fetch(`http://localhost:${port}/addresses`)).json()).toEqual(told)
-    expect(await asked(port, browser)).toEqual(told)
+    expect(await (await fetch(`http://localhost:${port}/addresses`)).json()).toEqual(expected)
+    expect(await getAddresses(port, browser)).toEqual(expected)
     const proxies = [
-      // nginx without any header of its own
+      // nginx without any forwarding header
       { host: `localhost:${port}`, connection: 'close' },
       { ...browser, 'x-forwarded-for': '192.0.2.1' },
       { ...browser, 'x-real-ip': '192.0.2.1' },
@@ -216,10 +216,10 @@ describe('Addresses for other devices', () => {
       { ...browser, via: '1.1 proxy' },
       { ...browser, host: 'localhost:1' },
       { ...browser, host: 'localhost' },
-      // A name that was made to point here
+      // DNS rebinding
       { ...browser, host: `evil.example:${port}` },
     ]
-    for (const headers of proxies) expect(await asked(port, headers), JSON.stringify(headers)).toBeNull()
+    for (const headers of proxies) expect(await getAddresses(port, headers), JSON.stringify(headers)).toBeNull()
     const from = (remoteAddress: string) =>
       isFromHere({
         socket: { remoteAddress, localPort: 3000 },
@@ -228,12 +228,12 @@ describe('Addresses for other devices', () => {
     expect(['127.0.0.1', '::1', '::ffff:127.0.0.1', '192.0.2.1', '::ffff:192.0.2.1'].map(from)).toEqual([true, true, true, false, false])
   })
 
-  test('a page on this computer that was opened by its name learns the way to localhost', async () => {
+  test('/addresses includes the localhost URL for a local page opened under another host name', async () => {
     const { port } = await start({}, { host: undefined })
     const name = localName()
     const names = ['127.0.0.1', ...(name === null ? [] : [name])]
     for (const host of names) {
-      const answer = await asked(port, { host: `${host}:${port}`, connection: 'keep-alive' })
+      const answer = await getAddresses(port, { host: `${host}:${port}`, connection: 'keep-alive' })
       expect(answer).toEqual({ addresses: expect.arrayContaining([`http://localhost:${port}/`]) })
     }
   })

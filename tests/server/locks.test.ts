@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 
-test('the locks of a process keep only the names that are held', async () => {
+test('in-memory locks retain only the names that are currently held', async () => {
   const clock = systemClock()
   const machine = new MemoryMachine(clock)
   const [stays, dies] = [machine.open(), machine.open()]

@@ -12,28 +12,28 @@ const list = (room: string, address: string, rest: Partial<ListUsage> = {}): Lis
   ...rest,
 })
 
-test('K21: an idle list gives up its slot first, then an empty one', () => {
+test('K21: an idle list is evicted first, then an empty one', () => {
   const [used, empty, idle] = [list('used', 'a'), list('empty', 'b', { isEmpty: true }), list('idle', 'c', { isIdle: true })]
   expect(listToEvict([used, empty, idle], 'a')).toBe('idle')
   expect(listToEvict([used, empty], 'a')).toBe('empty')
 })
 
-test('K21: a list in use gives up its slot only to an address with at least two lists fewer', () => {
+test('K21: an active list is evicted only for an address that has at least two fewer open lists', () => {
   const open = [list('first', 'greedy'), list('second', 'greedy'), list('only', 'modest')]
   expect(['newcomer', 'modest', 'greedy'].map((address) => listToEvict(open, address))).toEqual(['second', null, null])
 })
 
-test('K21: when open lists are too large together, the address with the most bytes loses its largest', () => {
+test('K21: when open lists are too large together, an idle list is evicted, or else the largest of the address with the most bytes', () => {
   const open = [list('largest', 'modest', { bytes: 10 }), list('small', 'greedy', { bytes: 6 }), list('medium', 'greedy', { bytes: 7 })]
   expect(listToShed(open)).toBe('medium')
   expect(listToShed([...open, list('idle', 'modest', { isIdle: true })])).toBe('idle')
 })
 
-test('K21: values that take one byte each in a journal are weighed by their size in memory', () => {
+test('K21: memoryOf counts the in-memory size of values that take only one byte each in a journal', () => {
   expect(memoryOf([{ sessions: Array.from({ length: 1_000 }, () => []) }])).toBeGreaterThan(50_000)
 })
 
-test('K21: retries back off up to the longest delay, and further failures add no second chain', async () => {
+test('K21: retries back off up to the maximum delay, and further failures schedule no extra retries', async () => {
   const clock = new MemoryClock()
   const backoff = new Backoff(clock)
   const retries: number[] = []

@@ -16,7 +16,7 @@ class Fixture {
   readonly clock = Object.assign(new MemoryClock(), { close() {} })
   readonly storage = new KeeperStorage(newFolder())
   readonly counted: string[] = []
-  /** The rooms in which the keeper has a member. Each also has a socket that says nothing. */
+  /** The rooms that the keeper has joined. Each also contains one silent socket. */
   readonly joined = new Set<string>()
   readonly handlers = new Map<string, ServerToClient>()
   readonly lists: OpenLists
@@ -41,16 +41,16 @@ class Fixture {
     onTestFinished(() => this.lists.closeAll().then(() => this.storage.close()))
   }
 
-  /** Stores a list of about this many kilobytes. Returns its room. */
+  /** Stores a list of about this many kilobytes, and returns its room id. */
   async stored(kilobytes = 1): Promise<string> {
     const items = Array.from({ length: kilobytes }, () => ({ text: 'x'.repeat(1_000), done: false }))
     const opening = portsOn(this.storage, this.clock)()
-    const founded = await createList(opening.ports, 'Camping', false, items)
-    if (!founded.ok) throw new Error(founded.error.type)
-    return this.keep(founded.value)
+    const created = await createList(opening.ports, 'Camping', false, items)
+    if (!created.ok) throw new Error(created.error.type)
+    return this.keep(created.value)
   }
 
-  /** By default a list that nobody has. Returns its room. */
+  /** Marks a list as kept, by default an invented one without data. Returns its room id. */
   keep(secret = mintSecret(crypto.getRandomValues(new Uint8Array(16)))): string {
     const { room } = keysOf(secret)
     this.#secrets.set(room, secret)
@@ -71,7 +71,7 @@ test('K21: a list beyond the limit of open lists is refused and counted, and ope
   expect(lists.size).toBe(1)
 })
 
-test('K21: invented lists give up their slots to a real one', async () => {
+test('K21: open lists without data are evicted to make space for a real one', async () => {
   const fixture = new Fixture({ openLists: 2 })
   const real = await fixture.stored()
   for (const address of ['a', 'b']) expect(await fixture.lists.open(fixture.keep(), address)).not.toBeNull()
@@ -79,7 +79,7 @@ test('K21: invented lists give up their slots to a real one', async () => {
   expect([fixture.lists.size, fixture.joined.size]).toEqual([2, 2])
 })
 
-test('K21: a list that is too large is not loaded, and entering its room does not read it again', async () => {
+test('K21: an oversized list is not loaded, and a second attempt to open it does not read it again', async () => {
   const fixture = new Fixture({ listBytes: 10_000 })
   const { lists, storage, counted, joined } = fixture
   const large = await fixture.stored(20)
@@ -90,7 +90,7 @@ test('K21: a list that is too large is not loaded, and entering its room does no
   expect([counted, joined.size]).toEqual([['refused:list-too-large', 'refused:list-too-large'], 0])
 })
 
-test('K21: open lists that are too large together lose one of the address that uses the most', async () => {
+test('K21: when open lists are too large together, a list of the address that uses the most is closed', async () => {
   const fixture = new Fixture({ openBytes: 60_000 })
   const [small, medium, large] = [await fixture.stored(15), await fixture.stored(20), await fixture.stored(25)]
   for (const room of [small, medium]) await fixture.lists.open(room, 'greedy')
@@ -98,7 +98,7 @@ test('K21: open lists that are too large together lose one of the address that u
   expect([fixture.joined, fixture.counted]).toEqual([new Set([small, large]), ['refused:open-lists-too-large']])
 })
 
-test('K21: when the buffers of the process exceed their limit, the list that received the most is closed, and only that one', async () => {
+test('K21: when the process exceeds its buffer limit, only the list that received the most bytes is closed', async () => {
   const fixture = new Fixture({ bufferBytes: 100 * MEGABYTE })
   const { lists, clock, handlers } = fixture
   const [quiet, flooded] = [await fixture.stored(2), await fixture.stored(1)]
@@ -123,11 +123,11 @@ test('K21: while the folder is full, only small lists are opened', async () => {
   expect(await fixture.lists.open(await fixture.stored(20), 'a')).toBeNull()
 })
 
-test('K21: failed openings of a list share one chain of retries, which ends when the list is closed', async () => {
+test('K21: repeated failures to open a list share one retry schedule, which ends when the list is closed', async () => {
   const fixture = new Fixture()
   const { lists, clock, storage } = fixture
   const room = await fixture.stored()
-  const attempts = vi.spyOn(storage, 'hasRoom').mockResolvedValue(false)
+  const attempts = vi.spyOn(storage, 'hasSpace').mockResolvedValue(false)
   for (let k = 0; k < 10; k++) expect(await lists.open(room, 'a')).toBeNull()
   attempts.mockClear()
   // After 2, 6, 14, 30, 62 and 122 seconds.

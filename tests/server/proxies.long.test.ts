@@ -1,4 +1,4 @@
-/** Behind nginx and Caddy, configured as docs/running.md and server/deploy say. `tests/machines` has both at port 443. */
+/** Tests the server behind nginx and Caddy, configured as in docs/running.md and server/deploy. `tests/machines` tests both on port 443. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { get } from 'node:http'
 import { tmpdir } from 'node:os'
@@ -10,7 +10,7 @@ import { findProgram } from '../support/programs.ts'
 import { startCaddy, startNginx } from '../support/proxies.ts'
 import { ended, mint, ROOM, start } from './fixture.ts'
 
-/** A server that lets each address connect four times, as it runs behind a proxy. */
+/** Starts a server configured for a proxy, which allows four connections per address. Returns its port. */
 async function behindProxy(publicUrl: string): Promise<number> {
   const dist = mkdtempSync(join(tmpdir(), 'flotilla-page-'))
   ended.push(() => rmSync(dist, { recursive: true }))
@@ -19,12 +19,12 @@ async function behindProxy(publicUrl: string): Promise<number> {
   return server.port
 }
 
-/** The page opens, tabs meet, and an address that the browser invents does not count. */
+/** Expects that the page loads, tabs can join, and a spoofed X-Forwarded-For does not evade the rate limit. */
 async function expectAll(url: string): Promise<void> {
   expect(await (await fetch(url)).text()).toContain('<!doctype html>')
   const { origin, pathname } = new URL(url)
-  const connect = (transport: string, invented: string) => {
-    const extraHeaders = { 'x-forwarded-for': invented }
+  const connect = (transport: string, spoofed: string) => {
+    const extraHeaders = { 'x-forwarded-for': spoofed }
     const socket = io(origin, { path: `${pathname}socket.io/`, transports: [transport], extraHeaders, forceNew: true, reconnection: false })
     ended.push(() => socket.disconnect())
     return socket
@@ -39,13 +39,13 @@ async function expectAll(url: string): Promise<void> {
   expect(await new Promise((resolve) => refused.once('connect_error', ({ message }) => resolve(message)))).toBe('too-fast')
 }
 
-test.runIf(findProgram('nginx') !== null).each(['/', '/lists/'])('nginx with the page at %s', async (path) => {
+test.runIf(findProgram('nginx') !== null).each(['/', '/lists/'])('behind nginx with the page at %s, the page loads, tabs join, and a spoofed X-Forwarded-For is ignored', async (path) => {
   const url = `http://localhost:${await freePort()}${path}`
   ended.push(await startNginx({ url: new URL(url), port: await behindProxy(url) }))
   await expectAll(url)
 })
 
-/** Sends the path as it is, which `fetch` would normalize. */
+/** Requests the path verbatim, which `fetch` would normalize. */
 function statusOf(port: number | string, path: string): Promise<number | undefined> {
   return new Promise((resolve, reject) => {
     get({ host: '127.0.0.1', port, path, headers: { host: 'localhost' }, agent: false }, (response) =>

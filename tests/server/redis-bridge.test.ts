@@ -1,4 +1,4 @@
-/** Several signaling servers behind one address, which find each other over Redis. */
+/** N14: several signaling servers behind one address share their rooms through Redis. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { RedisBridge } from '../../server/signaling/redis-bridge.ts'
 import { join, leave, type Rooms } from '../../server/signaling/rooms.ts'
@@ -6,7 +6,7 @@ import type { JoinRequest } from '../../shared/signaling.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
 import { connect, ended, joined, mint, ROOM, said, start, using } from './fixture.ts'
 
-describe.runIf(hasRedis)('servers on one Redis', () => {
+describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
   let redis: Awaited<ReturnType<typeof startRedis>>
   beforeAll(async () => {
     redis = await startRedis()
@@ -15,7 +15,7 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
 
   const server = (options: object = {}) => start({}, { redis: redis.url, ...options })
 
-  test('tabs of two servers meet, signals pass, and both learn who leaves', async () => {
+  test('N14: tabs on two servers share a room, exchange signals, and see each other leave', async () => {
     const [one, two] = [await server(), await server()]
     const a = using(await joined(one.port, 'a'))
     const b = using(await joined(two.port, 'b'))
@@ -27,7 +27,7 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
     expect(await a.until(said('left'))).toEqual(['left', { tab: 'b' }])
   })
 
-  test('a server that starts later knows who is there', async () => {
+  test('N14: a server that starts later learns the tabs already on other servers', async () => {
     const one = await server()
     const a = using(await joined(one.port, 'a'))
     const two = await server()
@@ -38,7 +38,7 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
     ).toBe(1)
   })
 
-  test('a tab whose server ends comes to another one, and nobody notices', async () => {
+  test('N14: when a server stops, a tab that reconnects to another server stays in its room, and one that does not is reported as left', async () => {
     const [one, two] = [await server(), await server()]
     const a = using(await joined(one.port, 'a'))
     const token = mint()
@@ -54,40 +54,40 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
     expect([heard('joined'), heard('left')]).toEqual([3, 1])
   })
 
-  test('a tab stays known though a slow server tells late that it was there', async () => {
-    const neighbours = await RedisBridge.connect(redis.url, () => {})
-    ended.push(() => neighbours.end())
+  test('N14: a tab keeps its room slot when a slow server belatedly announces its old socket joining and leaving', async () => {
+    const bridge = await RedisBridge.connect(redis.url, () => {})
+    ended.push(() => bridge.end())
     const rooms: Rooms = new Map()
     const seat = (request: JoinRequest) => {
       const socket = mint()
       join(rooms, { ...request, socket }, { rooms: 9, roomTabs: 9 })
       return { joined: { tabs: [], ice: [] }, signal() {}, leave: () => void leave(rooms, { ...request, socket }) }
     }
-    let hear: (message: object) => unknown = () => null
-    neighbours.begin(
-      { adapter() {}, on: (_, listener) => (hear = listener as typeof hear), serverSideEmit() {} },
+    let deliver: (message: object) => unknown = () => null
+    bridge.begin(
+      { adapter() {}, on: (_, listener) => (deliver = listener as typeof deliver), serverSideEmit() {} },
       { rooms, seat, deliver() {}, count() {} },
       null,
     )
     const placed = (socket: string) => ({ seat: { room: ROOM, tab: 'a', token: 'one token', socket }, address: null })
-    hear({ from: 'quick', is: 'seated', placed: placed('newer') })
-    hear({ from: 'slow', is: 'everybody', placed: [placed('older')], changes: 1 })
-    hear({ from: 'slow', is: 'left', socket: 'older' })
+    deliver({ from: 'quick', is: 'seated', placed: placed('newer') })
+    deliver({ from: 'slow', is: 'everybody', placed: [placed('older')], changes: 1 })
+    deliver({ from: 'slow', is: 'left', socket: 'older' })
     expect([...(rooms.get(ROOM)?.keys() ?? [])]).toEqual(['a'])
-    hear({ from: 'quick', is: 'left', socket: 'newer' })
+    deliver({ from: 'quick', is: 'left', socket: 'newer' })
     expect(rooms.size).toBe(0)
   })
 
-  test('what happens while Redis is away is known once it is back', async () => {
+  test('N14: servers catch up on the joins and leaves that they missed during a Redis outage', async () => {
     const own = await startRedis()
     const [one, two] = [await server({ redis: own.url }), await server({ redis: own.url })]
     const a = using(await joined(one.port, 'a'))
-    const early = using(await joined(two.port, 'early'))
+    const earlyTab = using(await joined(two.port, 'early'))
     await a.until(said('joined'))
     await own.stop()
-    early.socket.disconnect()
+    earlyTab.socket.disconnect()
     using(await joined(two.port, 'late'))
-    // Two that claim one seat, each with a token of its own. Each server goes on with its own.
+    // Two sockets claim the same tab id with different tokens. Each server keeps its own.
     for (const { port } of [one, two]) expect(using(await joined(port, 'both')).answer).toMatchObject({ ok: true })
     const again = await startRedis(own.port)
     ended.push(() => again.stop())
@@ -97,7 +97,7 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
     expect(using(await joined(two.port, 'c')).answer).toMatchObject({ ok: true })
   })
 
-  test('an address has one rate on both', async () => {
+  test('servers on one Redis share the connection rate limit of an address', async () => {
     const limits = { connects: { perSecond: 0.001, burst: 2 } }
     const [one, two] = [
       await start(limits, { redis: redis.url, trustProxy: true }),

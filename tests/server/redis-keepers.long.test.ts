@@ -1,4 +1,4 @@
-/** A list that two servers on one Redis keep. */
+/** Tests a list that two servers on one Redis both keep. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,7 +7,7 @@ import { NodeBrowser } from '../support/node-tab.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
 import { ended, start } from './fixture.ts'
 
-describe.runIf(hasRedis)('servers on one Redis', () => {
+describe.runIf(hasRedis)('Keepers on servers that share a Redis', () => {
   let redis: Awaited<ReturnType<typeof startRedis>>
   beforeAll(async () => {
     redis = await startRedis()
@@ -16,7 +16,7 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
 
   const server = (options: object) => start({}, { redis: redis.url, ...options })
 
-  test('two servers keep a list, and the loss of one with its disk loses nothing', async () => {
+  test('a list kept by two servers loses no edit when one server and its disk are gone', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
     ended.push(() => rmSync(folder, { recursive: true }))
     const [one, two] = [await server({ keep: join(folder, 'one') }), await server({ keep: join(folder, 'two') })]
@@ -34,7 +34,7 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
     next.close()
   })
 
-  test('an empty server keeps the list in place of a lost one, and forgets it if that was stopped while it was away', async () => {
+  test('an empty server replaces a lost second keeper, and deletes the list if it was stopped while that server was down', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
     ended.push(() => rmSync(folder, { recursive: true }))
     const [one, lost] = [await server({ keep: join(folder, 'one') }), await server({ keep: join(folder, 'lost') })]
@@ -42,7 +42,7 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
     const tab = await browser.open(await browser.found('Tent'))
     const keepers = (count: number) =>
       tab.until(({ client }) => client.status.peers.filter(({ tab: id }) => id.startsWith('00000000')).length === count)
-    const kept = async ({ port }: { readonly port: number }): Promise<string | undefined> =>
+    const keptCount = async ({ port }: { readonly port: number }): Promise<string | undefined> =>
       /^flotilla_kept_lists (\d+)$/m.exec(await (await fetch(`http://localhost:${port}/metrics`)).text())?.[1]
     expect(await tab.keep(true)).toBeNull()
     await keepers(2)
@@ -50,11 +50,11 @@ describe.runIf(hasRedis)('servers on one Redis', () => {
     await keepers(1)
     const next = await server({ keep: join(folder, 'next') })
     await keepers(2)
-    expect(await kept(next)).toBe('1')
+    expect(await keptCount(next)).toBe('1')
     await next.close()
     expect(await tab.keep(false)).toBeNull()
     const again = await server({ keep: join(folder, 'next') })
-    await expect.poll(() => kept(again)).toBe('0')
+    await expect.poll(() => keptCount(again)).toBe('0')
     tab.close()
   })
 })

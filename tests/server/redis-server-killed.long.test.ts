@@ -1,4 +1,4 @@
-/** Three servers on one Redis behind a balancer. One after the other is killed while people write. */
+/** Three servers on one Redis behind a load balancer are killed in turn while tabs edit. */
 import { once } from 'node:events'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { test } from 'vitest'
@@ -8,22 +8,22 @@ import { emptyPage, startApart } from '../support/site.ts'
 import { ended } from './fixture.ts'
 import { within, WrittenRoom } from './written-room.ts'
 
-/** `ROOMS=200 MINUTES=10 EVERY=60 RELAYED=20` for a storm (docs/benchmarks.md). It says where it is, and prints its figures. */
-const IS_STORM = process.env['ROOMS'] !== undefined
+/** Set `ROOMS=200 MINUTES=10 EVERY=60 RELAYED=20` for a stress run (docs/benchmarks.md), which prints its progress and results. */
+const IS_STRESS_RUN = process.env['ROOMS'] !== undefined
 const ROOMS = Number(process.env['ROOMS'] ?? 10)
 const MINUTES = Number(process.env['MINUTES'] ?? 0.75)
 const KILL_EVERY_MS = MINUTES < 5 ? 5_000 : 20_000
 const EDIT_EVERY_MS = 1_000 * Number(process.env['EVERY'] ?? 0.5)
-/** One room in so many has no direct links. */
+/** One in this many rooms has no direct links. */
 const RELAYED = Number(process.env['RELAYED'] ?? 1)
 const OPENED_AT_ONCE = 10
-const SAID_EVERY_MS = 10_000
+const REPORT_INTERVAL_MS = 10_000
 const LONG_MS = 30_000
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms))
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0)
 
-/** Three servers behind one address. */
+/** Starts three servers behind one load balancer. */
 async function startServers() {
   const redis = await startRedis()
   ended.push(() => redis.stop())
@@ -46,12 +46,12 @@ async function startServers() {
   return { port, kill, killed }
 }
 
-test.runIf(hasRedis)('what was agreed is there, once', { timeout: MINUTES * 60_000 + 600_000 }, async () => {
+test.runIf(hasRedis)('every agreed edit is in every tab exactly once when servers that share a Redis are killed in turn', { timeout: MINUTES * 60_000 + 600_000 }, async () => {
   const { port, kill, killed } = await startServers()
   const rooms: WrittenRoom[] = []
   ended.push(() => rooms.forEach((room) => room.close()))
   let doing = 'opening'
-  if (IS_STORM) ended.push(sayEvery(() => ({ doing, killed: killed.count, ...countsOf(rooms), ...slowestOf(rooms) })))
+  if (IS_STRESS_RUN) ended.push(reportPeriodically(() => ({ doing, killed: killed.count, ...countsOf(rooms), ...slowestOf(rooms) })))
 
   while (rooms.length < ROOMS) {
     const next = Array.from({ length: Math.min(OPENED_AT_ONCE, ROOMS - rooms.length) }, (_, k) => rooms.length + k)
@@ -61,7 +61,7 @@ test.runIf(hasRedis)('what was agreed is there, once', { timeout: MINUTES * 60_0
   const end = Date.now() + MINUTES * 60_000
   const edits: Promise<void>[] = []
   const write = async (): Promise<void> => {
-    // One room after the other, as people do.
+    // Spread the edits over the rooms, as real traffic would be.
     for (let n = 0; Date.now() < end; n++) {
       edits.push(rooms[n % ROOMS]!.write())
       await pause(EDIT_EVERY_MS / ROOMS)
@@ -79,7 +79,7 @@ test.runIf(hasRedis)('what was agreed is there, once', { timeout: MINUTES * 60_0
   await within(Promise.all(edits), () => `edits are pending in ${rooms.find(({ pending }) => pending > 0)?.state}`)
   doing = 'comparing'
   for (const room of rooms) await room.check()
-  if (!IS_STORM) return
+  if (!IS_STRESS_RUN) return
   const waits = rooms.flatMap((room) => room.waits).toSorted((a, b) => a - b)
   console.log({
     minutes: MINUTES,
@@ -95,14 +95,14 @@ function countsOf(rooms: readonly WrittenRoom[]): object {
   return { rooms: rooms.length, agreed: sum(rooms.map(({ agreed }) => agreed)), pending: sum(rooms.map(({ pending }) => pending)) }
 }
 
-/** The room that has waited for longest, if that is long. */
+/** The room with the oldest pending edit, if that has waited for at least `LONG_MS`. */
 function slowestOf(rooms: readonly WrittenRoom[]): object {
   const [slowest] = rooms.toSorted((a, b) => b.waitsFor - a.waitsFor)
   return slowest === undefined || slowest.waitsFor < LONG_MS ? {} : { waitsMs: Math.round(slowest.waitsFor), in: slowest.state }
 }
 
-/** Says now and then where the storm is, and how busy this process is. Returns what ends that. */
-function sayEvery(news: () => object): () => void {
+/** Periodically prints the run's progress and this process's load. Returns a function that stops it. */
+function reportPeriodically(progress: () => object): () => void {
   const lag = monitorEventLoopDelay()
   lag.enable()
   let before = process.cpuUsage()
@@ -111,9 +111,9 @@ function sayEvery(news: () => object): () => void {
     before = process.cpuUsage()
     const mb = Math.round(process.memoryUsage().heapUsed / 1024 / 1024)
     console.log(
-      JSON.stringify({ ...news(), cores: (user + system) / 1_000 / SAID_EVERY_MS, lagMs: Math.round(lag.percentile(99) / 1e6), mb }),
+      JSON.stringify({ ...progress(), cores: (user + system) / 1_000 / REPORT_INTERVAL_MS, lagMs: Math.round(lag.percentile(99) / 1e6), mb }),
     )
     lag.reset()
-  }, SAID_EVERY_MS)
+  }, REPORT_INTERVAL_MS)
   return () => clearInterval(timer)
 }

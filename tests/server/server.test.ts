@@ -8,11 +8,11 @@ import { startServer } from '../../server/server.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { connect, ended, joined, mint, ROOM, said, start, using } from './fixture.ts'
 
-// Real sockets on a busy machine need a long limit.
+// Real sockets on a busy computer need a long timeout.
 vi.setConfig({ testTimeout: 60_000 })
 
-describe('The signaling server', () => {
-  test('introduces tabs of a room, hands on their signals and says who left', async () => {
+describe('Signaling server', () => {
+  test("the server announces joins and leaves to a room's tabs, and forwards their signals", async () => {
     const ice = [{ urls: ['stun:stun.example.net'] }]
     const { port } = await start({}, { ice })
     const a = using(await joined(port, 'a'))
@@ -28,26 +28,26 @@ describe('The signaling server', () => {
     expect(await a.until(said('left'))).toEqual(['left', { tab: 'b' }])
   })
 
-  test('names no ICE server unless told to', async () => {
+  test('the join reply lists no ICE servers unless some are configured', async () => {
     const { port } = await start()
     expect(using(await joined(port, 'a')).answer).toEqual({ ok: true, tabs: [], ice: [] })
   })
 
-  test('works for browsers behind what breaks WebSockets', async () => {
+  test('a client can join over HTTP polling where WebSockets are blocked', async () => {
     const { port } = await start()
     const a = using(await connect(port, ['polling']))
     expect(await a.ask('join', { room: ROOM, tab: 'a', token: mint() })).toMatchObject({ ok: true })
   })
 
-  test('a newer socket of the same tab evicts the ghost, and the others hear nothing', async () => {
+  test('a new socket of the same tab replaces the stale one, and other tabs see no join or leave', async () => {
     const { port, counts } = await start()
     const other = using(await joined(port, 'other'))
     const token = mint()
-    const ghost = using(await joined(port, 'a', ROOM, token))
+    const stale = using(await joined(port, 'a', ROOM, token))
     const newer = using(await joined(port, 'a', ROOM, token))
     expect(newer.answer).toMatchObject({ ok: true, tabs: ['other'] })
-    expect(await ghost.until(said('disconnect'))).toEqual(['disconnect', 'io server disconnect'])
-    expect(ghost.heard).toContainEqual(['replaced'])
+    expect(await stale.until(said('disconnect'))).toEqual(['disconnect', 'io server disconnect'])
+    expect(stale.heard).toContainEqual(['replaced'])
 
     await other.ask('signal', { to: 'a', bytes: new Uint8Array([7]) })
     await newer.until(said('signal'))
@@ -55,15 +55,15 @@ describe('The signaling server', () => {
     expect(counts()['replaced']).toBe(1)
   })
 
-  test('without its token nobody takes a seat', async () => {
+  test('a join with an existing tab id but another token is refused with `tab-taken`', async () => {
     const { port } = await start()
     using(await joined(port, 'a'))
     expect(using(await joined(port, 'a')).answer).toEqual({ ok: false, refusal: 'tab-taken' })
   })
 })
 
-describe('Refusals in words', () => {
-  test('a full room, a full server, a second join, a signal from outside or to nobody', async () => {
+describe('Refusals', () => {
+  test('a full room, a full server, a second join, a signal before joining and an unknown recipient each get their own refusal', async () => {
     const { port } = await start({ roomTabs: 2, rooms: 1 })
     const a = using(await joined(port, 'a'))
     using(await joined(port, 'b'))
@@ -75,7 +75,7 @@ describe('Refusals in words', () => {
     expect(await a.ask('signal', { to: 'nobody', bytes: new Uint8Array(1) })).toEqual({ ok: false, refusal: 'not-here' })
   })
 
-  test('a signal may be so large and no larger', async () => {
+  test('a signal at the size limit is accepted, and one byte more is refused', async () => {
     const { port } = await start()
     const a = using(await joined(port, 'a'))
     using(await joined(port, 'b'))
@@ -83,7 +83,7 @@ describe('Refusals in words', () => {
     expect(await a.ask('signal', { to: 'b', bytes: new Uint8Array(LIMITS.signalBytes + 1) })).toEqual({ ok: false, refusal: 'too-large' })
   })
 
-  test('signals beyond the rate are refused and the socket stays', async () => {
+  test('signals beyond the rate limit are refused, and the socket stays connected', async () => {
     const { port, counts } = await start({ signals: { perSecond: 0, burst: 5 } })
     const a = using(await joined(port, 'a'))
     using(await joined(port, 'b'))
@@ -94,7 +94,7 @@ describe('Refusals in words', () => {
     expect(a.socket.connected).toBe(true)
   })
 
-  test('an address may open so many sockets, and so many a second', async () => {
+  test('connections are refused when an address exceeds its socket limit or its connection rate', async () => {
     const few = await start({ addressTabs: 1 })
     const only = using(await connect(few.port))
     await expect(connect(few.port)).rejects.toThrow('too-many-tabs')
@@ -121,7 +121,7 @@ describe('Refusals in words', () => {
   })
 })
 
-describe('Whatever arrives', () => {
+describe('Malformed input', () => {
   const oddities: readonly unknown[] = [
     null,
     undefined,
@@ -155,7 +155,7 @@ describe('Whatever arrives', () => {
     { to: 'a', bytes: { _placeholder: true, num: 99 } },
   ]
 
-  test.each(['join', 'signal'])('a malformed %s is refused and counted', async (event) => {
+  test.each(['join', 'signal'])('a malformed `%s` event is refused and counted', async (event) => {
     const { port, counts } = await start({ malformed: 1_000 })
     const socket = using(await connect(port))
     for (const shape of shapes) expect(await socket.ask(event, shape)).toEqual({ ok: false, refusal: 'malformed' })
@@ -163,7 +163,7 @@ describe('Whatever arrives', () => {
     expect(using(await joined(port, 'fine')).answer).toMatchObject({ ok: true })
   })
 
-  test('events that do not exist, no arguments, no answer wanted', async () => {
+  test('unknown events and events without arguments or an acknowledgement are refused and counted', async () => {
     const { port, counts } = await start({ malformed: 1_000 })
     const socket = using(await connect(port))
     for (const event of ['nothing', 'constructor', '__proto__', 'toString', 'leave', '']) {
@@ -177,7 +177,7 @@ describe('Whatever arrives', () => {
     expect(counts()).toMatchObject({ 'refused:unknown-event': 6, 'refused:malformed': 5 })
   })
 
-  test('patience ends', async () => {
+  test('a socket is disconnected after too many malformed events', async () => {
     const { port, counts } = await start({ malformed: 3 })
     const socket = using(await connect(port))
     for (let at = 0; at < 3; at += 1) socket.socket.emit('join', at)
@@ -185,7 +185,7 @@ describe('Whatever arrives', () => {
     expect(counts()).toMatchObject({ 'refused:malformed': 3, 'hung-up:malformed': 1 })
   })
 
-  test('bytes that are not socket.io, or not even HTTP, leave it standing', async () => {
+  test('the server keeps working after invalid socket.io packets and invalid HTTP', async () => {
     const { port } = await start()
     const url = `http://localhost:${port}/socket.io/?EIO=4&transport=polling`
     const packets = [
@@ -233,8 +233,8 @@ describe('Whatever arrives', () => {
   })
 })
 
-describe('Its end', () => {
-  test('closing lets every socket go and frees the port', async () => {
+describe('Startup and shutdown', () => {
+  test('closing the server disconnects every socket and frees the port', async () => {
     const server = await start()
     const a = using(await joined(server.port, 'a'))
     await server.close()
@@ -243,7 +243,7 @@ describe('Its end', () => {
     expect(using(await joined(again.port, 'a')).answer).toMatchObject({ ok: true, tabs: [] })
   })
 
-  test('a port that is taken is said, not thrown', async () => {
+  test('startServer rejects with EADDRINUSE if the port is in use', async () => {
     const taken = createServer().listen(0, 'localhost')
     await once(taken, 'listening')
     ended.push(() => taken.close())
@@ -251,7 +251,7 @@ describe('Its end', () => {
   })
 
   test.each(['SIGTERM', 'SIGINT'] as const)(
-    'the command prints its address, answers, and ends by itself at %s',
+    'the server process prints its URL, accepts a join, and exits cleanly on %s',
     async (signal) => {
       const child = spawn(process.execPath, ['--import', 'tsx', 'server/main.ts'], {
         cwd: join(import.meta.dirname, '../..'),
@@ -277,6 +277,6 @@ describe('Its end', () => {
   )
 })
 
-test('the defaults are those of the table of limits', () => {
+test('the default server limits are 10,000 rooms, 64 tabs per room and 20 signals per second', () => {
   expect(SERVER_LIMITS).toMatchObject({ rooms: 10_000, roomTabs: 64, signals: { perSecond: 20 } })
 })

@@ -1,4 +1,4 @@
-/** Settings from the environment: what is wrong is named, with what is expected. */
+/** Tests reading settings from the environment. An invalid setting is reported by name, with what is expected. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,7 +18,7 @@ const wrong = (env: Readonly<Record<string, string>>): readonly string[] => {
   return 'wrong' in read ? read.wrong : []
 }
 
-test('without settings, and with empty ones, the defaults hold', () => {
+test('unset and empty environment variables give the default settings', () => {
   const defaults = readSettings({}, folder)
   expect(defaults).toMatchObject({
     port: 3_000,
@@ -79,7 +79,7 @@ test.each([
       'stun:stun.example.org',
     ],
   ],
-])('%s is refused by name if it is wrong', (name, texts) => {
+])('an invalid %s is reported with its name and the expected format', (name, texts) => {
   for (const text of texts) expect(wrong({ ...TURN, [name]: text }), text).toEqual([expect.stringMatching(`^${name}=.*: expected `)])
 })
 
@@ -89,7 +89,7 @@ test('a TURN server without user or password is refused, because browsers open n
   expect(wrong({ TURN_URLS, TURN_USERNAME: 'fleet' })).toHaveLength(1)
 })
 
-test('certificate and key must both be there, and fit', async () => {
+test('TLS_CERT and TLS_KEY must both be set, readable and matching', async () => {
   const [one, other] = await Promise.all([ownCertificate(null, ['a.example']), ownCertificate(null, ['b.example'])])
   const [TLS_CERT, TLS_KEY] = [
     file('one.pem', one.cert.replace(/-----BEGIN PRIV[^]*/, '')),
@@ -100,12 +100,12 @@ test('certificate and key must both be there, and fit', async () => {
     expect(wrong({ TLS_CERT, TLS_KEY: key })).toEqual([expect.stringMatching(/^TLS_CERT=.*TLS_KEY=.*: expected a certificate and its key/)])
 })
 
-test('everything that is wrong is said at once, also two ways on one port', () => {
+test('equal http and https ports are refused, and all invalid settings are reported together', () => {
   expect(wrong({ PORT: '3443' })).toEqual([expect.stringContaining('expected two different ports')])
   expect(wrong({ PORT: 'x', HOST: '*', PUBLIC_URL: 'y' })).toHaveLength(3)
 })
 
-test('what is right is taken as it is written', () => {
+test('valid ICE, host, URL and proxy settings are parsed', () => {
   const STUN_URLS = 'stun:stun.example.org, stuns:[2001:db8::1]:5349'
   const TURN_URLS = 'turn:turn.example.org:3478?transport=udp\nturns:192.0.2.1?transport=tcp'
   const env = {
@@ -130,7 +130,7 @@ test('what is right is taken as it is written', () => {
   })
 })
 
-test('values count as people type them: with spaces, quotes, a slash at the end, and ~ for the home', () => {
+test('settings tolerate spaces, quotes, trailing slashes and ~ for the home folder', () => {
   const typed = {
     PORT: ' "8080" ',
     HTTPS_PORT: "'OFF'",
@@ -161,7 +161,7 @@ test('values count as people type them: with spaces, quotes, a slash at the end,
   })
 })
 
-test('a password is not repeated', () => {
+test('the error for an invalid REDIS_URL hides the password', () => {
   expect(wrong({ REDIS_URL: 'http://fleet:secret@localhost' })).toEqual([
     'REDIS_URL=http://fleet:…@localhost: expected an address like redis://localhost:6379.',
   ])

@@ -1,4 +1,4 @@
-/** Connecting to the signaling server in networks that block something without an error. */
+/** Tests connecting to the signaling server on networks that block traffic silently. */
 import { createServer, request, type IncomingMessage } from 'node:http'
 import { connect, type AddressInfo } from 'node:net'
 import { describe, expect, test, vi } from 'vitest'
@@ -21,22 +21,22 @@ const clock: Clock = {
 
 const isNew = ({ url = '' }: IncomingMessage): boolean => !url.includes('sid=')
 
-/** A proxy in front of a server. It delays connections by `delay`, and WebSockets hang without an error. */
+/** A proxy that delays new polling sessions by `delay`, and leaves WebSocket upgrades hanging without an error. */
 async function proxy(port: number, delay: number): Promise<{ readonly port: number; readonly swallowed: () => number }> {
   let swallowed = 0
-  const forward = (ask: IncomingMessage) =>
-    request({ host: 'localhost', port, path: ask.url, method: ask.method, headers: ask.headers, agent: false })
-  const http = createServer((ask, answer) => {
+  const forward = (incoming: IncomingMessage) =>
+    request({ host: 'localhost', port, path: incoming.url, method: incoming.method, headers: incoming.headers, agent: false })
+  const http = createServer((incoming, answer) => {
     setTimeout(
       () => {
-        const there = forward(ask).on('response', (got) => {
+        const upstream = forward(incoming).on('response', (got) => {
           answer.writeHead(got.statusCode!, got.headers)
           got.pipe(answer)
         })
-        there.on('error', () => answer.destroy())
-        ask.pipe(there)
+        upstream.on('error', () => answer.destroy())
+        incoming.pipe(upstream)
       },
-      isNew(ask) ? delay : 0,
+      isNew(incoming) ? delay : 0,
     )
   })
   http.on('upgrade', (_, socket) => {
@@ -53,9 +53,9 @@ async function proxy(port: number, delay: number): Promise<{ readonly port: numb
 
 describe.each([
   ['at once', 0],
-  ['later than a WebSocket is waited for', 3_500],
-])('if WebSockets hang and polling answers %s', (_, delay) => {
-  test('the tab is introduced, and its signals arrive', async () => {
+  ['after the WebSocket timeout', 3_500],
+])('Hanging WebSockets, with polling that answers %s', (_, delay) => {
+  test('the signaling client falls back to polling when WebSockets hang, joins and sends signals', async () => {
     const server = await start()
     const { port, swallowed } = await proxy(server.port, delay)
     const other = await joined(server.port, 'other')
@@ -63,7 +63,7 @@ describe.each([
     let up: (tabs: readonly string[]) => void
     const isUp = new Promise<readonly string[]>((resolve) => (up = resolve))
     const options = { url: `http://localhost:${port}`, request: { room: ROOM, tab: 'hung', token: mint() }, clock }
-    const introducer = introduce(options, {
+    const client = introduce(options, {
       up: ({ tabs }) => up(tabs),
       down: () => {},
       full: () => {},
@@ -72,30 +72,30 @@ describe.each([
       signal: () => {},
       count: () => {},
     })
-    ended.push(() => introducer.close())
+    ended.push(() => client.close())
     expect(await isUp).toEqual(['other'])
     expect(swallowed()).toBeGreaterThan(0)
-    introducer.signal('other', Uint8Array.of(7))
+    client.signal('other', Uint8Array.of(7))
     await other.until(([event]) => event === 'signal')
   })
 })
 
-test('a tab whose first WebSocket hung is introduced by several servers, although a balancer leads each of its polls to another one', async () => {
+test('the signaling client retries WebSockets after one hung, when polling fails behind a load balancer without sticky sessions', async () => {
   const [one, other] = [await start(), await start()]
-  const http = createServer((ask, answer) => {
-    const { url: path, method, headers } = ask
-    const there = request({ host: 'localhost', port: isNew(ask) ? one.port : other.port, path, method, headers, agent: false })
-    there.on('response', (got) => got.pipe(answer.writeHead(got.statusCode!, got.headers)))
-    ask.pipe(there)
+  const http = createServer((incoming, answer) => {
+    const { url: path, method, headers } = incoming
+    const upstream = request({ host: 'localhost', port: isNew(incoming) ? one.port : other.port, path, method, headers, agent: false })
+    upstream.on('response', (got) => got.pipe(answer.writeHead(got.statusCode!, got.headers)))
+    incoming.pipe(upstream)
   })
   let upgrades = 0
-  http.on('upgrade', (ask, socket) => {
+  http.on('upgrade', (incoming, socket) => {
     socket.on('error', () => {})
     if ((upgrades += 1) === 1) return
-    const there = connect(one.port, 'localhost').on('error', () => socket.destroy())
-    const headers = Object.entries(ask.headers).map(([name, value]) => `${name}: ${String(value)}\r\n`)
-    there.write(`GET ${ask.url} HTTP/1.1\r\n${headers.join('')}\r\n`)
-    socket.pipe(there).pipe(socket)
+    const upstream = connect(one.port, 'localhost').on('error', () => socket.destroy())
+    const headers = Object.entries(incoming.headers).map(([name, value]) => `${name}: ${String(value)}\r\n`)
+    upstream.write(`GET ${incoming.url} HTTP/1.1\r\n${headers.join('')}\r\n`)
+    socket.pipe(upstream).pipe(socket)
   })
   await new Promise<void>((resolve) => http.listen(0, 'localhost', resolve))
   ended.push(() => http.close())
@@ -106,20 +106,20 @@ test('a tab whose first WebSocket hung is introduced by several servers, althoug
       request: { room: ROOM, tab: 'a', token: mint() },
       clock,
     }
-    const unheard = { down: () => {}, full: () => {}, joined: () => {}, left: () => {}, signal: () => {}, count: () => {} }
-    const introducer = introduce(options, { up: () => resolve(), ...unheard })
-    ended.push(() => introducer.close())
+    const ignored = { down: () => {}, full: () => {}, joined: () => {}, left: () => {}, signal: () => {}, count: () => {} }
+    const client = introduce(options, { up: () => resolve(), ...ignored })
+    ended.push(() => client.close())
   })
   expect(upgrades).toBeGreaterThan(1)
 })
 
-test('STUN is asked of the server itself, by the name that the page knows it by', async () => {
+test("the signaling client adds the server's own STUN port to the ICE servers, under the host name that it connected to", async () => {
   const { port } = await start({}, { stun: 0, ice: [{ urls: ['stun:stun.example.net'] }] })
   const ice = await new Promise<Joined['ice']>((resolve) => {
     const options = { url: `http://localhost:${port}`, request: { room: ROOM, tab: 'asks', token: mint() }, clock }
-    const unheard = { down: () => {}, full: () => {}, joined: () => {}, left: () => {}, signal: () => {}, count: () => {} }
-    const introducer = introduce(options, { up: (joined) => resolve(joined.ice), ...unheard })
-    ended.push(() => introducer.close())
+    const ignored = { down: () => {}, full: () => {}, joined: () => {}, left: () => {}, signal: () => {}, count: () => {} }
+    const client = introduce(options, { up: (joined) => resolve(joined.ice), ...ignored })
+    ended.push(() => client.close())
   })
   expect(ice.map(({ urls }) => urls)).toEqual([['stun:stun.example.net'], [expect.stringMatching(/^stun:localhost:\d+$/)]])
 })

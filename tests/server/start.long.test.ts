@@ -1,4 +1,4 @@
-/** `server/main.ts` as a program: what it says at the start, and how it ends. */
+/** Runs `server/main.ts` as a process, and checks its startup output and its shutdown. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
@@ -12,7 +12,7 @@ import { ended, start } from './fixture.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
-/** What the server has said when it is ready, or when it has ended. */
+/** Starts the server, and returns its output once it is ready or has exited. */
 async function started(env: Readonly<Record<string, string>>): Promise<{ readonly said: string; readonly code: number | null }> {
   const folder = await mkdtemp(join(tmpdir(), 'flotilla-start-'))
   await writeFile(join(folder, 'index.html'), '<!doctype html>')
@@ -30,9 +30,9 @@ async function started(env: Readonly<Record<string, string>>): Promise<{ readonl
       if (/^Flotilla is at .*\n(?!.)/m.test(said) && (env['HOST'] === '127.0.0.1' || said.includes('On phones'))) resolve(null)
     })
   })
-  const troubles = text(child.stderr)
+  const stderr = text(child.stderr)
   const code = await Promise.race([isReady, once(child, 'close').then(([ended]) => Number(ended))])
-  return { said: code === null ? said : said + (await troubles), code }
+  return { said: code === null ? said : said + (await stderr), code }
 }
 
 async function takenPort(): Promise<number> {
@@ -42,14 +42,14 @@ async function takenPort(): Promise<number> {
   return (taken.address() as AddressInfo).port
 }
 
-test('says which address is for whom', async () => {
+test('at startup the server prints separate URLs for this computer and for other devices', async () => {
   const { said } = await started({})
   expect(said).toMatch(
     /^On this computer:\nFlotilla is at http:\/\/localhost:\d+\/\nOn phones and other computers:\nFlotilla is at https:\/\//m,
   )
 })
 
-test('a user without a home has https too, and is told that the certificate is not kept', async () => {
+test('without a writable home folder the server still serves https, and warns that the certificate is not stored', async () => {
   const file = join(await mkdtemp(join(tmpdir(), 'flotilla-home-')), 'file')
   ended.push(() => rm(join(file, '..'), { recursive: true }))
   await writeFile(file, '')
@@ -60,29 +60,29 @@ test('a user without a home has https too, and is told that the certificate is n
   expect(await status).toBe(200)
 })
 
-test('an https port that is taken is said in words, and an address that needs it is not named', async () => {
+test('an https port in use is explained at startup, and a public URL that depends on it is not printed', async () => {
   const port = await takenPort()
   const { said } = await started({ HOST: '127.0.0.1', HTTPS_PORT: String(port), PUBLIC_URL: `https://lists.example.org:${port}/` })
   expect(said).toContain(`There is no https: another program uses port ${port}. HTTPS_PORT can name another one.\n`)
   expect(said).not.toContain('lists.example.org')
-  // At 127.0.0.1, no phone can open anything.
+  // No phone can reach 127.0.0.1, so the hint about phones is omitted.
   expect(said).not.toContain('Phones')
 })
 
-test('a port that is taken is said with the name of its setting', async () => {
+test('the server exits with a message that names PORT if that port is in use', async () => {
   const port = await takenPort()
   const busy = await started({ HOST: '127.0.0.1', PORT: String(port) })
   expect(busy).toEqual({ said: expect.stringContaining(`another program uses port ${port}. PORT can name another one.\n`), code: 1 })
 })
 
-test('settings that are wrong are named, all at once', async () => {
+test('the server exits and lists all invalid settings at once', async () => {
   const wrong = await started({ PORT: 'x', STUN_URLS: 'stun:a.example?transport=udp' })
   expect(wrong.code).toBe(1)
   expect(wrong.said).toMatch(/^PORT=x: expected .*\nSTUN_URLS=stun:a\.example\?transport=udp: expected .*\n$/)
 })
 
-/** A WebSocket waits half a minute for the goodbye of the other side. */
-test('a phone that sleeps does not delay the end', { timeout: 20_000 }, async () => {
+/** Without a timeout, closing a WebSocket waits half a minute for the peer's close frame. */
+test('an unresponsive WebSocket client, such as a sleeping phone, does not delay shutdown', { timeout: 20_000 }, async () => {
   const { port, close } = await start()
   const phone = connect(port, 'localhost')
   phone.on('error', () => {})

@@ -8,7 +8,7 @@ import { ended, joined, ROOM, said, start, using } from './fixture.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
-describe('The page and its health', () => {
+describe('Static files and monitoring endpoints', () => {
   async function dist(): Promise<string> {
     const folder = await mkdtemp(join(tmpdir(), 'flotilla-dist-'))
     ended.push(() => rm(folder, { recursive: true }))
@@ -19,7 +19,7 @@ describe('The page and its health', () => {
     return folder
   }
 
-  test('the page is always asked for again, what is named by its content never', async () => {
+  test('the page must be revalidated, while assets with hashed names are cached as immutable', async () => {
     const { port } = await start({}, { dist: await dist() })
     const url = `http://localhost:${port}`
     const page = await fetch(`${url}/?x=1`)
@@ -36,7 +36,7 @@ describe('The page and its health', () => {
     expect(again.status).toBe(304)
   })
 
-  test('the address of a folder gives its index.html', async () => {
+  test("a folder's URL serves its index.html", async () => {
     const folder = await dist()
     await mkdir(join(folder, 'examples'))
     await writeFile(join(folder, 'examples', 'index.html'), 'Examples')
@@ -44,13 +44,13 @@ describe('The page and its health', () => {
     expect(await (await fetch(`http://localhost:${port}/examples/`)).text()).toBe('Examples')
   })
 
-  test('an idle connection is kept longer than the ten minutes of load balancers', async () => {
+  test('the keep-alive timeout exceeds the ten minutes that load balancers use', async () => {
     const { port } = await start({}, { dist: await dist() })
     const { headers } = await fetch(`http://localhost:${port}/`)
     expect(Number(/timeout=(\d+)/.exec(headers.get('keep-alive') ?? '')?.[1])).toBeGreaterThan(600)
   })
 
-  test('a tag belongs to one encoding, and is recognised among others and after a proxy marked it as weak', async () => {
+  test('each encoding has its own ETag, which matches in a list and when a proxy has marked it as weak', async () => {
     const { port } = await start({}, { dist: await dist() })
     const ask = (accept: string, tag = '') =>
       fetch(`http://localhost:${port}/`, { headers: { 'accept-encoding': accept, 'if-none-match': tag } })
@@ -60,7 +60,7 @@ describe('The page and its health', () => {
     for (const tag of [tags[0]!, '"other"']) expect((await ask('gzip', tag)).status).toBe(200)
   })
 
-  test('a file is sent as small as the browser can read it', async () => {
+  test('a file is sent in the smallest encoding that the client accepts', async () => {
     const folder = await dist()
     const script = join(folder, 'assets', 'index-Ab12Cd34.js')
     await writeFile(`${script}.br`, brotliCompressSync(await readFile(script)))
@@ -77,7 +77,7 @@ describe('The page and its health', () => {
     expect((await fetch(`http://localhost:${port}${path}.br`)).status).toBe(404)
   })
 
-  test('N6: the policy names nobody else', async () => {
+  test('N6: the default Content-Security-Policy allows no other origin and no unsafe scripts', async () => {
     const { port } = await start({}, { dist: await dist() })
     const policy = (await fetch(`http://localhost:${port}/`)).headers.get('content-security-policy')!
     expect(policy).toContain(`default-src 'self'`)
@@ -85,7 +85,7 @@ describe('The page and its health', () => {
     expect(policy).not.toMatch(/script-src[^;]*unsafe/)
   })
 
-  test('another origin for signaling stands in the page and in the policy, for WebSockets too', async () => {
+  test("a configured signaling origin appears in the page's meta tag and in the CSP, for both https and WebSockets", async () => {
     const folder = await dist()
     await writeFile(join(folder, 'index.html'), '<!doctype html><head></head>')
     const connectTo = ['https://signals.example/', 'wss://more.example:81', 'no-origin']
@@ -99,7 +99,7 @@ describe('The page and its health', () => {
   })
 
   test.each(['/..%2f..%2fpackage.json', '/../package.json', '//etc/passwd', '/assets', '/assets/', '/%00', '/index.html/', '/socket.io'])(
-    'nothing is served at %s',
+    'a request for %s gets a 404',
     async (path) => {
       const { port } = await start({}, { dist: await dist() })
       const socket = connectTcp(port, 'localhost')
@@ -110,14 +110,14 @@ describe('The page and its health', () => {
     },
   )
 
-  test('only reading is allowed, and a missing page is said to be missing', async () => {
+  test('a POST gets a 405, and a request for a page that is not built gets a 503 that says so', async () => {
     const { port } = await start({}, { dist: '/nowhere' })
     expect((await fetch(`http://localhost:${port}/`, { method: 'POST' })).status).toBe(405)
     const missing = await fetch(`http://localhost:${port}/`)
     expect([missing.status, await missing.text()]).toEqual([503, 'The page is not built yet: npm run build\n'])
   })
 
-  test('/healthz says how many rooms and tabs there are, and which refusals', async () => {
+  test('/healthz reports the number of rooms and tabs, and the refusal counts', async () => {
     const { port } = await start()
     using(await joined(port, 'a'))
     using(await joined(port, 'a'))
@@ -125,7 +125,7 @@ describe('The page and its health', () => {
     expect(await response.json()).toMatchObject({ ok: true, rooms: 1, tabs: 1, counts: { joined: 1, 'refused:tab-taken': 1 } })
   })
 
-  test('/metrics has the same for Prometheus, and /readyz says whether it takes new tabs', async () => {
+  test('/metrics reports rooms, tabs and refusals for Prometheus, and /readyz reports ready', async () => {
     const server = await start({}, { keep: '/nonexistent/lists' })
     const at = (path: string): Promise<Response> => fetch(`http://localhost:${server.port}${path}`)
     using(await joined(server.port, 'a'))
@@ -136,7 +136,7 @@ describe('The page and its health', () => {
     expect((await at('/readyz')).status).toBe(200)
   })
 
-  test('a log line is JSON and names no room, tab or address', async () => {
+  test('log events contain no room id, tab id or IP address', async () => {
     const lines: string[] = []
     const { port } = await start({ malformed: 1 }, { log: (event, fields) => lines.push(JSON.stringify({ event, ...fields })) })
     const a = using(await joined(port, 'tabtabtab'))

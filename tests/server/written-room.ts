@@ -1,16 +1,16 @@
-/** Three people who write one list, each in a browser of their own. It remembers what was agreed, and can say what is missing. */
+/** A test room in which three browsers edit one list. It records which edits were agreed, and can describe its state on failure. */
 import { expect } from 'vitest'
 import { openDirect } from '../support/direct-links.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 
-/** Nothing takes so long, however busy this computer is. */
-const PATIENCE_MS = 90_000
+/** Longer than any step takes, however busy the computer is. */
+const TIMEOUT_MS = 90_000
 
-/** Rejects if the work hangs, and says what is missing. */
+/** Rejects if `work` times out, with the message from `missing`. */
 export async function within<T>(work: Promise<T>, missing: () => string): Promise<T> {
   let timer: NodeJS.Timeout | undefined
   const hangs = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`after ${PATIENCE_MS / 1_000} s: ${missing()}`)), PATIENCE_MS)
+    timer = setTimeout(() => reject(new Error(`after ${TIMEOUT_MS / 1_000} s: ${missing()}`)), TIMEOUT_MS)
   })
   try {
     return await Promise.race([work, hangs])
@@ -25,7 +25,7 @@ export class WrittenRoom {
   readonly #agreed: string[] = []
   /** How long each edit took, in milliseconds. */
   readonly waits: number[] = []
-  #asked = 0
+  #editCount = 0
   /** When each pending edit was made. */
   readonly #pending = new Set<number>()
 
@@ -34,7 +34,7 @@ export class WrittenRoom {
     this.#tabs = tabs
   }
 
-  /** Returns once all three are members. Without direct links, as in some networks, everything passes the servers. */
+  /** Resolves once all three tabs are members. Without `isDirect`, all traffic is relayed by the servers, as on some networks. */
   static async open(name: string, port: number, isDirect: boolean): Promise<WrittenRoom> {
     const browsers = Array.from({ length: 3 }, () => new NodeBrowser(port, isDirect ? { openChannel: openDirect } : {}))
     const secret = await browsers[0]!.found()
@@ -52,18 +52,18 @@ export class WrittenRoom {
     return this.#pending.size
   }
 
-  /** For how long its oldest pending edit has waited, in milliseconds. */
+  /** The age of the oldest pending edit, in milliseconds. */
   get waitsFor(): number {
     return performance.now() - Math.min(performance.now(), ...this.#pending)
   }
 
-  /** One after the other writes an item. */
+  /** Adds an item from the next tab in turn. */
   async write(): Promise<void> {
-    const text = `${(this.#asked += 1)}`
+    const text = `${(this.#editCount += 1)}`
     const since = performance.now()
     this.#pending.add(since)
-    const tab = this.#tabs[this.#asked % 3]!
-    // Keys come before an edit, and end a rest.
+    const tab = this.#tabs[this.#editCount % 3]!
+    // A real user's keystrokes would end idle mode before the edit.
     tab.client.host.resting.use()
     const { ok } = await tab.add(text)
     this.#pending.delete(since)
@@ -71,7 +71,7 @@ export class WrittenRoom {
     this.waits.push(performance.now() - since)
   }
 
-  /** Everything that was agreed is in every tab, once, and nothing else. */
+  /** Expects every tab to have each agreed item exactly once, and no others. */
   async check(): Promise<void> {
     const haveAll = this.#tabs.map((tab) => tab.until(({ items }) => items.length >= this.agreed))
     await within(Promise.all(haveAll), () => `not all tabs have all items in ${this.state}`)
@@ -82,7 +82,7 @@ export class WrittenRoom {
     for (const tab of this.#tabs) tab.close()
   }
 
-  /** What each tab knows, for messages. */
+  /** A summary of each tab's status, for failure messages. */
   get state(): string {
     const tabs = this.#tabs.map(({ items, counts, client: { status } }) => {
       const { role, term, leader, members, peers, signaling, pending } = status

@@ -1,4 +1,4 @@
-/** What a page of Chromium holds: memory, elements, connections, timers, and what its origin has stored. */
+/** Measures the resources of a Chromium page: heap, DOM nodes, peer connections, timers, and its origin's storage. */
 import type { Page } from 'playwright-core'
 import type { Buckets } from '../../client/storage/buckets.ts'
 
@@ -19,11 +19,11 @@ export function beginCounting(): void {
   }
   const page: Window = window
   const [once, often, clear] = [page.setTimeout.bind(page), page.setInterval.bind(page), page.clearTimeout.bind(page)]
-  const noted = (timer: number): number => (counted.timers.add(timer), timer)
-  page.setInterval = (...given) => noted(often(...given))
+  const track = (timer: number): number => (counted.timers.add(timer), timer)
+  page.setInterval = (...args) => track(often(...args))
   page.setTimeout = (run, ms) => {
     const timer = once(() => counted.timers.delete(timer) && (run as () => void)(), ms)
-    return noted(timer)
+    return track(timer)
   }
   page.clearTimeout = page.clearInterval = (timer) => {
     counted.timers.delete(timer)
@@ -31,7 +31,7 @@ export function beginCounting(): void {
   }
 }
 
-/** After a garbage collection. Closed connections count, too, as long as something refers to them. */
+/** Measures the page after a garbage collection. Closed connections count as long as something still references them. */
 export async function heldBy(page: Page) {
   const session = await page.context().newCDPSession(page)
   await session.send('HeapProfiler.collectGarbage')
@@ -45,7 +45,7 @@ export async function heldBy(page: Page) {
   return { heapKb: Math.round((usedSize + backingStorageSize) / 1_000), nodes, listeners, ...open, ...(await page.evaluate(stored)) }
 }
 
-/** Each node has a database in a bucket of its own. */
+/** Counts databases and stored bytes. Each Raft node has a database in its own storage bucket. */
 async function stored() {
   const buckets = await (navigator as unknown as { storageBuckets: Buckets }).storageBuckets.keys()
   const { usage = 0 } = await navigator.storage.estimate()

@@ -1,4 +1,7 @@
-/** `npm run soak`: three browsers edit a kept list for an hour, or for `MINUTES`, while a fourth tab comes and goes. Nothing may grow. */
+/**
+ * `npm run soak`: three browsers edit a kept list for an hour, or for `MINUTES`, while a fourth tab joins and leaves. No resource may keep
+ * growing.
+ */
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,15 +14,15 @@ import type { Tab } from '../support/tab.ts'
 import { beginCounting, heldBy } from './held.ts'
 
 const LASTS_MS = Number(process.env['MINUTES'] ?? 60) * 60_000
-/** In an hour, there is time to rest between two of them. A shorter run makes the same edits with shorter pauses. */
+/** In a one-hour run, the cluster has time to go idle between rounds. A shorter run makes the same edits with shorter pauses. */
 const ROUNDS = 90
-/** Each tab adds, changes, ticks and deletes so many items in a round. */
+/** Each tab adds, edits, checks and deletes this many items per round. */
 const ITEMS = 30
 const MACHINES = ['a', 'b', 'c']
-/** Logs and databases grow until they are compacted, so peaks are compared. They may differ by this factor and this number. */
+/** Logs and databases grow until they are compacted, so peaks are compared. A peak may grow by this factor plus this constant. */
 const NOISE = { factor: 1.2, more: 5 }
 
-type Held = Readonly<Record<string, number>>
+type Sample = Readonly<Record<string, number>>
 
 const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
 const environment = new TestEnvironment(() => serveSiteApart({ KEEP: folder }))
@@ -28,14 +31,14 @@ afterAll(async () => {
   rmSync(folder, { recursive: true })
 })
 
-test('tabs and keeper hold no more in the last third than before', { timeout: LASTS_MS + 30 * 60_000 }, () =>
+test('resource use of the tabs and the keeper peaks no higher in the last third of a soak run than before', { timeout: LASTS_MS + 30 * 60_000 }, () =>
   environment.play(async (scenario) => {
     for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(beginCounting)
     const tabs = await scenario.cluster(MACHINES, 'Soak')
     await tabs[0]!.add('Tent')
     await keepIt(tabs[0]!)
     const startedAt = performance.now()
-    const samples: Held[] = []
+    const samples: Sample[] = []
     for (let round = 1; round <= ROUNDS; round++) {
       await playRound(scenario, tabs, MACHINES[round % MACHINES.length]!)
       await pause(Math.max(0, startedAt + (round / ROUNDS) * LASTS_MS - performance.now()))
@@ -68,7 +71,7 @@ async function edit(items: number): Promise<void> {
   await Promise.all(Array.from({ length: items }, one))
 }
 
-function peaks(samples: readonly Held[]): Held {
+function peaks(samples: readonly Sample[]): Sample {
   return Object.fromEntries(Object.keys(samples[0]!).map((what) => [what, Math.max(...samples.map((sample) => sample[what]!))]))
 }
 

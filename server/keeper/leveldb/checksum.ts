@@ -7,7 +7,7 @@ const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   return crc
 })
 const MASK = 0xa2_82_ea_d8
-/** The chance that worse damage looks like one wrong byte is 255 in 2^32 for each byte of length. */
+/** Longer data is not corrected: the chance of mistaking worse damage for one wrong byte is 255 in 2^32 per byte of length. */
 const CORRECTABLE_BYTES = 64 * 1024
 
 const masked = (crc: number): number => (((crc >>> 15) | (crc << 17)) + MASK) >>> 0
@@ -37,7 +37,9 @@ export function matchingLength(bytes: Uint8Array, storedFor: (length: number) =>
   return null
 }
 
-/** For bytes that do not match: the original, if a single byte of them or of the checksum is wrong. Otherwise null. */
+/**
+ * Given bytes that fail their checksum, returns the original if exactly one byte of the data or the checksum is wrong, and otherwise null.
+ */
 export function corrected(bytes: Buffer, stored: number): Buffer | null {
   const crc = crcOf(bytes)
   const difference = masked(crc) ^ stored

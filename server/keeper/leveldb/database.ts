@@ -33,7 +33,7 @@ export function isInUse(folder: string): Promise<boolean> {
   )
 }
 
-/** Writes a new database, opens it again, and rejects unless it has exactly these records. */
+/** Writes a new database, reopens it, and rejects unless it contains exactly `records`. */
 export async function createDatabase(folder: string, records: AsyncIterable<StoredRecord>): Promise<void> {
   const written = new RecordDigest()
   const database = await openDatabase(folder, { createIfMissing: true, errorIfExists: true })

@@ -1,4 +1,4 @@
-/** What LevelDB's files have in common: varints, length-prefixed bytes, and versions of keys. */
+/** Encodings shared by LevelDB's file formats: varints, length-prefixed bytes, and key versions. */
 
 /** One version of a key. The one with the highest sequence number is current. */
 export interface KeyVersion {
@@ -8,7 +8,7 @@ export interface KeyVersion {
   readonly value: Buffer | null
 }
 
-/** Called for each damaged place in a file. `corrected`: all records could be read nevertheless. */
+/** Called for each damaged spot in a file. `corrected` means that all records could still be read. */
 export type OnDamage = (outcome: 'corrected' | 'lost') => void
 
 /** Reads from the front of a buffer. Throws a RangeError beyond its end. */
@@ -29,7 +29,7 @@ export class ByteReader {
     return this.#bytes.subarray(this.#at, (this.#at += length))
   }
 
-  /** Little endian, of up to six bytes. */
+  /** Reads a little-endian unsigned integer of up to six bytes. */
   uint(length: number): number {
     const value = this.#bytes.readUIntLE(this.#at, length)
     this.#at += length
@@ -50,7 +50,7 @@ export class ByteReader {
   }
 }
 
-/** Null if the bytes that `parse` reads are malformed. */
+/** Runs `parse`, and returns null if it throws a RangeError for malformed bytes. */
 export function parsed<T>(parse: () => T): T | null {
   try {
     return parse()

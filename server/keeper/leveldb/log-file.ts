@@ -7,7 +7,7 @@ const BLOCK_BYTES = 32 * 1024
 const HEADER_BYTES = 6
 const [FULL, FIRST, MIDDLE, LAST] = [1, 2, 3, 4]
 
-/** The records that are intact or could be corrected. An unfinished last one is no damage: a crash or a running writer leaves it. */
+/** Returns the records that are intact or correctable. An incomplete last record is not damage: a crash or an active writer leaves one. */
 export function recordsIn(file: Buffer, onDamage: OnDamage): readonly Buffer[] {
   const records: Buffer[] = []
   let parts: Buffer[] | null = null
@@ -29,7 +29,7 @@ export function recordsIn(file: Buffer, onDamage: OnDamage): readonly Buffer[] {
   return records
 }
 
-/** Each begins with its type. Null stands for one that is lost. */
+/** Yields the record fragments in a block, each starting with its type byte. Yields null for a lost fragment. */
 function* fragmentsIn(block: Buffer, onDamage: OnDamage): Generator<Buffer | null> {
   for (let at = 0; at + HEADER_BYTES < block.length;) {
     const [stored, length] = [block.readUInt32LE(at), block.readUInt16LE(at + 4) + 1]
@@ -79,7 +79,7 @@ export function manifestOf(records: readonly Buffer[]): Manifest {
     const reader = new ByteReader(record)
     while (!reader.isDone) {
       const tag = reader.varint()
-      // These begin with a level.
+      // The payloads of tags 5 to 7 begin with a LevelDB level number.
       if (tag >= 5 && tag <= 7) reader.varint()
       if (tag === 1 || tag === 5) reader.prefixed()
       else if (tag === 2) manifest.firstLog = reader.varint()
@@ -88,7 +88,7 @@ export function manifestOf(records: readonly Buffer[]): Manifest {
       else if (tag === 6) manifest.tables.delete(reader.varint())
       else if (tag === 7) {
         manifest.tables.add(reader.varint())
-        // The size, the smallest key and the largest.
+        // Skip the file size, the smallest key and the largest key.
         reader.varint()
         reader.prefixed()
         reader.prefixed()

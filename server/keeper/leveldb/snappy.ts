@@ -1,7 +1,7 @@
 /** Decompresses a table block. See format_description.txt in Snappy's source. */
 import { ByteReader } from './encoding.ts'
 
-/** No element of three bytes yields more than 64. */
+/** The maximum compression ratio: a three-byte element expands to at most 64 bytes. */
 const RATIO_MAX = 22
 
 /** Throws a RangeError if the bytes are malformed. */

@@ -10,10 +10,10 @@ import { dataBlocksOf, versionsIn } from './table-file.ts'
 
 export type StoredRecord = readonly [key: string, value: Uint8Array]
 
-/** Each attempt fails only if the writer begins or finishes a file in the same few milliseconds. */
+/** An attempt to take a snapshot fails only if the writer starts or finishes a file within the same few milliseconds. */
 const ATTEMPTS = 50
 
-/** The state of the database at one moment, also if another process goes on writing. */
+/** A point-in-time view of the database, consistent even while another process writes. */
 export class DatabaseSnapshot {
   /** Tables never change, and an open one can be read after it was deleted. */
   readonly #tables = new Map<string, FileHandle>()
@@ -42,7 +42,7 @@ export class DatabaseSnapshot {
     throw new Error('its files change too fast to be read')
   }
 
-  /** A phrase for each damaged file that was found so far. */
+  /** A description of each damaged file found so far. */
   get damage(): readonly string[] {
     return [...this.#damage].map(([file, { what }]) => `${file} ${what}`)
   }
@@ -58,7 +58,7 @@ export class DatabaseSnapshot {
 
   /** The sequence number of each key that has a value. */
   async keys(): Promise<ReadonlyMap<string, number>> {
-    // Negative for a deletion.
+    // The newest sequence number of each key, negated for a deletion.
     const newest = new Map<string, number>()
     for await (const versions of this.#versions()) {
       for (const { key, sequence, value } of versions) {
@@ -113,7 +113,7 @@ export class DatabaseSnapshot {
     }
   }
 
-  /** Null if it cannot be trusted. All files are then read, and their sequence numbers decide. */
+  /** Parses the manifest. Returns null if it cannot be trusted; all files are then read, and sequence numbers decide which version wins. */
   #manifestIn({ manifestName, manifest: bytes, tables, logs }: FolderIndex): Manifest | null {
     if (bytes === null) {
       this.#damage.set('CURRENT', { what: 'is missing or names no manifest', isLoss: true })
@@ -121,7 +121,7 @@ export class DatabaseSnapshot {
     }
     const onDamage = this.#onDamageIn(manifestName)
     const manifest = parsed(() => manifestOf(recordsIn(bytes, onDamage)))
-    // The record that names a log is the second of a manifest, so one that is cut off may lack it.
+    // A manifest names its log in the second record, so a truncated manifest may name none.
     if (manifest === null || (manifest.firstLog === 0 && tables.length > 0)) onDamage('lost')
     if (manifest === null || this.hasLoss) return null
     const present = new Set([...tables, ...logs].map(numberOf))
@@ -151,12 +151,12 @@ export async function withSnapshot<T>(folder: string, use: (snapshot: DatabaseSn
   }
 }
 
-/** What changes whenever LevelDB adds or removes a file. */
+/** The folder's manifest and file list, which change whenever LevelDB adds or removes a file. */
 interface FolderIndex {
   readonly manifestName: string
   readonly manifest: Buffer | null
   readonly tables: readonly string[]
-  /** The oldest first. */
+  /** Write-ahead logs, oldest first. */
   readonly logs: readonly string[]
 }
 
@@ -181,7 +181,7 @@ function orLost(parse: () => readonly KeyVersion[], onDamage: OnDamage): readonl
   return versions ?? []
 }
 
-/** `FileHandle.readFile` would continue where the last call ended. */
+/** Reads from offset 0, because `FileHandle.readFile` would continue where the last call ended. */
 async function readWhole(handle: FileHandle): Promise<Buffer> {
   const buffer = Buffer.allocUnsafe((await handle.stat()).size)
   let at = 0

@@ -8,7 +8,7 @@ const MAGIC = 0xdb_47_75_24_8b_80_fb_57n
 const CHECKSUM_BYTES = 4
 const SNAPPY = 1
 
-/** Where a block is, with the byte that says how it is compressed. Its checksum begins at `end`. */
+/** A block's byte range, including its compression-type byte. The checksum begins at `end`. */
 interface Extent {
   readonly start: number
   readonly end: number
@@ -27,7 +27,7 @@ export function dataBlocksOf(file: Buffer, onDamage: OnDamage): readonly Buffer[
   })
 }
 
-/** Throws a RangeError if this is no data block. */
+/** Parses a data block. Throws a RangeError if `block` is not one. */
 export function versionsIn(block: Buffer): readonly KeyVersion[] {
   return entriesIn(block).map(([key, value]) => {
     const tag = key.readBigUInt64LE(key.length - 8)
@@ -61,7 +61,7 @@ function blockAt(file: Buffer, { start, end }: Extent, onDamage: OnDamage): Buff
   return original
 }
 
-/** Without an index, as in a truncated file, a block ends where its checksum follows. */
+/** Finds the data blocks of a table without an index, such as a truncated file: a block ends where its checksum follows. */
 function scan(file: Buffer, onDamage: OnDamage): readonly Buffer[] {
   const blocks: Buffer[] = []
   for (let start = 0; ;) {
